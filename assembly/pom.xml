@@ -458,6 +458,22 @@
                                     </target>
                                 </configuration>
                             </execution>
+                            <execution>
+                                <id>debian-configuration</id>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <copy file="../deploy/debian/zoo.cfg" todir="${project.build.directory}/debian" overwrite="true"/>
+                                        <java classname="io.zookit.server.distribution.PluginConfigMain" classpath="${distribution.directory}/lib/*" fork="true" failonerror="true">
+                                            <arg file="${distribution.directory}"/>
+                                            <arg file="${project.build.directory}/debian/zoo.cfg"/>
+                                        </java>
+                                    </target>
+                                </configuration>
+                            </execution>
                         </executions>
                     </plugin>
                     <plugin>
@@ -510,7 +526,7 @@
                                         </data>
                                         <data>
                                             <type>file</type>
-                                            <src>${project.basedir}/../deploy/debian/zoo.cfg</src>
+                                            <src>${project.build.directory}/debian/zoo.cfg</src>
                                             <dst>/etc/zookit/zoo.cfg</dst>
                                             <conffile>true</conffile>
                                         </data>

@@ -1,21 +1,6 @@
 # One standalone server with a disk of its own: kubectl apply -f deploy/kubernetes.yaml
 # More replicas are not an ensemble: each would be a server alone. kubernetes-ensemble.yaml makes one.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: zookit
-data:
-  zoo.cfg: |
-    tickTime=2000
-    dataDir=/data/zookit
-    clientPort=2181
-    autopurge.snapRetainCount=3
-    autopurge.purgeInterval=1
-    4lw.commands.whitelist=srvr,ruok,isro
-    # The port for metrics answers the probes too, also when the server takes no more clients.
-    metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
-    metricsProvider.httpPort=7000
----
+
 # Clients reach the server once it is ready, and by this name: zookit:2181
 apiVersion: v1
 kind: Service
@@ -72,6 +57,19 @@ spec:
           image: zookit
           imagePullPolicy: IfNotPresent
           env:
+            - name: ZOO_DATA_DIR
+              value: /data/zookit
+            - name: ZOO_DATA_LOG_DIR
+              value: /data/zookit
+            - name: ZOO_AUTOPURGE_PURGEINTERVAL
+              value: "1"
+            - name: ZOO_4LW_COMMANDS_WHITELIST
+              value: srvr,ruok,isro
+            # The port for metrics answers the probes too, also when the server takes no more clients.
+            - name: ZOO_CFG_EXTRA
+              value: >-
+                metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
+                metricsProvider.httpPort=7000
             # MB; the memory limit leaves as much again for what Java keeps outside of its heap.
             - name: ZK_SERVER_HEAP
               value: "512"
@@ -117,15 +115,9 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /data
-            - name: configuration
-              mountPath: /conf
-              readOnly: true
             - name: tmp
               mountPath: /tmp
       volumes:
-        - name: configuration
-          configMap:
-            name: zookit
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

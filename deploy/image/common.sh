@@ -47,9 +47,12 @@ is_tool_on_configuration() {
   [ "${1:-}" = zkTool.sh ] && [[ "$*" == *zoo.cfg* ]]
 }
 
-# Writes zoo.cfg, which can contain passwords, with the caller's write_configuration.
+# Writes zoo.cfg, which can contain passwords, with the caller's write_configuration and the plugins of the distribution. A restarted
+# container would use an incomplete file, so the file gets its name last.
 generate_configuration() {
-  (umask 077; write_configuration > "$ZOOCFGDIR/zoo.cfg")
+  (umask 077; write_configuration > "$ZOOCFGDIR/zoo.cfg.new")
+  bash "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../bin/zkPluginConfig.sh" "$ZOOCFGDIR/zoo.cfg.new" >&2 || exit 2
+  mv "$ZOOCFGDIR/zoo.cfg.new" "$ZOOCFGDIR/zoo.cfg"
 }
 
 # The server takes a missing directory of its log for an unmounted volume, and exits. A container's volumes are mounted before it starts, so

@@ -167,7 +167,7 @@ has_plugin() {
 }
 
 create() {
-  local number member superuser=""
+  local number member superuser="" notes
   count="${count:-3}"
   client_port="${client_port:-2181}"
   quorum_port="${quorum_port:-2888}"
@@ -199,15 +199,20 @@ create() {
       echo "autopurge.snapRetainCount=3"
       echo "autopurge.purgeInterval=1"
       echo "4lw.commands.whitelist=srvr,stat,ruok,isro,mntr,conf"
-      # A custom distribution selects its plugins there.
-      grep -s '^plugin\.' "$bin/../conf/zoo_production.cfg"
       [ -z "$superuser" ] || echo "DigestAuthenticationProvider.superDigest=$superuser"
       if [ -n "$superuser" ] && has_plugin console; then
         echo "management.console.users=$superuser"
         echo "management.console.writes=true"
       fi
-    } > "$(config_of "$number")" || exit 1
+    } > "$directory/$number/zoo.cfg.new" || exit 1
+    notes="$("$bin/zkPluginConfig.sh" "$directory/$number/zoo.cfg.new")" || exit 1
+    mv "$directory/$number/zoo.cfg.new" "$(config_of "$number")" || exit 1
   done
+  [ -z "$notes" ] || echo "$notes"
+  if [[ "$notes" == *WARNING:* ]]; then
+    echo "No server was started. Review that setting in $directory/*/zoo.cfg, and run start again." >&2
+    exit 1
+  fi
 }
 
 # Runs zkServer.sh for one server, with log and pid file of its own, whatever the environment says.
@@ -265,6 +270,19 @@ is_running() {
   [ -f "$pid_file" ] && command_of "$(cat "$pid_file")" | grep -qF "$(config_of "$1")"
 }
 
+# Also finds a member that was started by hand, whose pid file is elsewhere or missing.
+has_process() {
+  local pid file
+  ! is_running "$1" || return 0
+  for pid in $(if [ -d /proc/self ]; then grep -sla QuorumPeerMain /proc/[0-9]*/cmdline | cut -d / -f 3; else pgrep -f QuorumPeerMain; fi); do
+    file="$(command_of "$pid")"
+    file="${file##*QuorumPeerMain }"
+    [[ "$file" == /* || ! -d /proc/self ]] || file="/proc/$pid/cwd/$file"
+    [ ! "${file% }" -ef "$(config_of "$1")" ] || return 0
+  done
+  return 1
+}
+
 kill_servers() {
   local number pid_file failed=0
   for number in "$@"; do
@@ -281,7 +299,9 @@ kill_servers() {
   return "$failed"
 }
 
+# Another server may be listening on the port of a member that is not running.
 mode_of() {
+  has_process "$1" || return 0
   server "$1" status | sed -n 's/^Mode: //p'
 }
 

@@ -18,6 +18,8 @@ module io.zookit.server {
     requires static org.jspecify;
 
     exports io.zookit.server;
+    exports io.zookit.server.distribution to
+            io.zookit.cli;
     exports io.zookit.server.local to
             io.zookit.cli;
     exports io.zookit.server.repair to

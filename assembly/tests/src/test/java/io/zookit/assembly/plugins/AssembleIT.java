@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
@@ -322,6 +323,31 @@ class AssembleIT {
         Files.writeString(broken.resolve("own.jar"), "truncated");
         try (Running run = assemble(List.of("authorization-own"), "", broken)) {
             assertRefused(run, "authorization-own does not load", "own.jar");
+        }
+    }
+
+    @Test
+    void withoutTheToolsAPluginKeepsTheLibrariesThatItRequires() throws Exception {
+        Path project = directory.resolve("project");
+        Distribution.copy(Maven.source().resolve("templates/session-plugin/src"), project.resolve("src"));
+        Path descriptor = project.resolve("src/main/java/module-info.java");
+        Files.writeString(
+                descriptor, Files.readString(descriptor).replaceFirst("requires", "requires io.zookit.recipes; $0"));
+        Path plugin = directory.resolve("session-patient");
+        PluginCompiler.build(directory, Distribution.built(), project, plugin);
+        String[] settings = {"plugin.storage=memory", "plugin.auth=world", "plugin.session=patient"};
+        List<String> list = new ArrayList<>(SMALL);
+        list.addAll(List.of("session-patient", "-tools"));
+
+        try (Running run = assemble(list, String.join("\n", settings), plugin)) {
+            assertEquals(0, run.exitCode(), run.text());
+            assertTrue(run.text().contains("kept lib/zookit-client-"), run.text());
+            assertFalse(run.text().contains("kept lib/zookit-tls-"), run.text());
+        }
+        Distribution made = new Distribution(directory.resolve("made"));
+        try (Server server = Server.start(made, directory.resolve("server"), settings);
+                Client client = Client.connect(server)) {
+            assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
         }
     }
 

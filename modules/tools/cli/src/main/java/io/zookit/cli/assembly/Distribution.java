@@ -1,6 +1,7 @@
 package io.zookit.cli.assembly;
 
 import io.zookit.cli.common.PluginFiles;
+import io.zookit.server.distribution.PluginConfig;
 import io.zookit.storage.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -62,8 +63,7 @@ record Distribution(Path directory) {
 
     /** Returns the file that a server uses by default. */
     Path configuration() {
-        Path own = sample().resolveSibling("zoo.cfg");
-        return Files.exists(own) ? own : sample();
+        return PluginConfig.sourceIn(directory);
     }
 
     List<Path> jars() throws IOException {

@@ -4,13 +4,15 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.kernel.InstalledPlugin;
+import io.zookit.server.distribution.PluginConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -119,7 +121,7 @@ public final class Main extends ToolCommand {
         configure(result, implied);
         // The check needs the tools.
         parts.delete(
-                list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory());
+                list.omitted().stream().filter(part -> !part.equals("-tools")).toList(), result.directory(), Set.of());
         if (withRuntime) {
             JavaRuntime.find(programs).build(result.jars(), result.directory().resolve("runtime"), staging.temporary());
         }
@@ -128,7 +130,8 @@ public final class Main extends ToolCommand {
                     + configDirectory().resolve(result.configuration().getFileName())
                     + " do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR");
         }
-        parts.delete(list.omitted(), result.directory());
+        parts.delete(list.omitted(), result.directory(), RequiredLibraries.of(home.resolve("lib"), plugins))
+                .forEach(jar -> out().println("kept lib/" + jar + ", which a plugin requires"));
         // The release's NOTICE also covers the optional plugins, which are unpacked into its directory.
         Notice.update(result.directory(), result.jars(), projects != null && listFile.endsWith("standard.list"));
         if (projects == null) {
@@ -148,20 +151,33 @@ public final class Main extends ToolCommand {
         return plugins;
     }
 
-    /** Leaves the files of {@code --config} unchanged. */
+    /** Completes the default configuration, and copies its plugin lines to the other samples. */
     private void configure(Distribution result, ImpliedConfiguration implied) throws IOException {
-        for (Path file : new TreeSet<>(List.of(result.sample(), result.production(), result.configuration()))) {
-            if (Files.exists(file) && (config == null || Files.notExists(config.resolve(file.getFileName())))) {
-                if (!file.endsWith("zoo.cfg")) {
-                    ImpliedConfiguration.removeFrom(file);
-                }
-                implied.addTo(file).forEach(line -> out().println("added to conf/" + file.getFileName() + ": " + line));
-            }
+        Path source = result.configuration();
+        List<Path> samples = Stream.of(result.sample(), result.production())
+                .filter(this::isEditable)
+                .toList();
+        for (Path sample : samples) {
+            // These lines are for the distribution that this one is assembled from.
+            ImpliedConfiguration.removeFrom(sample);
+            new PluginConfig(source, Map.of()).writeTo(sample);
         }
-        for (InstalledPlugin plugin : implied.unused(result.configuration())) {
+        if (isEditable(source)) {
+            implied.addTo(source).forEach(line -> out().println("added to conf/" + source.getFileName() + ": " + line));
+        }
+        PluginConfig plugins = PluginConfig.of(result.directory(), Map.of());
+        for (Path sample : samples) {
+            plugins.missingIn(PluginConfig.ownConfig(sample, Map.of())).writeTo(sample);
+        }
+        for (InstalledPlugin plugin : implied.unused(source)) {
             warn(PluginFiles.name(plugin)
                     + " is included, but not in use: select it in zoo.cfg, and add the settings that it needs");
         }
+    }
+
+    /** The files of {@code --config} stay unchanged. */
+    private boolean isEditable(Path file) {
+        return Files.exists(file) && (config == null || Files.notExists(config.resolve(file.getFileName())));
     }
 
     private void warn(String text) {

@@ -61,12 +61,19 @@ final class OptionalParts {
         }
     }
 
-    void delete(Collection<String> parts, Path distribution) throws IOException {
+    /** Deletes the files of some parts, except those with a required name. Returns the names of the files that it has kept. */
+    List<Path> delete(Collection<String> parts, Path distribution, Set<Path> required) throws IOException {
+        List<Path> kept = new ArrayList<>();
         for (String pattern : patterns(parts)) {
             for (Path file : matches(distribution, pattern)) {
-                Directories.delete(file);
+                if (required.contains(file.getFileName())) {
+                    kept.add(file.getFileName());
+                } else {
+                    Directories.delete(file);
+                }
             }
         }
+        return kept;
     }
 
     /** Only the last name of a pattern may have wildcards. */

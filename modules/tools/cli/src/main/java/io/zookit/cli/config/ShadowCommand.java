@@ -11,6 +11,7 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.StartupCheck;
+import io.zookit.server.distribution.PluginConfig;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
@@ -25,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,11 +77,22 @@ public final class ShadowCommand {
         @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A further line for its zoo.cfg; repeatable.")
         private Map<String, String> overrides = new LinkedHashMap<>();
 
+        @Option(names = "--distribution", hidden = true)
+        private @Nullable Path distribution;
+
         @Override
         public Integer call() throws IOException {
             ShadowSource ensemble =
                     ShadowSource.read(source, tls.properties(context().properties()));
-            directory().create(ensemble, port, adminPort, overrides);
+            Map<String, String> plugins = distribution == null
+                    ? Map.of()
+                    : PluginConfig.of(distribution, Map.of())
+                            .withAbsolutePaths()
+                            .entries();
+            boolean hasMapdb = distribution == null
+                    || Plugins.list(Config.of(Map.of()), context().pluginSource()).stream()
+                            .anyMatch(plugin -> plugin.id().equals("mapdb"));
+            directory().create(ensemble, plugins, hasMapdb, port, adminPort, overrides);
             Config config = directory().read(Map.of());
             out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "
                     + config.serverId().orElseThrow() + ".");

@@ -1,10 +1,11 @@
 package io.zookit.cli.config;
 
+import static io.zookit.server.distribution.PluginConfig.text;
+
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
-import io.zookit.model.Escapes;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.storage.StorageSelection;
 import io.zookit.wire.Endpoint;
@@ -37,6 +38,9 @@ record ShadowDirectory(Path path) {
                     + "|plugin\\.authorization|authorization\\..*"
                     + "|multiAddress\\.enabled|jute\\.maxbuffer|extendedTypesEnabled|sslQuorum|fips-mode|sessionRequireClientSASLAuth|superUser.*"
                     + "|(ssl\\.quorum|quorum\\.auth|kerberos|sasl|security|java\\.security|enforce\\.auth|(Digest|SASL)AuthenticationProvider)\\..*");
+
+    /** The keys of plugins that could use the data, the ports or the monitoring of a member. */
+    private static final Pattern EXTERNAL = Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
 
     private static final Pattern CLIENT_TLS = Pattern.compile("(ssl|X509AuthenticationProvider)\\..*");
     private static final String STORAGE = "plugin.storage";
@@ -78,9 +82,22 @@ record ShadowDirectory(Path path) {
         return config;
     }
 
-    /** Writes the configuration. An existing shadow of the same ensemble keeps its id and its data. */
-    void create(ShadowSource source, int port, int adminPort, Map<String, String> overrides) throws IOException {
+    /**
+     * Writes the configuration. An existing shadow of the same ensemble keeps its id and its data.
+     *
+     * @param plugins the plugin lines of the distribution, which the member's lines override
+     * @param hasMapdb whether the distribution has the default storage
+     */
+    void create(
+            ShadowSource source,
+            Map<String, String> plugins,
+            boolean hasMapdb,
+            int port,
+            int adminPort,
+            Map<String, String> overrides)
+            throws IOException {
         Map<String, String> entries = new LinkedHashMap<>(source.entries());
+        plugins.forEach(entries::putIfAbsent);
         overrides.forEach((key, value) -> {
             if (INHERITED.matcher(key).matches() || key.equals(STORAGE)) {
                 entries.put(key, value);
@@ -92,14 +109,17 @@ record ShadowDirectory(Path path) {
         boolean secure = ensemble.secureClientPort().isPresent()
                 && (ensemble.clientPort().isEmpty()
                         || ensemble.requiredAuthSchemes().contains("x509"));
-        // Codecs keep the copy encrypted. The member's storage below them may name its data in a setting, so it is not
-        // inherited.
+        // Codecs keep the copy encrypted. The member's storage below them may name its data in a setting, so its
+        // settings are not inherited.
         List<String> codecs = StorageSelection.codecs(ensemble);
         entries.keySet()
                 .removeIf(key -> !INHERITED.matcher(key).matches()
+                        && !(plugins.containsKey(key) && !EXTERNAL.matcher(key).matches())
                         && !(secure && CLIENT_TLS.matcher(key).matches())
                         && codecs.stream().noneMatch(codec -> key.startsWith("storage." + codec + ".")));
-        if (!codecs.isEmpty()) {
+        if (!hasMapdb) {
+            entries.put(STORAGE, StorageSelection.name(ensemble));
+        } else if (!codecs.isEmpty()) {
             entries.put(STORAGE, StorageSelection.name(ensemble).replaceFirst("[^+]*$", "mapdb"));
         }
         entries.put(secure ? "secureClientPort" : "clientPort", Integer.toString(port));
@@ -187,14 +207,6 @@ record ShadowDirectory(Path path) {
                 .findFirst()
                 .orElse(128);
         return ((Collections.max(ids) + ID_MARGIN + new SecureRandom().nextLong(ID_MARGIN)) & ~0xffL) | lowByte;
-    }
-
-    private static String text(Map<String, String> entries) {
-        StringBuilder text = new StringBuilder();
-        entries.forEach((key, value) -> text.append(Escapes.matching(
-                        (key + "=" + value).replace("\\", "\\\\"), character -> character < ' ' || character > '~'))
-                .append('\n'));
-        return text.toString();
     }
 
     private static ToolException invalid(String message) {

@@ -160,6 +160,8 @@ class ShadowReportTest {
         shadow.create(
                 ShadowSource.read(
                         Files.writeString(directory.resolve("zoo.cfg"), member).toString(), properties),
+                Map.of(),
+                true,
                 1,
                 2,
                 Map.of());
