@@ -15,7 +15,8 @@
     <description>An authentication scheme for Zookit: users with tokens.</description>
 
     <dependencies>
-        <!-- Libraries that you add here are copied to target/plugin. -->
+        <!-- Libraries that you add here are copied to target/plugin. Each one that you import also needs a "requires" in
+             module-info.java, with the module name that this prints: mvn dependency:list -DincludeScope=runtime -->
     </dependencies>
 
     <!-- Keeps the code in one format; mvn spotless:apply formats. -->

@@ -15,6 +15,7 @@
     <description>A storage plugin for Zookit.</description>
 
     <dependencies>
-        <!-- Libraries that you add here are copied to target/plugin. -->
+        <!-- Libraries that you add here are copied to target/plugin. Each one that you import also needs a "requires" in
+             module-info.java, with the module name that this prints: mvn dependency:list -DincludeScope=runtime -->
     </dependencies>
 </project>
