@@ -41,4 +41,16 @@
             <scope>compile</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <resources>
+            <!-- A failure message quotes the check that has failed. -->
+            <resource>
+                <directory>src/main/java</directory>
+                <includes>
+                    <include>io/**/*.java</include>
+                </includes>
+            </resource>
+        </resources>
+    </build>
 </project>

@@ -65,9 +65,4 @@ final class AuthSamples {
         }
         return changed.toString();
     }
-
-    /** Formats credentials for a failure message. They are samples, not secrets. */
-    static String shown(byte[] credentials) {
-        return new String(credentials, StandardCharsets.UTF_8);
-    }
 }

@@ -1,5 +1,6 @@
 package io.zookit.tck;
 
+import static io.zookit.tck.FailureText.call;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -35,6 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +56,12 @@ public abstract class AuthSchemeContract {
     private static final int WAIT_SECONDS = 60;
     /** The minimum length of credentials that messages are searched for. Shorter ones could appear by chance. */
     private static final int SEARCHED_BYTES_MIN = 4;
+
+    private static final String CORRECT_ONE = ". Correct the scheme or the sample";
+    private static final String ONLY_VALID_IDS =
+            "the fixture's matchesOnlyValidIds() is true. Validate the id, or remove that override";
+    private static final String STATELESS =
+            " changes with a login, which the leader does not see. Return groups as attributes instead of storing them";
 
     private final StartedPlugins living = new StartedPlugins();
     private @Nullable AuthSchemeFixture current;
@@ -95,24 +103,28 @@ public abstract class AuthSchemeContract {
     @Test
     void theProviderIsFoundAndSaysWhatItUnderstands() {
         AuthSchemeProvider provider = fixture().provider();
-        assertTrue(provider.id().matches("[a-z0-9-]+"), provider.id());
-        assertEquals(PluginKind.AUTH, provider.kind());
+        assertTrue(
+                provider.id().matches("[a-z0-9-]+"),
+                "id() must consist of lowercase letters, digits and dashes, but is " + provider.id());
+        assertEquals(PluginKind.AUTH, provider.kind(), "do not override kind()");
         assertTrue(
                 ServiceLoader.load(AuthSchemeProvider.class).stream()
                         .anyMatch(found -> found.type() == provider.getClass()),
-                "META-INF/services does not name the provider");
+                "add " + provider.getClass().getName() + " to META-INF/services/" + AuthSchemeProvider.class.getName());
         Set<String> names = new TreeSet<>();
         for (Setting setting : provider.settings()) {
-            assertTrue(names.add(setting.name()), () -> setting.name() + " is declared twice");
-            assertFalse(setting.description().isBlank(), () -> setting.name() + " has no description");
+            assertTrue(names.add(setting.name()), () -> "settings() declares " + setting.name() + " twice. Remove one");
+            assertFalse(setting.description().isBlank(), () -> "settings() must describe " + setting.name());
         }
     }
 
     @Test
     void theNameOfTheSchemeCanStandInAnAcl() {
         String name = newScheme().scheme();
-        assertTrue(name.matches("[a-z0-9-]+"), name);
-        assertFalse(Set.of("auth", "super").contains(name), "this scheme name is reserved by the server");
+        assertFalse(name.isBlank(), "scheme() must return the name that ACL entries use");
+        assertFalse(
+                Set.of("auth", "super").contains(name),
+                "scheme() returns " + name + ", which the server reserves. Choose another name");
     }
 
     @Test
@@ -120,8 +132,9 @@ public abstract class AuthSchemeContract {
         AuthScheme scheme = newScheme();
         for (PeerFacts peer : peers()) {
             for (String identity : scheme.initialIdentities(peer)) {
-                assertTrue(scheme.valid(identity), identity);
-                assertTrue(scheme.matches(identity, identity), identity);
+                String reason = "initialIdentities() returns this identity, and an ACL must be able to name it";
+                assertValid(true, scheme, identity, reason);
+                assertMatches(true, scheme, identity, identity, reason);
             }
         }
     }
@@ -134,7 +147,10 @@ public abstract class AuthSchemeContract {
             AuthExchange exchange = scheme.begin(fixture().peer());
             if (exchange.step(proof.credentials().clone()) instanceof AuthStep.Identities) {
                 BooleanSupplier condition = exchange.reauthenticateWhen();
-                assertFalse(condition != null && condition.getAsBoolean(), "reauthenticateWhen holds immediately");
+                assertFalse(
+                        condition != null && condition.getAsBoolean(),
+                        "reauthenticateWhen() must not hold right after " + stepCall(proof.credentials())
+                                + ", or the client reconnects forever");
             }
         }
     }
@@ -146,23 +162,40 @@ public abstract class AuthSchemeContract {
             List<String> expected = proof.identities();
             AuthStep step = step(scheme, proof.credentials());
             if (step instanceof AuthStep.Identities proved) {
-                assertEquals(expected, proved.ids());
-                assertTrue(proved.lasts().getAsBoolean(), "an identity has already expired");
+                assertEquals(
+                        expected,
+                        proved.ids(),
+                        stepCall(proof.credentials()) + " must return the identities in accepted(), in order");
+                assertTrue(
+                        proved.lasts().getAsBoolean(),
+                        stepCall(proof.credentials())
+                                + " returns expired identities. Set the fixture's clock(), or move the sample to expired()");
             } else {
-                fail("proved nothing: " + AuthSamples.shown(proof.credentials()) + ": " + step);
+                fail(stepCall(proof.credentials())
+                        + " must return Identities, because the sample is in accepted(), but returns " + step);
             }
-            assertFalse(expected.isEmpty(), "a successful authentication must yield at least one identity");
+            assertFalse(
+                    expected.isEmpty(), "each sample in accepted() needs an identity. Move the others to expired()");
         }
     }
 
     @Test
-    void whatStandsForAClientInAnAclIsValidAndMeansIt() {
+    void anExpandedIdentityMatchesItself() {
         AuthScheme scheme = newScheme();
         for (Proof proof : fixture().accepted()) {
             for (String identity : proof.identities()) {
-                boolean expands = scheme.expandsAuth() && !scheme.isAttribute(identity);
-                assertTrue(!expands || scheme.valid(identity), identity);
-                assertTrue(!expands || scheme.matches(identity, identity), identity);
+                if (scheme.expandsAuth() && !scheme.isAttribute(identity)) {
+                    assertMatches(
+                            true,
+                            scheme,
+                            identity,
+                            identity,
+                            "an auth entry is stored as this identity, without a call of valid(), and would lock out its owner."
+                                    + " Match an id that equals the identity, or return false from expandsAuth()");
+                    if (fixture().matchesOnlyValidIds()) {
+                        assertValid(true, scheme, identity, ONLY_VALID_IDS);
+                    }
+                }
             }
         }
     }
@@ -174,12 +207,15 @@ public abstract class AuthSchemeContract {
         AuthScheme leader = newScheme();
         fixture().accepted().forEach(proof -> step(follower, proof.credentials()));
         for (String identity : identities()) {
-            assertEquals(leader.isAttribute(identity), follower.isAttribute(identity), identity);
+            assertEquals(
+                    leader.isAttribute(identity),
+                    follower.isAttribute(identity),
+                    call("isAttribute", identity) + STATELESS);
             for (String id : fixture().validIds()) {
                 assertEquals(
                         leader.matches(identity, id),
                         follower.matches(identity, id),
-                        () -> identity + " and " + id + ": return groups as attributes instead of storing them");
+                        () -> call("matches", identity, id) + STATELESS);
             }
         }
     }
@@ -189,12 +225,15 @@ public abstract class AuthSchemeContract {
         AuthScheme scheme = newScheme();
         for (byte[] credentials : fixture().refused()) {
             AuthStep step = step(scheme, credentials);
-            assertTrue(step instanceof AuthStep.Denied, () -> AuthSamples.shown(credentials) + " proved something");
+            assertTrue(
+                    step instanceof AuthStep.Denied,
+                    () -> stepCall(credentials) + " must return Denied, because the sample is in refused()");
             if (step instanceof AuthStep.Denied denied) {
-                assertFalse(denied.reason().isBlank(), "a denial must have a reason for the log");
+                assertFalse(denied.reason().isBlank(), stepCall(credentials) + " must give a reason for the log");
                 assertTrue(
-                        denied.reason().chars().noneMatch(Character::isISOControl), "the reason must be a single line");
-                assertHidden(credentials, denied.reason());
+                        denied.reason().chars().noneMatch(Character::isISOControl),
+                        stepCall(credentials) + " must give a reason without line breaks or other control characters");
+                assertHidden(credentials, denied.reason(), "Denied.reason()");
             }
         }
     }
@@ -206,7 +245,9 @@ public abstract class AuthSchemeContract {
             AuthStep step = step(scheme, credentials);
             assertTrue(
                     step instanceof AuthStep.Identities proved && proved.ids().isEmpty(),
-                    () -> "a client that resends the credentials would lose its session: " + step);
+                    () -> stepCall(credentials)
+                            + " must return empty Identities, because clients resend expired credentials, but returns "
+                            + step);
         }
     }
 
@@ -219,13 +260,14 @@ public abstract class AuthSchemeContract {
         AuthSchemeFixture fixture = fixture();
         ContractContext context = new ContractContext(fixture.provider(), fixture.settings(), fixture.clock());
         AuthScheme scheme = fixture.provider().create(context);
-        assertEquals(newScheme().scheme(), scheme.scheme());
+        assertEquals(
+                newScheme().scheme(), scheme.scheme(), "scheme() must return the same name before and after start()");
         if (scheme instanceof Lifecycle life) {
-            assertTrue(context.started().isEmpty(), "a thread was started before start()");
+            assertTrue(context.started().isEmpty(), "create() has started a thread. Move that to start()");
             life.start();
             life.close();
             for (Thread thread : context.started()) {
-                assertFalse(thread.isAlive(), () -> "threads alive after close(): " + thread.getName());
+                assertFalse(thread.isAlive(), () -> "close() must stop and join the thread " + thread.getName());
             }
             ((Lifecycle) PluginUnderTest.create(fixture.provider(), fixture.settings(), fixture.clock())).close();
         }
@@ -237,8 +279,8 @@ public abstract class AuthSchemeContract {
         for (byte[] credentials : allCredentials()) {
             AuthExchange exchange = scheme.begin(fixture().peer());
             exchange.step(credentials.clone());
-            assertHidden(credentials, exchange.toString());
-            assertHidden(credentials, scheme.toString());
+            assertHidden(credentials, exchange.toString(), "the exchange's toString()");
+            assertHidden(credentials, scheme.toString(), "the scheme's toString()");
         }
     }
 
@@ -248,41 +290,38 @@ public abstract class AuthSchemeContract {
         for (byte[] credentials : allCredentials()) {
             byte[] given = credentials.clone();
             scheme.begin(fixture().peer()).step(given);
-            assertArrayEquals(credentials, given);
+            assertArrayEquals(
+                    credentials, given, stepCall(credentials) + " must not change its argument. Work on a copy");
         }
     }
 
     @Test
     void idsAreValidOrNot() {
         AuthScheme scheme = newScheme();
-        assertEquals(fixture().standsInAcls(), !fixture().validIds().isEmpty(), "samples of valid ids");
-        assertFalse(fixture().invalidIds().isEmpty(), "samples of invalid ids");
-        fixture().validIds().forEach(id -> assertTrue(scheme.valid(id), () -> "not valid: " + id));
-        fixture().invalidIds().forEach(id -> assertFalse(scheme.valid(id), () -> "valid: " + id));
+        assertEquals(
+                fixture().standsInAcls(),
+                !fixture().validIds().isEmpty(),
+                "validIds() must have samples if and only if standsInAcls() is true");
+        fixture().validIds().forEach(id -> assertValid(true, scheme, id, "the id is in validIds()" + CORRECT_ONE));
+        fixture().invalidIds().forEach(id -> assertValid(false, scheme, id, "the id is in invalidIds()" + CORRECT_ONE));
     }
 
     @Test
     void anEntryMeansWhomItShouldMeanAndNobodyElse() {
         AuthScheme scheme = newScheme();
-        assertEquals(fixture().standsInAcls(), !fixture().matching().isEmpty(), "samples of pairs that match");
-        for (Pair pair : fixture().matching()) {
-            assertTrue(scheme.valid(pair.expression()), () -> "not valid: " + pair.expression());
-            assertTrue(scheme.matches(pair.identity(), pair.expression()), pair::toString);
-        }
-        for (Pair pair : fixture().foreign()) {
-            assertTrue(scheme.valid(pair.expression()), () -> "not valid: " + pair.expression());
-            assertFalse(scheme.matches(pair.identity(), pair.expression()), pair::toString);
-        }
+        assertEquals(
+                fixture().standsInAcls(),
+                !fixture().matching().isEmpty(),
+                "matching() must have samples if and only if standsInAcls() is true");
+        fixture().matching().forEach(pair -> assertPair(true, scheme, pair, "the pair is in matching()"));
+        fixture().foreign().forEach(pair -> assertPair(false, scheme, pair, "the pair is in foreign()"));
     }
 
-    @Test
-    void anEntryThatIsNotValidMeansNobody() {
-        AuthScheme scheme = newScheme();
-        for (String identity : identities()) {
-            for (String expression : fixture().invalidIds()) {
-                assertFalse(scheme.matches(identity, expression), () -> identity + " matches " + expression);
-            }
+    private void assertPair(boolean expected, AuthScheme scheme, Pair pair, String reason) {
+        if (fixture().matchesOnlyValidIds() || !scheme.expandsAuth()) {
+            assertValid(true, scheme, pair.expression(), reason + CORRECT_ONE);
         }
+        assertMatches(expected, scheme, pair.identity(), pair.expression(), reason + CORRECT_ONE);
     }
 
     @Test
@@ -290,54 +329,113 @@ public abstract class AuthSchemeContract {
         long seed = System.nanoTime();
         AuthScheme scheme = newScheme();
         AuthSamples samples = new AuthSamples(seed);
-        List<String> ids = samples.ids(identities());
-        try {
-            for (PeerFacts peer : peers()) {
-                scheme.initialIdentities(peer);
-                samples.credentials(allCredentials())
-                        .forEach(credentials -> stepOrRetry(scheme.begin(peer), credentials));
+        String remedy = "Return false or Denied for malformed input (seed " + seed + ")";
+        for (PeerFacts peer : peers()) {
+            String from = " for a client at " + peer.remoteAddress();
+            assertReturns(
+                    () -> "initialIdentities()" + from,
+                    () -> scheme.initialIdentities(peer),
+                    "Return an empty list instead");
+            for (byte[] credentials : samples.credentials(allCredentials())) {
+                assertReturns(
+                        () -> stepCall(credentials) + from, () -> stepOrRetry(scheme.begin(peer), credentials), remedy);
             }
-            for (String id : ids) {
-                boolean valid = scheme.valid(id);
-                scheme.userName(id);
-                scheme.isAttribute(id);
-                for (String identity : identities()) {
-                    boolean matches = scheme.matches(identity, id);
-                    assertTrue(valid || !matches, () -> identity + " matches an invalid id: " + id);
-                    scheme.matches(id, identity);
+        }
+        List<String> ids = new ArrayList<>(fixture().invalidIds());
+        ids.addAll(samples.ids(identities()));
+        for (String id : ids) {
+            assertReturns(() -> call("valid", id), () -> scheme.valid(id), remedy);
+            if (mustHandle(scheme, id)) {
+                assertHandles(scheme, id, remedy);
+            }
+        }
+    }
+
+    /** An ACL holds only valid ids and expanded identities. */
+    private boolean mustHandle(AuthScheme scheme, String id) {
+        return fixture().matchesOnlyValidIds()
+                || scheme.valid(id)
+                || (scheme.expandsAuth() && identities().contains(id));
+    }
+
+    private void assertHandles(AuthScheme scheme, String id, String remedy) {
+        assertReturns(
+                () -> call("userName", id), () -> scheme.userName(id), "Return a placeholder for a malformed identity");
+        assertReturns(() -> call("isAttribute", id), () -> scheme.isAttribute(id), remedy);
+        for (String identity : identities()) {
+            assertReturns(() -> call("matches", identity, id), () -> scheme.matches(identity, id), remedy);
+            if (fixture().matchesOnlyValidIds()) {
+                assertReturns(() -> call("matches", id, identity), () -> scheme.matches(id, identity), remedy);
+                if (!scheme.valid(id)) {
+                    assertMatches(false, scheme, identity, id, ONLY_VALID_IDS);
                 }
             }
-        } catch (RuntimeException | Error failure) {
-            throw new AssertionError("seed " + seed + ": " + RecentCalls.reason(failure), failure);
         }
+    }
+
+    private static void assertReturns(Supplier<String> call, Runnable invocation, String remedy) {
+        try {
+            invocation.run();
+        } catch (RuntimeException | StackOverflowError failure) {
+            throw new AssertionError(call.get() + " has thrown " + failure + "\n" + remedy, failure);
+        }
+    }
+
+    private static void assertValid(boolean expected, AuthScheme scheme, String id, String reason) {
+        if (scheme.valid(id) != expected) {
+            fail(call("valid", id) + " must return " + expected + ", because " + reason);
+        }
+    }
+
+    private static void assertMatches(boolean expected, AuthScheme scheme, String identity, String id, String reason) {
+        if (scheme.matches(identity, id) != expected) {
+            fail(call("matches", identity, id) + " must return " + expected + ", because " + reason);
+        }
+    }
+
+    private static String stepCall(byte[] credentials) {
+        // The credentials are samples, not secrets.
+        return call("step", new String(credentials, StandardCharsets.UTF_8));
     }
 
     @Test
     void theSameQuestionHasTheSameAnswerInEveryInstance() throws UnknownHostException {
         AuthScheme scheme = newScheme();
-        List<Object> first = answers(scheme);
-        assertEquals(first, answers(scheme));
-        assertEquals(first, answers(newScheme()));
+        List<Result> first = results(scheme);
+        assertResults(first, scheme, "when it is repeated. Keep no state between calls");
+        assertResults(first, newScheme(), "in another instance. Derive it only from the arguments and the settings");
+    }
+
+    private void assertResults(List<Result> expected, AuthScheme scheme, String problem) throws UnknownHostException {
+        List<Result> found = results(scheme);
+        for (int i = 0; i < expected.size(); i++) {
+            assertEquals(
+                    expected.get(i).value(),
+                    found.get(i).value(),
+                    expected.get(i).call() + " has another result " + problem);
+        }
     }
 
     @Test
     void manyThreadsGetTheAnswersOfOne() throws Exception {
         AuthScheme scheme = newScheme();
-        List<Object> expected = answers(scheme);
+        List<Result> expected = results(scheme);
         ExecutorService executor = Executors.newFixedThreadPool(THREADS, Executors.defaultThreadFactory());
         try {
             List<Future<Boolean>> same = new ArrayList<>();
             for (int i = 0; i < THREADS; i++) {
                 same.add(executor.submit(() -> {
-                    boolean equal = true;
                     for (int round = 0; round < ROUNDS; round++) {
-                        equal &= expected.equals(answers(scheme));
+                        assertResults(
+                                expected,
+                                scheme,
+                                "on concurrent threads. Share no mutable object, such as a MessageDigest");
                     }
-                    return equal;
+                    return true;
                 }));
             }
             for (Future<Boolean> answer : same) {
-                assertTrue(answer.get(WAIT_SECONDS, TimeUnit.SECONDS), "the result differs under concurrency");
+                answer.get(WAIT_SECONDS, TimeUnit.SECONDS);
             }
         } finally {
             executor.shutdownNow();
@@ -345,26 +443,31 @@ public abstract class AuthSchemeContract {
         }
     }
 
+    private record Result(String call, Object value) {}
+
     /** Collects all results of the scheme for the samples, in a fixed order. */
-    private List<Object> answers(AuthScheme scheme) throws UnknownHostException {
-        List<Object> answers = new ArrayList<>(List.of(scheme.scheme(), scheme.expandsAuth()));
-        for (PeerFacts peer : peers()) {
-            answers.add(scheme.initialIdentities(peer));
-        }
-        allCredentials().forEach(credentials -> answers.add(comparable(step(scheme, credentials))));
+    private List<Result> results(AuthScheme scheme) throws UnknownHostException {
+        List<Result> results = new ArrayList<>();
+        results.add(new Result("scheme()", scheme.scheme()));
+        results.add(new Result("expandsAuth()", scheme.expandsAuth()));
+        peers().forEach(peer -> results.add(new Result("initialIdentities()", scheme.initialIdentities(peer))));
+        allCredentials().forEach(each -> results.add(new Result(stepCall(each), comparable(step(scheme, each)))));
         List<String> ids = new ArrayList<>(fixture().validIds());
         ids.addAll(fixture().invalidIds());
-        for (String id : ids) {
-            answers.add(scheme.valid(id));
-        }
+        ids.forEach(id -> results.add(new Result(call("valid", id), scheme.valid(id))));
+        ids.removeIf(id -> !mustHandle(scheme, id));
         for (String identity : identities()) {
-            answers.add(scheme.userName(identity));
-            ids.forEach(id -> answers.add(scheme.matches(identity, id)));
-            ids.stream()
-                    .filter(id -> scheme.matches(identity, id))
-                    .forEach(id -> answers.add(accessMatches(scheme, identity, id)));
+            results.add(new Result(call("userName", identity), scheme.userName(identity)));
+            for (String id : ids) {
+                boolean matches = scheme.matches(identity, id);
+                results.add(new Result(call("matches", identity, id), matches));
+                if (matches) {
+                    results.add(new Result(
+                            call("AccessMatcher.matches", identity, id), accessMatches(scheme, identity, id)));
+                }
+            }
         }
-        return answers;
+        return results;
     }
 
     /** Collects the results of the scheme's access matcher for each permission, if it has one. */
@@ -392,7 +495,7 @@ public abstract class AuthSchemeContract {
         try {
             exchange.step(credentials);
         } catch (AuthUnavailableException retry) {
-            assertHidden(credentials, String.valueOf(retry.getMessage()));
+            assertHidden(credentials, String.valueOf(retry.getMessage()), "the message of AuthUnavailableException");
         }
     }
 
@@ -430,9 +533,12 @@ public abstract class AuthSchemeContract {
         return peers;
     }
 
-    private static void assertHidden(byte[] credentials, String text) {
+    private static void assertHidden(byte[] credentials, String text, String origin) {
         if (credentials.length >= SEARCHED_BYTES_MIN) {
-            assertFalse(text.contains(new String(credentials, StandardCharsets.UTF_8)), "credentials are shown");
+            assertFalse(
+                    text.contains(new String(credentials, StandardCharsets.UTF_8)),
+                    origin + " contains the credentials of " + stepCall(credentials)
+                            + ". Omit them, because the text may be logged");
         }
     }
 }

@@ -52,10 +52,18 @@ public interface AuthSchemeFixture {
         return true;
     }
 
+    /**
+     * Returns whether the scheme promises that its identities are valid ids, and that an invalid id matches nobody. The contract
+     * then checks both. Like ZooKeeper, the server requires neither, so keep the default for a ported provider.
+     */
+    default boolean matchesOnlyValidIds() {
+        return false;
+    }
+
     /** Returns at least one well-formed ACL id. */
     List<String> validIds();
 
-    /** Returns at least one malformed ACL id. */
+    /** Returns malformed ACL ids; empty if the scheme accepts every id. */
     List<String> invalidIds();
 
     /** Returns at least one identity with an ACL entry that matches it. */
@@ -81,7 +89,7 @@ public interface AuthSchemeFixture {
      * A client identity and an ACL entry.
      *
      * @param identity an identity in the form that the scheme assigns to clients
-     * @param expression a valid ACL id of the scheme
+     * @param expression a valid ACL id of the scheme, or an identity to which {@code auth} expands
      */
     record Pair(String identity, String expression) {}
 }

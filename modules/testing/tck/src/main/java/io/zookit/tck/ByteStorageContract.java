@@ -48,6 +48,7 @@ public abstract class ByteStorageContract {
     private static final String NEIGHBOR = "log.1.00";
 
     private static final int DAMAGED_RECORDS = 50;
+    private static final int DELETED_MEGABYTES = 16;
 
     private final RecentCalls calls = new RecentCalls();
 
@@ -121,11 +122,14 @@ public abstract class ByteStorageContract {
             expected.write(LogRecords.record(size, size));
             offsets.add(expected.size());
         }
-        assertEquals(expected.size(), blobs.length(name), "the length of " + name);
+        assertEquals(
+                expected.size(),
+                blobs.length(name),
+                "length(" + name + ") must count the appended bytes, without truncated or deleted ones");
         assertEquals(
                 sizes.length > 0 ? 1 : 0,
                 blobs.names().stream().filter(name::equals).count(),
-                "names() has " + name);
+                "names() must list " + name + " once if it has bytes, and otherwise omit it");
         for (int offset : offsets) {
             ByteArrayOutputStream found = new ByteArrayOutputStream();
             byte[] part;
@@ -136,7 +140,8 @@ public abstract class ByteStorageContract {
             assertArrayEquals(
                     Arrays.copyOfRange(expected.toByteArray(), offset, expected.size()),
                     found.toByteArray(),
-                    name + " from offset " + offset);
+                    "read(" + name + ", " + offset
+                            + ") and the reads after it must return the appended bytes, and then an empty array");
         }
     }
 
@@ -178,28 +183,48 @@ public abstract class ByteStorageContract {
     }
 
     @Test
-    void deletingABlobFreesItsSpace() throws Exception {
-        int parts = 16;
+    void theSpaceOfADeletedBlobIsFreedOrReused() throws Exception {
+        long first = bytesAfterDeleting(NAME);
+        if (first < (long) DELETED_MEGABYTES << 19) {
+            return;
+        }
+        // An engine may reuse its pages only after further transactions.
+        long before = bytesAfterDeleting("log.2.0");
+        bytesAfterDeleting("log.3.0");
+        long growth = bytesAfterDeleting("log.4.0") - before;
+        assertTrue(
+                growth < (long) DELETED_MEGABYTES << 20,
+                "the files have grown by " + growth
+                        + " bytes, although delete() and reclaimSpace() followed each new blob,"
+                        + " so the disk would fill up. Implement reclaimSpace() to compact the engine's files");
+        System.getLogger(ByteStorageContract.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        "The storage " + provider().id()
+                                + " reuses the space of deleted blobs, but does not shrink its files."
+                                + " A purge therefore cannot end a shortage of disk space. Implement reclaimSpace() if the engine can shrink them");
+    }
+
+    /** Writes and deletes a large blob in each store, and returns the size of all files. */
+    private long bytesAfterDeleting(String name) throws Exception {
         withEachStore(
                 blobs -> {
-                    byte[] bytes = new byte[1 << 20];
-                    for (int part = 0; part < parts; part++) {
-                        new Random(part).nextBytes(bytes);
-                        blobs.append(NAME, (long) part * bytes.length, bytes.clone());
+                    Random random = new Random(name.hashCode());
+                    for (int part = 0; part < DELETED_MEGABYTES; part++) {
+                        byte[] bytes = new byte[1 << 20];
+                        random.nextBytes(bytes);
+                        blobs.append(name, (long) part * bytes.length, bytes);
                     }
-                    blobs.sync(NAME);
+                    blobs.sync(name);
                 },
                 blobs -> {
-                    blobs.delete(NAME);
+                    blobs.delete(name);
                     blobs.reclaimSpace();
                 });
         try (Stream<Path> files = Files.walk(directory)) {
-            long left = files.filter(Files::isRegularFile)
+            return files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
                     .sum();
-            assertTrue(
-                    left < parts << 19,
-                    left + " bytes remain after delete and reclaimSpace, so a purge would not free the disk");
         }
     }
 

@@ -108,7 +108,9 @@ final class TimeLimitedContract implements InvocationInterceptor {
         if (failure instanceof AssertionError) {
             // A nested contract also has the interceptor of its enclosing one.
             String reason = RecentCalls.reason(failure);
-            return reason.startsWith(rule) ? failure : new AssertionError(rule + reason, failure);
+            return reason.startsWith(rule)
+                    ? failure
+                    : report(rule + reason + FailureText.failedCheck(failure), failure);
         }
         if (failure instanceof IncompleteExecutionException) {
             return failure;
@@ -120,7 +122,18 @@ final class TimeLimitedContract implements InvocationInterceptor {
                         .findFirst()
                         .filter(type -> type.startsWith(TimeLimitedContract.class.getPackageName() + "."))
                         .isPresent();
-        return new AssertionError(rule + (nullAnswer ? "a result is null. " : "it threw ") + failure, failure);
+        return report(rule + (nullAnswer ? "a result is null. " : "it threw ") + failure, failure);
+    }
+
+    private static AssertionError report(String message, Throwable cause) {
+        String shortened = FailureText.shortenMessage(message);
+        if (shortened.equals(message)) {
+            return new AssertionError(message, cause);
+        }
+        // A build also prints the messages of the causes, so only the location is kept.
+        AssertionError report = new AssertionError(shortened);
+        report.setStackTrace(Objects.requireNonNullElse(cause.getCause(), cause).getStackTrace());
+        return report;
     }
 
     /** Converts a method name to a sentence. */

@@ -1,6 +1,7 @@
 package io.zookit.tck;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import io.zookit.spi.metrics.MetricsExporterProvider;
 import io.zookit.spi.metrics.WatchedServer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -132,6 +134,38 @@ class TimeLimitedContractTest {
                         () -> keep(USUAL, () -> {
                             throw skipped;
                         })));
+    }
+
+    @Test
+    void aLongMessageIsShortenedAndNotRepeatedInACause() {
+        AssertionError failure = assertThrows(AssertionError.class, () -> keep(USUAL, () -> "x".repeat(65_000)));
+        assertTrue(failure.toString().contains(NAMED) && failure.toString().length() < 3_100, failure::toString);
+        assertNull(failure.getCause());
+    }
+
+    @Test
+    void aCheckWithoutAMessageIsQuoted() throws Exception {
+        ValueStoreContract contract = new ValueStoreContract() {
+            @Override
+            protected StorageFixture newStorage() {
+                return new ByteStorageFixture(
+                        () -> new DiskByteStorage(new SimulatedDisk()),
+                        Path.of("/data"),
+                        Path.of("/log"),
+                        new RecentCalls());
+            }
+        };
+        contract.openStorage();
+        contract.storage().values().put("acceptedEpoch", new byte[1]);
+        AssertionError failure = assertThrows(
+                AssertionError.class,
+                () -> USUAL.keep(
+                        ValueStoreContract.class.getDeclaredMethod("aValueThatWasNeverWrittenIsNotThere"), () -> {
+                            contract.aValueThatWasNeverWrittenIsNotThere();
+                            return null;
+                        }));
+        contract.closeStorage();
+        assertTrue(failure.toString().endsWith(": assertNull(values().get(\"acceptedEpoch\"));"), failure::toString);
     }
 
     @Test

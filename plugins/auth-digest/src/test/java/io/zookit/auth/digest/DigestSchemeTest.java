@@ -123,6 +123,11 @@ class DigestSchemeTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of("a:b", ":b", "a:b:", "a:b::", "user:tpUq/4Pn5A64fVZyQ0gOJ8ZWqkY=");
         }

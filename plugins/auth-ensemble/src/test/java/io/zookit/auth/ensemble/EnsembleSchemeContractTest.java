@@ -46,6 +46,11 @@ class EnsembleSchemeContractTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of();
         }

@@ -103,6 +103,11 @@ class IpSchemeTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of(
                     "1.2.3.4",

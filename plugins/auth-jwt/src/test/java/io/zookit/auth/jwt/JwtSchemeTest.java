@@ -76,6 +76,11 @@ class JwtSchemeTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of("alice", "@ops", "a@b.example");
         }

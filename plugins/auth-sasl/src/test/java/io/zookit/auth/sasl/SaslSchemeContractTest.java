@@ -45,6 +45,11 @@ class SaslSchemeContractTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of("alice", "alice@EXAMPLE.ORG", "zk/host@EXAMPLE.ORG");
         }

@@ -39,6 +39,11 @@ class WorldSchemeTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of("anyone");
         }

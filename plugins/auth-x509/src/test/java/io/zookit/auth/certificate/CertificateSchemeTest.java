@@ -97,6 +97,11 @@ class CertificateSchemeTest extends AuthSchemeContract {
         }
 
         @Override
+        public boolean matchesOnlyValidIds() {
+            return true;
+        }
+
+        @Override
         public List<String> validIds() {
             return List.of(READER, "CN=a", "CN = a, O = b", "C=DE", "CN=\"a,b\"", "CN=a+OU=b", "1.2.3.4=#0c0161");
         }

@@ -41,7 +41,8 @@ public interface AuthScheme {
      * Returns whether an ACL entry matches a client's identity.
      *
      * @param identity one of the client's identities in this scheme
-     * @param expression the id of an ACL entry of this scheme
+     * @param expression the id of an ACL entry of this scheme. It need not be {@linkplain #valid valid}, because an
+     *     {@code auth} entry is stored as the client's identity without that check
      */
     boolean matches(String identity, String expression);
 
