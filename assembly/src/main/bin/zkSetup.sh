@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: zkSetup.sh COMMAND [--dir DIR]
 #
-# Prepares an ensemble with TLS and enforced authentication in DIR (default ./ensemble). It needs openssl, and overwrites no file.
+# Prepares an ensemble with TLS and enforced authentication in DIR (default ./ensemble). It needs openssl.
 #
 #   ensemble HOST...   creates a CA, and a directory for each member and for the operator
 #     --in-place       the members run in those directories, each with its own ports, instead of /etc/zookit and /var/lib/zookit
@@ -11,6 +11,8 @@
 #   protect            makes / and /zookeeper read-only for everyone but the superuser, if they are still open
 #   application NAME   issues a client certificate, after running protect if you have not
 #   member HOST        creates the directory of an additional member
+#   renew [NAME...]    renews the certificates of these directories of DIR, or of all, and the revocation list
+#   withdraw NAME...   revokes every certificate that was issued for a directory; NAME can also be a certificate's file
 #
 # See docs/operate/secure-setup.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
 
@@ -18,6 +20,7 @@
 if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
 
 set -eo pipefail
+shopt -s nullglob
 umask 077
 unset CDPATH
 bin="$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")")" && pwd -P)"
@@ -33,7 +36,29 @@ create_output() {
   mkdir -p "$(dirname "$1")"
   mkdir "$1"
   output="$1"
-  trap '[ -n "$finished" ] || rm -rf "$output"' EXIT
+}
+
+# Reports a part of the command that cannot be done. The other parts continue.
+skip() {
+  echo "$1" >&2
+  exit_code=1
+}
+
+matches() {
+  local LC_ALL=C
+  [[ "$1" =~ ^($2)$ ]]
+}
+
+check_host() {
+  local octet='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])' label='[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?'
+  if matches "$1" '[0-9.]+'; then
+    matches "$1" "(${octet}[.]){3}$octet" || fail 2 "$1 is not an IPv4 address, which has four numbers from 0 to 255 without leading zeros."
+    ((${1%%.*} > 0 && ${1%%.*} < 224)) || fail 2 "$1 is not the address of a host. Specify the address at which clients reach the member."
+  elif [[ "$1" == *_* ]]; then
+    fail 2 "$1 has an underscore, and Java accepts no certificate for such a host name. Use another name or the IPv4 address."
+  elif ! matches "$1" "(${label}[.])*$label" || [ "${#1}" -gt 253 ]; then
+    fail 2 "\"$1\" is not a host name or an IPv4 address. Separate hosts with spaces, and omit ports and final dots."
+  fi
 }
 
 # Runs openssl, and shows its messages only if it fails.
@@ -42,20 +67,159 @@ ssl() {
   messages="$(openssl "$@" 2>&1)" || fail 1 "$messages"
 }
 
-# Arguments: the directory, the common name, the alternative name, the extended key usage.
+# Prints the directory with the key and certificate of a member or client.
+tls_directory() {
+  if [ -d "$directory/$1/conf/tls" ]; then echo "$directory/$1/conf/tls"; else echo "$directory/$1"; fi
+}
+
+# Arguments: an option of openssl x509, the certificate.
+field() {
+  openssl x509 -noout "$1" -in "$2" | sed '1s/^[A-Za-z]*= *//'
+}
+
+key_id() {
+  field -pubkey "$1" | openssl sha1 | sed 's/.* //'
+}
+
+is_from_current_ca() {
+  [ "$(field -issuer "$1")" = "$(field -subject "$ca/ca.crt")" ]
+}
+
+is_withdrawn() {
+  grep -qsw "$(field -serial "$1")" "$ca/index.txt"
+}
+
+# Arguments: a name, one of its certificates.
+record_path() {
+  echo "$ca/issued/$1/$(key_id "$2").$(field -serial "$2").crt"
+}
+
+# Keeps a copy of a certificate, because it stays valid after its renewal and must be withdrawn too.
+record() {
+  mkdir -p "$ca/issued/$1"
+  cp "$2" "$(record_path "$1" "$2")"
+}
+
+# Returns whether this script issued a certificate, possibly with an earlier CA. Release 1.2.0 kept no records.
+is_own() {
+  [ -e "$(record_path "$1" "$2")" ] || is_from_current_ca "$2" || [[ "$(field -issuer "$2")" == *zookit-ca-* ]]
+}
+
+# Arguments: a trust store, a certificate with its chain. Java also trusts a CA that is not a root; LibreSSL lacks that option.
+trusts() {
+  openssl verify -CAfile "$1" -untrusted "$2" "$2" || openssl verify -partial_chain -CAfile "$1" -untrusted "$2" "$2"
+} > /dev/null 2>&1
+
+# Prints the first trust store of the operator and the members that refuses a certificate.
+refusing_store() {
+  local store
+  for store in "$directory"/{operator,server-*/conf/tls}/ca.crt; do
+    if [ -e "$store" ] && ! trusts "$store" "$1"; then echo "$store" && return; fi
+  done
+}
+
+# Signs $work/request, and writes $work/tls.crt. Arguments: the alternative names, the extended key usage.
+sign() {
+  local store
+  printf '%s\n' "subjectAltName=$1" "extendedKeyUsage=$2" basicConstraints=CA:FALSE authorityKeyIdentifier=keyid > "$work/extensions"
+  ssl x509 -req -in "$work/request" -extfile "$work/extensions" -CA "$ca/ca.crt" -CAkey "$ca/ca.key" -set_serial "0x$(openssl rand -hex 16)" \
+    -days 825 -sha256 -out "$work/tls.crt"
+  # Peers need the chain of an intermediate CA.
+  is_from_current_ca "$ca/ca.crt" || cat "$ca/ca.crt" >> "$work/tls.crt"
+  store="$(refusing_store "$work/tls.crt")"
+  [ -z "$store" ] || fail 1 "$store would refuse a certificate for $1 from $ca. $own_ca_advice"
+}
+
+# Prints why the CA cannot issue certificates for this ensemble, if it cannot.
+ca_obstacle() {
+  local store
+  if [ ! -e "$ca/ca.key" ] || [ ! -e "$ca/ca.crt" ]; then
+    echo "$ca lacks ca.key or ca.crt. $own_ca_advice"
+  elif ! openssl x509 -checkend 0 -noout -in "$ca/ca.crt" > /dev/null; then
+    echo "$ca/ca.crt has expired. See \"Replace the CA\" in docs/operate/secure-setup.md."
+  else
+    store="$(refusing_store "$ca/ca.crt")"
+    [ -z "$store" ] || echo "$store does not trust $ca/ca.crt, so the ensemble would refuse its certificates. $own_ca_advice"
+  fi
+}
+
+require_ca() {
+  local obstacle
+  require_setup
+  obstacle="$(ca_obstacle)"
+  [ -z "$obstacle" ] || fail 1 "$obstacle"
+}
+
+# The members' own trust stores can differ from the copies here. An ensemble that cannot be reached is no obstacle.
+require_acceptance() (
+  # shellcheck source=/dev/null
+  . "$directory/operator/env.sh"
+  report="$(ZK_CERT="$work" "$bin/zkTool.sh" status --timeout 10 2>&1)" || true
+  ! grep -E "TLS failed: .*(alert: (bad_certificate|certificate_|unknown_ca)|PKIX path building)" <<< "$report" >&2 ||
+    fail 1 "The running ensemble does not use the CA in $ca. $own_ca_advice"
+)
+
+# Copies the key and certificate from $work to the directory of a member or client.
+deliver() {
+  local tls
+  tls="$(tls_directory "$1")"
+  record "$1" "$work/tls.crt"
+  cp "$work"/tls.{key,crt} "$tls"
+  [ "$tls" != "$directory/$1" ] || cat "$tls"/tls.{key,crt} > "$tls/keystore.pem"
+}
+
+# Creates a key and certificate in $work. Arguments: the common name, then those of sign.
 issue() {
-  cp "$ca/ca.crt" "$1"
-  printf '%s\n' "subjectAltName=$3" "extendedKeyUsage=$4" basicConstraints=CA:FALSE authorityKeyIdentifier=keyid > "$1/extensions"
-  ssl req -config "$ca/openssl.cnf" -newkey rsa:2048 -nodes -sha256 -subj "/CN=$2" -keyout "$1/tls.key" -out "$1/request"
-  ssl x509 -req -in "$1/request" -extfile "$1/extensions" -CA "$ca/ca.crt" -CAkey "$ca/ca.key" -set_serial "0x$(openssl rand -hex 16)" \
-    -days 825 -sha256 -out "$1/tls.crt"
-  rm "$1/request" "$1/extensions"
+  ssl req -config "$ca/openssl.cnf" -newkey rsa:2048 -nodes -sha256 -subj "/CN=$1" -keyout "$work/tls.key" -out "$work/request"
+  sign "$2" "$3"
 }
 
 # Without an alternative name, the common name would count as a host name, and could match a member's.
 issue_client() {
-  issue "$directory/$1" "$1" DNS:client.invalid clientAuth
-  cat "$directory/$1"/tls.{key,crt} > "$directory/$1/keystore.pem"
+  issue "$1" DNS:client.invalid clientAuth
+}
+
+issue_member() {
+  local names="DNS:$1"
+  [[ "$1" == *[!0-9.]* ]] || names="IP:$1"
+  [ "$1" != localhost ] || names+=,IP:127.0.0.1,IP:::1
+  issue "${1:0:64}" "$names" serverAuth,clientAuth
+}
+
+can_revoke() {
+  [ -e "$ca/ca.key" ] && [[ "$(field -purpose "$ca/ca.crt")" == *"CRL signing : Yes"* ]]
+}
+
+# Runs openssl ca, whose database has only the withdrawn certificates.
+ssl_ca() (
+  cd "$ca"
+  touch index.txt
+  [ -e crlnumber ] || echo 01 > crlnumber
+  printf '%s\n' '[zookit]' database=index.txt crlnumber=crlnumber unique_subject=no default_md=sha256 crl_extensions=list \
+    '[list]' authorityKeyIdentifier=keyid > "$work/ca.cnf"
+  ssl ca -config "$work/ca.cnf" -name zookit -cert ca.crt -keyfile ca.key "$@"
+)
+
+# Prints the revocation lists of a file, except that of the current CA.
+other_lists() {
+  local line list=""
+  if grep -q 'BEGIN X509 CRL' "$1"; then cat "$1"; else openssl crl -inform DER -in "$1"; fi | while IFS= read -r line || [ -n "$line" ]; do
+    list+="$line"$'\n'
+    if [[ "$line" == -----END* ]]; then
+      [ "$(openssl crl -noout -issuer <<< "$list")" = "$(openssl crl -noout -issuer -in "$work/ca.crl")" ] || printf %s "$list"
+      list=""
+    fi
+  done
+}
+
+# The list is valid for longer than any certificate that it covers.
+write_revocation_lists() {
+  local tls
+  ssl_ca -gencrl -crldays 3650 -out "$work/ca.crl"
+  for tls in "$ca" "$directory"/server-*/conf/tls; do
+    { [ ! -s "$tls/ca.crl" ] || other_lists "$tls/ca.crl"; cat "$work/ca.crl"; } > "$work/lists"
+    cp "$work/lists" "$tls/ca.crl"
+  done
 }
 
 # Arguments: the standard port, the server id.
@@ -64,12 +228,12 @@ port() {
 }
 
 server_line() {
-  echo "server.$1=$2:$(port 2888 "$1"):$(port 3888 "$1");$(port 2281 "$1")"
+  echo "server.$1=$2:$(port 2888 "$1"):$(port 3888 "$1")${client_ports:+;$(port 2281 "$1")}"
 }
 
 # Arguments: the server id, the host, all server lines.
 write_member() {
-  local home="$directory/server-$1" type=DNS etc=/etc/zookit var=/var/lib/zookit line other
+  local home="$directory/server-$1" etc=/etc/zookit var=/var/lib/zookit line other
   mkdir -p "$home"/{conf/tls,data/version-2,log/version-2}
   if [ -e "$ca/in-place" ]; then
     var="$(cd "$home" && pwd)" etc="$var/conf"
@@ -82,8 +246,6 @@ write_member() {
       fi
     done
   fi
-  [[ "$2" == *[!0-9.]* ]] || type=IP
-  issue "$home/conf/tls" "${2:0:64}" "$type:$2" serverAuth,clientAuth
   cp "$ca/secret" "$home/conf"
   echo "$1" > "$home/data/myid"
   while IFS= read -r line; do
@@ -107,7 +269,12 @@ create_ca() {
 }
 
 ensemble() {
-  local id lines="" servers="" digest
+  local id host tls client_ports=yes lines="" servers="" digest
+  for host in "$@"; do
+    check_host "$host"
+    # If the server lines have client ports, Curator before 5.5 connects to IP addresses, which a certificate for a name does not match.
+    matches "$host" 'localhost|[0-9.]+' || client_ports=""
+  done
   create_output "$directory"
   mkdir "$ca" "$directory/operator"
   [ -z "$in_place" ] || touch "$ca/in-place"
@@ -118,14 +285,25 @@ ensemble() {
   cat "$bin/../conf/zoo_production.cfg" > "$ca/zoo.cfg"
   printf '%s\n' "" "# The superuser's password is in the operator's directory." "DigestAuthenticationProvider.superDigest=$digest" >> "$ca/zoo.cfg"
   [ ! -d "${ZOOPLUGINDIR:-$bin/../plugins}/console" ] || echo "management.console.users=$digest" >> "$ca/zoo.cfg"
+  if [ -n "$in_place" ] && [ -z "$client_ports" ]; then
+    printf '%s\n' "" "# The members have different client ports, which the tools find with memb." 4lw.commands.whitelist=srvr,memb >> "$ca/zoo.cfg"
+  fi
+  "$bin/zkPluginConfig.sh" "$ca/zoo.cfg"
   for ((id = 1; id <= $#; id++)); do
     lines+="$(server_line "$id" "${!id}")"$'\n'
     servers+="${servers:+,}${!id}:$(port 2281 "$id")"
   done
   for ((id = 1; id <= $#; id++)); do
     write_member "$id" "${!id}" "${lines%?}"
+    issue_member "${!id}"
+    deliver "server-$id"
   done
   issue_client operator
+  deliver operator
+  write_revocation_lists
+  for tls in "$directory"/{operator,server-*/conf/tls}; do
+    cp "$ca/ca.crt" "$tls"
+  done
   cat > "$directory/operator/env.sh" << END
 # Source this file in Bash or Zsh to run zkCli.sh and zkTool.sh as the superuser.
 export ZK_SERVER=$servers
@@ -138,6 +316,10 @@ END
   echo "Next, start the members as in docs/operate/secure-setup.md, and run: zkSetup.sh protect --dir $directory"
 }
 
+require_setup() {
+  [ -d "$ca" ] || fail 1 "$directory was not created by \"zkSetup.sh ensemble\". Specify that directory with --dir."
+}
+
 # Runs a command of zkCli.sh as the superuser.
 cli() (
   # shellcheck source=/dev/null
@@ -147,6 +329,7 @@ cli() (
 
 protect() {
   local path acl
+  require_setup
   for path in / /zookeeper /zookeeper/quota; do
     acl="$(cli getAcl "$path")"
     if [[ "$acl" == *"'world,'anyone"$'\n: cdrwa'* ]]; then
@@ -159,49 +342,163 @@ protect() {
 }
 
 application() {
+  matches "$1" "$name_form" || fail 2 "\"$1\" is not a name. Use up to 64 letters, digits, dots, hyphens and underscores."
+  ! matches "$1" 'server-[0-9]+' || fail 2 "$1 is reserved for a member. Choose another name."
+  [ ! -e "$directory/$1/tls.crt" ] || fail 1 "$directory/$1 already exists. For a new certificate, run: zkSetup.sh renew $1 --dir $directory"
+  require_ca
   create_output "$directory/$1"
-  [ -e "$ca/protected" ] || protect
   issue_client "$1"
+  require_acceptance
+  [ -e "$ca/protected" ] || protect
+  cp "$directory/operator/ca.crt" "$output"
+  deliver "$1"
   echo "$output: for the application, whose identity is x509:CN=$1"
 }
 
 member() {
-  local id=1 lines
+  local id=1 lines client_ports="" obstacle store stores=("$directory/operator/ca.crt" "$ca"/ca.cr[l] "$directory"/server-*/conf/tls/ca.cr[tl])
+  check_host "$1"
+  require_setup
   lines="$(cli get -o - /zookeeper/config | grep '^server\.')"
+  [[ "$lines" != *";"* ]] || client_ports=yes
   while [ -e "$directory/server-$id" ] || [[ "$lines" == *"server.$id="* ]]; do
     id=$((id + 1))
   done
+  obstacle="$(ca_obstacle)"
+  if [ -z "$obstacle" ]; then
+    issue_member "$1"
+    require_acceptance
+  fi
   create_output "$directory/server-$id"
   write_member "$id" "$1" "$lines"$'\n'"$(server_line "$id" "$1")"
+  # The files of the last member take precedence.
+  for store in "${stores[@]}"; do
+    cp "$store" "$output/conf/tls"
+  done
+  if [ -z "$obstacle" ]; then deliver "server-$id"; else skip "$output/conf/tls still needs tls.key and tls.crt: $obstacle"; fi
   echo "Next, start it, and run: zkTool.sh member add '$(server_line "$id" "$1")'"
 }
 
-directory=ensemble in_place="" finished="" words=()
+# Keeps the subject and the alternative names, and also the key unless it was withdrawn.
+renew_certificate() {
+  local tls names usage=serverAuth,clientAuth note=""
+  tls="$(tls_directory "$1")"
+  [ "$tls" != "$directory/$1" ] || usage=clientAuth
+  names="$(field -text "$tls/tls.crt" | sed -n '/Subject Alternative Name/{n;s/IP Address/IP/g;s/ //g;p;}')"
+  record "$1" "$tls/tls.crt"
+  if is_withdrawn "$tls/tls.crt" || [ ! -e "$tls/tls.key" ]; then
+    ssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out "$work/tls.key"
+    note=", with a new key"
+  else
+    cp "$tls/tls.key" "$work"
+  fi
+  ssl x509 -in "$tls/tls.crt" -signkey "$work/tls.key" -out "$work/template"
+  ssl x509 -x509toreq -in "$work/template" -signkey "$work/tls.key" -out "$work/request"
+  sign "$names" "$usage"
+  deliver "$1"
+  echo "$tls: renewed for 825 days$note"
+  changed=yes
+}
+
+renew() {
+  local name file names=("$@")
+  require_ca
+  for file in "$directory"/*/{conf/tls/,}tls.crt; do
+    name="${file#"$directory"/}"
+    [ $# -gt 0 ] || is_withdrawn "$file" || names+=("${name%%/*}")
+  done
+  for name in "${names[@]}"; do
+    file="$(tls_directory "$name")/tls.crt"
+    if ! matches "$name" "$name_form" || [ ! -e "$file" ]; then
+      skip "$directory has no certificate for $name. Specify the name of a directory in it, such as operator or server-1."
+    elif is_own "$name" "$file"; then
+      renew_certificate "$name"
+    else
+      skip "$file is from another CA, $(field -issuer "$file"). Have that CA renew it."
+    fi
+  done
+  if can_revoke; then write_revocation_lists; fi
+  openssl x509 -checkend $((825 * 86400)) -noout -in "$ca/ca.crt" > /dev/null ||
+    echo "The CA expires earlier, on $(field -enddate "$ca/ca.crt"). See \"Replace the CA\" in docs/operate/secure-setup.md."
+  [ -z "$changed" ] || echo "Next, copy the renewed files to their hosts. Members load them without a restart."
+}
+
+# Arguments: the name, one of its certificates.
+revoke() {
+  local store
+  if can_revoke && is_from_current_ca "$2"; then
+    cp "$2" "$work/withdrawn.crt"
+    is_withdrawn "$2" || ssl_ca -revoke "$work/withdrawn.crt"
+    echo "$1: revoked certificate $(field -serial "$2")"
+    changed=yes
+    return
+  fi
+  for store in "$directory"/{operator,server-*/conf/tls}/ca.crt; do
+    if trusts "$store" "$2" && ! is_withdrawn "$2"; then
+      skip "$1: certificate $(field -serial "$2") is still valid, because $ca cannot sign revocation lists for $(field -issuer "$2"). $own_list_advice"
+      return
+    fi
+  done
+}
+
+withdraw() {
+  local name file files
+  require_setup
+  for name in "$@"; do
+    file="$(tls_directory "$name")/tls.crt" files=()
+    if matches "$name" "$name_form" && [[ -e "$file" || -d "$ca/issued/$name" ]]; then
+      files=("$ca/issued/$name"/*.crt)
+      [[ ! -e "$file" || -e "$(record_path "$name" "$file")" ]] || files+=("$file")
+    elif [ -f "$name" ] && field -serial "$name" > /dev/null 2>&1; then
+      files=("$name" "$ca"/issued/*/"$(key_id "$name")".*.crt)
+    else
+      skip "$directory has no certificate for $name. Specify the name of a directory in it, or a certificate's PEM file."
+    fi
+    for file in "${files[@]}"; do
+      revoke "$name" "$file"
+    done
+  done
+  [ -n "$changed" ] || fail 1 "No certificate was revoked."
+  write_revocation_lists
+  echo "To issue a new key, run: zkSetup.sh renew NAME --dir $directory"
+  echo "Next, copy each member's conf/tls/ca.crl to its host. Members load it without a restart."
+}
+
+name_form='[A-Za-z0-9][A-Za-z0-9._-]{0,63}'
+own_ca_advice='Request the certificate from your CA; see "Use your own CA" in docs/operate/secure-setup.md.'
+own_list_advice="Install that CA's revocation list as ca.crl on each member, or remove the CA from ca.crt."
+directory=ensemble in_place="" output="" changed="" exit_code=0 words=()
 while [ $# -gt 0 ]; do
   case "$1" in
     -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
     --dir) directory="${2:-}" && [ $# -gt 1 ] && shift ;;
     --dir=*) directory="${1#*=}" ;;
     --in-place) in_place=yes ;;
-    *)
-      LC_ALL=C grep -qx '[A-Za-z0-9][A-Za-z0-9._-]*' <<< "$1" || fail 2 "$1 is not an option, a name or an IPv4 address. See zkSetup.sh --help."
-      words+=("$1")
-      ;;
+    -*) fail 2 "$1 is not an option. See zkSetup.sh --help." ;;
+    *) words+=("$1") ;;
   esac
   shift
 done
 directory="${directory%/}"
 [[ "$directory" == [!-]* ]] || fail 2 "--dir needs a directory."
+# The shell does not expand a tilde after "--dir=" or in quotes.
+if [[ "$directory" == \~* && ! -d "$directory/ca" ]]; then
+  [[ "$directory/" == \~/* && -n "$HOME" ]] || fail 2 "Cannot expand $directory. Specify the full path with --dir."
+  directory="$HOME${directory#\~}"
+fi
 ca="$directory/ca"
-case "${words[0]}" in
-  protect | application | member) [ -d "$ca" ] || fail 1 "$directory was not created by \"zkSetup.sh ensemble\". Specify that directory with --dir." ;;
-esac
+work="$(mktemp -d)"
+trap 'rm -rf "$work" ${output:+"$output"}' EXIT
 case "${words[0]}:${#words[@]}" in
   ensemble:1) fail 2 "Specify the host of each member." ;;
   ensemble:*) ensemble "${words[@]:1}" ;;
   protect:1) protect ;;
   application:2) application "${words[1]}" ;;
   member:2) member "${words[1]}" ;;
-  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST} [--dir DIR]" ;;
+  renew:*) renew "${words[@]:1}" ;;
+  withdraw:1) fail 2 "Specify the application or the certificate to withdraw." ;;
+  withdraw:*) withdraw "${words[@]:1}" ;;
+  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|withdraw NAME...} [--dir DIR]" ;;
 esac
-finished=yes
+output=""
+exit "$exit_code"

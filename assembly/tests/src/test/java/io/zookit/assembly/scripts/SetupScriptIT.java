@@ -1,28 +1,26 @@
 package io.zookit.assembly.scripts;
 
+import static io.zookit.assembly.fixture.GeneratedEnsemble.OPERATOR;
+import static io.zookit.assembly.fixture.GeneratedEnsemble.documented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.ConsoleLogin;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.GeneratedEnsemble;
 import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
-import io.zookit.ports.Ports;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ZKClientConfig;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,55 +30,93 @@ import org.yaml.snakeyaml.Yaml;
 /** Follows docs/operate/secure-setup.md. */
 @Timeout(600)
 class SetupScriptIT {
-    private static final String OPERATOR = ". ensemble/operator/env.sh; ";
     private static final String APPLICATION = OPERATOR + "unset ZK_AUTH; ZK_CERT=ensemble/billing; ";
 
     @TempDir
     Path directory = Path.of("");
 
-    private final List<Running> servers = new ArrayList<>();
-    private Distribution kit = Distribution.built();
-
-    @AfterEach
-    void stop() {
-        servers.forEach(Running::close);
-    }
-
     @Test
     void theEnsembleIsSecureAndCanGrow() throws Exception {
-        int adminPort = installWithFreePorts();
-        String ports = "%d:%d;%d".formatted(adminPort + 11, adminPort + 15, adminPort + 7);
+        try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, Map.of())) {
+            followThePage(ensemble);
+        }
+    }
+
+    private void followThePage(GeneratedEnsemble ensemble) throws Exception {
+        String ports = ensemble.port(2888, 4) + ":" + ensemble.port(3888, 4);
         Transcript page = new Transcript(
                 "docs/operate/secure-setup.md",
-                command -> shell((command.contains("zkSetup.sh") ? "" : OPERATOR)
-                        + command.replaceFirst("zk1.*", "--in-place localhost localhost 127.0.0.1")
-                                .replace("2888:3888;2281", ports)
-                                .replace("zk4.example.org", "localhost")));
+                command -> ensemble.shell((command.contains("zkSetup.sh") ? "" : OPERATOR)
+                        + command.replaceFirst("zk1.*", "--in-place localhost zk2.example.test 127.0.0.1")
+                                .replace("2888:3888", ports)
+                                .replace("example.org", "example.test")));
         page.run("zkSetup.sh ensemble", 0);
-        List.of(1, 2, 3).forEach(this::start);
-        Waiting.until(
-                () -> shell("zkTool.sh status --config ensemble/server-1/conf").exitCode() == 0, servers.get(0)::text);
+        List.of(1, 2, 3).forEach(ensemble::start);
+        String status = "zkTool.sh status --timeout 20 --config ensemble/server-1/conf";
+        Waiting.until(() -> ensemble.shell(status).exitCode() == 0, ensemble.server(1)::text);
 
         // This protects the ensemble too, in case the operator skips that step.
         page.run("application billing", 0).expect(0, "/zookeeper is now read-only");
-        shell(OPERATOR + "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done")
+        ensemble.shell(
+                        OPERATOR
+                                + "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done")
                 .expect(0);
         page.runThrough("/billing/invoices");
-        shell("zkSetup.sh application billing").expect(1, "already exists");
-        shell(OPERATOR + "zkCli.sh setquota -n 100 /billing").expect(0);
+        ensemble.shell("zkSetup.sh application billing").expect(1, "already exists");
+        ensemble.shell(OPERATOR + "zkCli.sh setquota -n 100 /billing").expect(0);
 
         for (String write :
                 List.of("create /b", "create /zookeeper/b", "setquota -n 999 /billing", "delquota /billing")) {
-            shell(APPLICATION + "zkCli.sh " + write).expect(1, "Insufficient permission");
+            ensemble.shell(APPLICATION + "zkCli.sh " + write).expect(1, "Insufficient permission");
         }
-        assertConsoleWorks(adminPort);
-        assertApachesClientWorks(adminPort + 4);
+        assertConsoleWorks(ensemble.port(8080, 1));
+        assertApachesClientWorks(ensemble.port(2281, 1));
 
-        page.run("zkSetup.sh member", 0).expect(0, "'server.4=localhost:" + ports + "'");
-        start(4);
-        servers.get(3).awaitLine(Server.READY);
+        page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + ports + "'");
+        ensemble.start(4);
+        ensemble.server(4).awaitLine(Server.READY);
         page.run("member add", 0);
+        assertNoClientPorts(ensemble);
+        page.runThrough("withdraw billing");
         page.assertComplete();
+
+        ensemble.server(1).kill();
+        Waiting.until(() -> ensemble.shell(status).text().contains("3 of 4 voters"), ensemble.server(2)::text);
+    }
+
+    /** Curator would replace its connect string. */
+    private static void assertNoClientPorts(GeneratedEnsemble ensemble) throws Exception {
+        String lines = ensemble.shell(OPERATOR + "zkCli.sh get -o - /zookeeper/config")
+                .expect(0, "server.2=")
+                .text();
+        assertFalse(lines.contains(";"), lines);
+    }
+
+    @Test
+    void clientPortsCanBeRemovedAndOutdatedCopiesAreNoticed() throws Exception {
+        try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, Map.of())) {
+            ensemble.shell("zkSetup.sh ensemble --in-place localhost localhost").expect(0);
+            List.of(1, 2).forEach(ensemble::start);
+            Waiting.Condition healthy = () ->
+                    ensemble.shell(OPERATOR + "zkTool.sh status --timeout 20").exitCode() == 0;
+            Waiting.until(healthy, ensemble.server(1)::text);
+            ensemble.shell(OPERATOR + documented("reconfig -members")).expect(0);
+            ensemble.server(1).kill();
+            ensemble.start(1);
+            Waiting.until(healthy, ensemble.server(1)::text);
+            assertNoClientPorts(ensemble);
+
+            // The new CA is never installed on the members.
+            ensemble.shell(
+                            String.join(
+                                    "\n",
+                                    "mkdir copy; cp -R ensemble copy; cd copy",
+                                    documented("-out new.crt"),
+                                    documented("cat new.crt"),
+                                    "cp new.key ensemble/ca/ca.key; cp new.crt ensemble/ca/ca.crt; zkSetup.sh application billing"))
+                    .expect(1, "The running ensemble does not use the CA");
+            assertFalse(Files.exists(directory.resolve("copy/ensemble/billing")));
+        }
     }
 
     private void assertApachesClientWorks(int port) throws Exception {
@@ -129,37 +165,80 @@ class SetupScriptIT {
                 "", shell("find ensemble -perm -g+r -o -perm -o+r").expect(0).text());
     }
 
-    /** Replaces the standard ports in a copy of the distribution, and returns the first admin port. */
-    private int installWithFreePorts() throws IOException {
-        kit = kit.copyTo(directory.resolve("kit"));
-        int first = Ports.freeSequence(16);
-        List<String> ports = List.of("8080", "2281", "2888", "3888");
-        for (String name : List.of("bin/zkSetup.sh", "conf/zoo_production.cfg")) {
-            Path file = kit.directory().resolve(name);
-            Files.writeString(
-                    file,
-                    Pattern.compile(String.join("|", ports))
-                            .matcher(Files.readString(file))
-                            .replaceAll(port -> Integer.toString(first + 4 * ports.indexOf(port.group()))));
+    @Test
+    @Tag("premerge")
+    void aHostThatNoCertificateCanMatchIsRefused() throws Exception {
+        for (String host : List.of(
+                "zk_1",
+                "10.0.0.256",
+                "10.0.0",
+                "10.0.0.01",
+                "0.0.0.0",
+                "a..b",
+                "a-.b",
+                "zk1.",
+                "zk1:2281",
+                "::1",
+                "a\nb",
+                "a".repeat(64))) {
+            shell("zkSetup.sh ensemble localhost '" + host + "'").expect(2, host, "address");
         }
-        Files.writeString(
-                kit.directory().resolve("conf/zoo_production.cfg"),
-                "consensus.zab.heartbeatTimeout=0\n",
-                StandardOpenOption.APPEND);
-        return first;
+        shell("zkSetup.sh ensemble localhost --dir=~nobody/a").expect(2, "full path");
+        assertEquals(List.of(), Distribution.list(directory));
+
+        shell("HOME=$PWD zkSetup.sh ensemble --dir=~/made 10.0.0.255 " + "a".repeat(63) + ".test")
+                .expect(0);
+        assertEquals("made", shell("ls").text());
     }
 
-    private void start(int id) {
-        servers.add(Running.start(
-                directory,
-                Map.of(),
-                List.of(kit.script().toString(), "--config", "ensemble/server-" + id + "/conf", "start-foreground")));
+    @Test
+    @Tag("premerge")
+    void aWithdrawalCoversEarlierCertificatesAndOutlastsTheCa() throws Exception {
+        // Release 1.2.0 wrote neither records nor lists.
+        shell("zkSetup.sh ensemble localhost; rm -r ensemble/ca/{issued,index*,crl*,ca.crl} ensemble/*/conf/tls/ca.crl")
+                .expect(0);
+        shell("cp -R ensemble/operator first; zkSetup.sh renew; cmp {first,ensemble/operator}/tls.key")
+                .expect(0);
+        verify("first").expect(0);
+
+        shell("zkSetup.sh withdraw typo operator").expect(1, "no certificate for typo");
+        shell("zkSetup.sh withdraw first/tls.crt; zkSetup.sh renew").expect(0);
+        verify("first").expect(2, "revoked");
+        verify("ensemble/operator").expect(2, "revoked");
+        shell("zkSetup.sh renew operator; ! cmp {first,ensemble/operator}/tls.key")
+                .expect(0, "new key");
+        verify("ensemble/operator").expect(0);
+
+        shell(String.join("\n", documented("-out new.crt"), documented("cat new.crt"), documented("mv new.key")))
+                .expect(0);
+        verify("first").expect(2, "revoked");
+        verify("ensemble/operator").expect(0);
+        shell("zkSetup.sh withdraw operator").expect(1, "is still valid");
+    }
+
+    @Test
+    @Tag("premerge")
+    void theCertificatesOfAnotherCaAreLeftToIt() throws Exception {
+        shell(
+                        "zkSetup.sh ensemble localhost; zkSetup.sh ensemble localhost --dir company; cp -R company/{operator,server-1} ensemble")
+                .expect(0);
+        for (String command : List.of("application billing", "renew")) {
+            shell("zkSetup.sh " + command).expect(1, "Use your own CA");
+        }
+        shell("diff -r -x ca company ensemble").expect(0);
+        shell("zkSetup.sh withdraw operator").expect(1, "Install that CA's revocation list");
+    }
+
+    private ToolRun verify(String client) throws Exception {
+        return shell(
+                "tls=ensemble/server-1/conf/tls; openssl verify -crl_check -CAfile $tls/ca.crt -CRLfile $tls/ca.crl "
+                        + client + "/tls.crt");
     }
 
     private ToolRun shell(String commands) throws Exception {
         return ToolRun.of(
                 directory,
-                Map.of("PATH", kit.directory().resolve("bin") + ":" + System.getenv("PATH")),
+                Map.of("PATH", Distribution.built().directory().resolve("bin") + ":" + System.getenv("PATH")),
                 List.of("bash", "-euc", commands));
     }
 }
