@@ -18,7 +18,8 @@ import java.util.function.BooleanSupplier;
 final class ForkScenario {
     static final long FIRST_SEED = 1_000_000_000;
 
-    private static final long SEEDS = 100_000_000;
+    static final long SEEDS = 100_000_000;
+
     private static final long WAIT_MICROS_MAX = 30_000_000;
     private static final long SETTLE_MICROS = 500_000;
 
@@ -118,9 +119,7 @@ final class ForkScenario {
             }
         }
         backups.add(survivor.disk().afterKill());
-        servers.stream()
-                .skip(1)
-                .forEach(server -> server.restore(chance.of(backups).afterKill()));
+        servers.stream().skip(1).forEach(server -> server.restoreFrom(survivor, chance.of(backups)));
         return writes;
     }
 

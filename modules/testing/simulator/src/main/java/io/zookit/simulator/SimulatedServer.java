@@ -43,7 +43,7 @@ final class SimulatedServer implements ServerView {
     private final World world;
     private final long id;
     private SimulatedDisk disk = new SimulatedDisk();
-    private final String storageId;
+    private String storageId;
     private final boolean keepsOlderLog;
     private final int storagePace;
     private final SkewedClock clock;
@@ -310,6 +310,12 @@ final class SimulatedServer implements ServerView {
     void restore(SimulatedDisk backup) {
         disk = backup;
         found = null;
+    }
+
+    /** Gives a stopped server a copy of another server's disk, and the storage plugin that has written it. */
+    void restoreFrom(SimulatedServer source, SimulatedDisk backup) {
+        storageId = source.storageId;
+        restore(backup.afterKill());
     }
 
     /** Erases the disk of a stopped server. */

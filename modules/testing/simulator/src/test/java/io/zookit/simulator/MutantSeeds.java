@@ -103,6 +103,9 @@ public final class MutantSeeds {
         long first = GatewayMistakes.has(mutant)
                 ? GatewayScenario.FIRST_SEED + from % (GatewayScenario.SEEDS / 2)
                 : RepairMistakes.has(mutant) ? RepairScenario.FIRST_SEED + from % (RepairScenario.SEEDS / 2) : from;
+        if (needsForks(mutant)) {
+            first = ForkScenario.FIRST_SEED + from % (ForkScenario.SEEDS / 2);
+        }
         return LongStream.iterate(Math.max(first, firstSeed(mutant)), seed -> seed + 1)
                 .filter(seed -> mayReveal(mutant, SimulationOptions.of(seed, STEPS)))
                 .limit(count);
@@ -121,7 +124,14 @@ public final class MutantSeeds {
         return KeeperMistakes.has(mutant) ? KeeperScenario.FIRST_SEED : 1;
     }
 
+    private static boolean needsForks(Mutant mutant) {
+        return mutant == Mutant.BRANCHES_IGNORED || mutant == Mutant.BRANCHES_NOT_COMPARED;
+    }
+
     private static boolean mayReveal(Mutant mutant, SimulationOptions options) {
+        if (needsForks(mutant)) {
+            return ForkScenario.isPartOf(options) && ForkScenario.kindOf(options) == ForkScenario.Kind.RIVAL_COPY;
+        }
         if (KeeperMistakes.has(mutant)) {
             return KeeperScenario.isPartOf(options)
                     && (mutant != Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER || KeeperScenario.isMixed(options));

@@ -19,6 +19,11 @@ final class MemberMistakes {
                             "SyncRounds",
                             "new Response(link, message, begun + 1)",
                             "new Response(link, message, 0)"))),
+            entry(Mutant.BRANCHES_IGNORED, List.of(new Edit(ZAB, "ForkMark", "&& !leaderContinues", ""))),
+            entry(
+                    Mutant.BRANCHES_NOT_COMPARED,
+                    List.of(new Edit(
+                            ZAB, "ForkMark", "branches.agreeAt(log.lastZxid(), other)", "!other.all().isEmpty()"))),
             entry(
                     Mutant.SESSIONS_OUTRANK_DATA,
                     List.of(new Edit(ZAB, "EmptyHistoryRule", "return (enabled || isStandalone())", "return false"))),

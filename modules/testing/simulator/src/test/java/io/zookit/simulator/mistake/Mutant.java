@@ -321,6 +321,10 @@ public enum Mutant {
     EDITED_LINES_IGNORED,
     /** The fork marker is kept only in memory. */
     CONFLICT_FORGOTTEN_AT_RESTART,
+    /** A copy of a standalone server refuses the leader that continues it. */
+    BRANCHES_IGNORED,
+    /** Any leader with a branch counts as continuing a forked history. */
+    BRANCHES_NOT_COMPARED,
     /** A candidate whose supporters have left waits for voters that are down. */
     DESERTED_CANDIDATE_WAITS,
 }
