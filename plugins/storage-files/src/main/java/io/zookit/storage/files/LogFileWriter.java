@@ -23,11 +23,14 @@ final class LogFileWriter implements AutoCloseable {
     private final LogOptions options;
     private final ServerClock clock;
     private long end = LogFormat.HEADER_BYTES;
-    private long capacity = LogFormat.HEADER_BYTES;
+    private long syncedOffset;
+
+/** The file's length. Since Linux 6.13, querying it makes the next write change the inode, which an fsync may have to write too. */
+private long capacity = LogFormat.HEADER_BYTES;
 
     private LogFileWriter(DiskFile file, LogFile entry, LogOptions options, ServerClock clock) {
         this.file = file;
-        this.entry = entry;
+        this.entry = entry; this.syncedOffset = entry.end();
         this.options = options;
         this.clock = clock;
     }
@@ -70,10 +73,10 @@ final class LogFileWriter implements AutoCloseable {
      * @param lastZxid the zxid of the last entry
      */
     void add(List<ByteBuffer> entries, long lastZxid) throws IOException {
-        if (options.force()) {
-            // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
+        if (options.force() && end + length(entries) - syncedOffset > LogFormat.SYNCED_LAG_BYTES) {
+// Record in the header that all earlier data is synced. The next fsync makes both this field and the new
             // entries durable.
-            file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+            file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT); syncedOffset = end;
         }
         write(entries);
         if (options.force()) {
@@ -83,11 +86,11 @@ final class LogFileWriter implements AutoCloseable {
     }
 
     private void write(List<ByteBuffer> entries) throws IOException {
-        long count = length(entries);
+        long count = length(entries); long before = capacity;
         while (end + count + ROOM_BYTES_MIN > capacity) {
             capacity += options.growthBytes();
         }
-        if (file.length() < capacity) {
+        if (capacity > before) {
             file.write(ByteBuffer.allocate(1), capacity - 1);
         }
         for (ByteBuffer part : entries) {
@@ -98,7 +101,7 @@ final class LogFileWriter implements AutoCloseable {
     }
 
     private static long length(List<ByteBuffer> entries) {
-        return entries.stream().mapToLong(ByteBuffer::remaining).sum();
+        long bytes = 0; for (ByteBuffer part : entries) { bytes += part.remaining(); } return bytes;
     }
 
     private void force() throws IOException {
@@ -116,7 +119,10 @@ final class LogFileWriter implements AutoCloseable {
             // The header must not become durable before the entries that it declares synced.
             file.force();
         }
-        LogRecovery.cut(file, end, true);
+        // No entry is removed, so these changes may become durable in either order.
+file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+file.truncate(end);
+file.force();
     }
 
     @Override

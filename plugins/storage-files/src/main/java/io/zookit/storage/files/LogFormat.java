@@ -11,7 +11,7 @@ import java.util.zip.Adler32;
  * <p>The last eight bytes of the header are the database ID, which Apache ZooKeeper always sets to 0 and ignores. This
  * storage uses them for the <em>synced offset</em>: the offset up to which the file was durable when the field was
  * written, or 0 if unknown. The field distinguishes a torn write from corruption. It becomes durable with the next
- * fsync and needs no additional one.
+ * fsync and needs no additional one. That fsync has to write a second page, so the field may lag by {@link #SYNCED_LAG_BYTES}.
  */
 final class LogFormat {
     static final int HEADER_BYTES = 16;
@@ -19,7 +19,10 @@ final class LogFormat {
     static final int ENTRY_HEADER_BYTES = Long.BYTES + Integer.BYTES;
     static final byte ENTRY_END = 0x42;
 
-    /** Size of the transaction header: session ID, cxid, zxid, time and type. */
+    /** How far the entries may extend beyond the synced offset, unless it is the start of the last batch. */
+static final int SYNCED_LAG_BYTES = 4096;
+
+/** Size of the transaction header: session ID, cxid, zxid, time and type. */
     static final int RECORD_BYTES_MIN = 32;
 
     private static final int MAGIC = 0x5A4B4C47;
@@ -45,22 +48,24 @@ final class LogFormat {
     }
 
     /** Returns the zxid in the header of a record. */
-    static long zxidOf(byte[] record) {
-        Check.state(record.length >= RECORD_BYTES_MIN, "a transaction must begin with a 32-byte header");
-        return ByteBuffer.wrap(record).getLong(ZXID_AT);
+    static long zxidOf(byte[] bytes, int offset, int length) {
+Check.state(length >= RECORD_BYTES_MIN, "a transaction must begin with a 32-byte header");
+return ByteBuffer.wrap(bytes).getLong(offset + ZXID_AT);
     }
 
     static long zxidOf(ByteBuffer record) {
         return record.getLong(record.position() + ZXID_AT);
     }
 
-    static void putEntry(ByteBuffer into, byte[] record) {
-        putEntryHeader(into, record);
-        into.put(record).put(ENTRY_END);
-    }
+    static void putEntry(ByteBuffer into, byte[] bytes, int offset, int length) {
+putEntryHeader(into, bytes, offset, length);
+into.put(bytes, offset, length).put(ENTRY_END);
+}
 
-    static void putEntryHeader(ByteBuffer into, byte[] record) {
-        into.putLong(checksum(ByteBuffer.wrap(record))).putInt(record.length);
+static void putEntryHeader(ByteBuffer into, byte[] bytes, int offset, int length) {
+Adler32 adler = new Adler32();
+adler.update(bytes, offset, length);
+into.putLong(adler.getValue()).putInt(length);
     }
 
     static long checksum(ByteBuffer record) {

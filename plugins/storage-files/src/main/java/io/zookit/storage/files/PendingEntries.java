@@ -7,7 +7,7 @@ import java.util.List;
 /** The serialized log entries that have not been written yet. A large record is referenced instead of copied. Not thread-safe. */
 final class PendingEntries {
     private static final int BUFFER_BYTES = 256 << 10;
-    private static final int SHARED_BYTES_MIN = BUFFER_BYTES / 4;
+    static final int SHARED_BYTES_MIN = BUFFER_BYTES / 4;
 
     /** The bytes that precede {@link #start}. */
     private final List<ByteBuffer> parts = new ArrayList<>();
@@ -15,21 +15,21 @@ final class PendingEntries {
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private int start;
 
-    /** Adds the entry for a record, which must not change afterwards. */
-    void add(byte[] record) {
-        boolean shared = record.length >= SHARED_BYTES_MIN;
-        if (buffer.remaining() < LogFormat.entryBytes(shared ? 0 : record.length)) {
+    /** Adds the entry for a record. One of {@link #SHARED_BYTES_MIN} or more must not change afterwards. */
+    void add(byte[] bytes, int offset, int length) {
+        boolean shared = length >= SHARED_BYTES_MIN;
+        if (buffer.remaining() < LogFormat.entryBytes(shared ? 0 : length)) {
             endPart();
             buffer = ByteBuffer.allocate(BUFFER_BYTES);
             start = 0;
         }
         if (shared) {
-            LogFormat.putEntryHeader(buffer, record);
+            LogFormat.putEntryHeader(buffer, bytes, offset, length);
             endPart();
-            parts.add(ByteBuffer.wrap(record));
+            parts.add(ByteBuffer.wrap(bytes, offset, length));
             buffer.put(LogFormat.ENTRY_END);
         } else {
-            LogFormat.putEntry(buffer, record);
+            LogFormat.putEntry(buffer, bytes, offset, length);
         }
     }
 

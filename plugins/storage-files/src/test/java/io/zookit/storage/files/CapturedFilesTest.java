@@ -177,7 +177,7 @@ final class CapturedFilesTest {
         for (long zxid : new long[] {ENTRIES, ENTRIES + 1}) {
             disk = new SimulatedDisk();
             putLog(log);
-            LogFormat.putEntry(
+            Storages.putEntry(
                     entry.duplicate(), ByteBuffer.allocate(40).putLong(12, zxid).array());
             put(Storages.logFile(zxid), next);
             try (FilesStorage storage = Storages.openOn(disk)) {

@@ -145,10 +145,10 @@ final class FilesStorageTest {
         for (int hole = 1; hole <= 40; hole++) {
             ByteBuffer content = ByteBuffer.allocate(1000);
             content.put(LogFormat.header(0));
-            LogFormat.putEntry(content, ByteBuffer.allocate(60).putLong(12, 1).array());
+            Storages.putEntry(content, ByteBuffer.allocate(60).putLong(12, 1).array());
             int end = content.position();
             content.position(end + hole);
-            LogFormat.putEntry(content, ByteBuffer.allocate(60).putLong(12, 2).array());
+            Storages.putEntry(content, ByteBuffer.allocate(60).putLong(12, 2).array());
             disk.content(Storages.logFile(1), content.array());
             try (FilesStorage found = Storages.on(disk)) {
                 CorruptStorageException damage =

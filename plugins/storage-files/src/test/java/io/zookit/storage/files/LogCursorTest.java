@@ -70,7 +70,7 @@ class LogCursorTest {
     private static ByteBuffer logOf(byte[] record) {
         ByteBuffer log = ByteBuffer.allocate(LogFormat.HEADER_BYTES + LogFormat.entryBytes(record.length));
         log.put(LogFormat.header(0));
-        LogFormat.putEntry(log, record);
+        Storages.putEntry(log, record);
         return log.flip();
     }
 

@@ -33,7 +33,7 @@ class LogGapsTest {
     private void apacheLog(long... zxids) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(4096).put(LogFormat.header(0));
         for (long zxid : zxids) {
-            LogFormat.putEntry(content, record(zxid));
+            Storages.putEntry(content, record(zxid));
         }
         put(Storages.logFile(zxids[0]), content.array());
     }

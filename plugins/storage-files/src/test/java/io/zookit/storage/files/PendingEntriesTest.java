@@ -19,8 +19,8 @@ class PendingEntriesTest {
             for (int i = 0; i < entries; i++) {
                 byte[] record = new byte[random.nextInt(32, 100_000)];
                 random.nextBytes(record);
-                pending.add(record);
-                LogFormat.putEntry(expected, record);
+                pending.add(record, 0, record.length);
+                LogFormat.putEntry(expected, record, 0, record.length);
                 assertFalse(pending.isEmpty());
             }
             ByteBuffer actual = ByteBuffer.allocate(expected.capacity());
@@ -35,7 +35,7 @@ class PendingEntriesTest {
     @Test
     void aLargeRecordIsNotCopied() {
         byte[] record = new byte[1 << 20];
-        pending.add(record);
+        pending.add(record, 0, record.length);
 
         assertTrue(pending.parts().stream().anyMatch(part -> part.array() == record));
     }

@@ -1,5 +1,6 @@
 package io.zookit.storage.files;
 
+import java.nio.ByteBuffer;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.RealDisk;
 import io.zookit.spi.ServerClock;
@@ -39,4 +40,6 @@ final class Storages {
     static Path snapshotFile(long zxid) {
         return DATA.resolve(FilesStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, zxid));
     }
+
+static void putEntry(ByteBuffer into, byte[] record) { LogFormat.putEntry(into, record, 0, record.length); }
 }
