@@ -65,6 +65,7 @@ record BenchmarkOptions(
               --counts             allocated bytes, system calls and context switches per request, classes at startup and idle wakeups
               --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
+              --old-directory      startup, idle CPU time and the first purge with 10,000 snapshots and log files
               --comeback           the time until all clients of a killed leader are served by the other two servers
               --sessions           short for --all --only sessions,watches
               --large              restart, new follower, snapshots, heap and crash recovery with a tree of --znodes and --shape.
@@ -93,11 +94,12 @@ record BenchmarkOptions(
               --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
               --rounds N           measurements on each server (3; 5 with --all and --etcd; 1 with --footprint)
               --seconds N          length of one measurement, such as 0.5 (4; 1 with --all and --etcd; 20 with --isolation,
-                                   --large, --snapshots, --footprint and --profile)
+                                   --large, --snapshots, --footprint, --old-directory and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all, --counts and the profiles; the idle
-                                   time before --footprint measures (30)
-              --servers LIST       zookit, apache, null, and names defined below (zookit,apache; with --all also null; with
-                                   --growth, --large and the profiles only zookit)
+                                   time before --footprint measures (30) or --old-directory does (10)
+              --servers LIST       zookit, apache, null, zookit-files (the storage of a migrated member), apache-netty (Netty
+                                   transport), and names defined below (zookit,apache; with --all also null; with --growth,
+                                   --large and the profiles only zookit)
               --server NAME=CMD    defines a server; {config}, {directory} and {port} are replaced, and CMD must exec the server
               --distribution NAME=DIR   defines a server as another Zookit distribution, such as an earlier build
               --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
@@ -136,7 +138,7 @@ record BenchmarkOptions(
         FOOTPRINT,
         COUNTS,
         SNAPSHOTS,
-        START,
+        START, OLD_DIRECTORY,
         COMEBACK,
         GROWTH,
         LARGE,
@@ -201,7 +203,8 @@ record BenchmarkOptions(
                 case "--counts" -> mode = Mode.COUNTS;
                 case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
-                case "--comeback" -> mode = Mode.COMEBACK;
+                case "--old-directory" -> mode = Mode.OLD_DIRECTORY;
+case "--comeback" -> mode = Mode.COMEBACK;
                 case "--sessions" -> {
                     mode = Mode.ALL;
                     values.put("--only", "sessions,watches");
@@ -366,7 +369,9 @@ record BenchmarkOptions(
                     switch (name) {
                         case ServerCommand.ZOOKIT ->
                             ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
-                        case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
+                        case "zookit-files" -> ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions).named(name).withSetting("plugin.storage", "files");
+case "apache-netty" -> ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions).named(name).withSetting("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
                         case ServerCommand.APACHE ->
                             ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions);
                         default ->
