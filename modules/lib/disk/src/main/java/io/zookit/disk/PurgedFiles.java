@@ -1,9 +1,9 @@
 package io.zookit.disk;
 
-import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +17,9 @@ import java.util.Set;
  * @param log the log files, keyed by their first zxid
  */
 public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log) {
+    /** The number of files for which it is cheap to sync the directory after each change. */
+    static final int SYNCED_FILES = 64;
+
     /**
      * Deletes old snapshots, and the log files that precede the oldest retained snapshot. A running server needs none
      * of these files: it recovers from the newest valid snapshot, and sends a snapshot to a server that lacks purged
@@ -37,7 +40,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
         Long needed = log.floorKey(oldest + 1);
         int remaining = log.size();
         for (Path file : log.headMap(needed == null ? Long.MIN_VALUE : needed).values()) {
-            OldFiles.purge(disk, file, --remaining);
+            deleteOld(disk, file, --remaining);
         }
     }
 
@@ -66,10 +69,34 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      * @throws StorageException if the deletion fails
      */
     public static void delete(DiskCalls disk, Path file) {
-        OldFiles.deleteIfExists(disk, file);
+        deleteIfExists(disk, file);
         // A deletion by another process may not be durable yet either.
         try {
             disk.forceDirectory(file.resolveSibling(""));
+        } catch (IOException e) {
+            throw DiskFailure.of("delete", file, e);
+        }
+    }
+
+    /**
+     * Deletes a file that no restart needs. The deletion is synced only if few files of its kind remain, because a sync takes
+     * much longer than a deletion. A power failure can therefore bring back any part of a large backlog, as in ZooKeeper. Readers
+     * detect the gaps between such files, and the next purge deletes them again.
+     */
+    public static void deleteOld(DiskCalls disk, Path file, int remaining) {
+        if (remaining <= SYNCED_FILES) {
+            delete(disk, file);
+        } else {
+            deleteIfExists(disk, file);
+        }
+    }
+
+    /** Deletes a file without syncing its directory. */
+    private static void deleteIfExists(DiskCalls disk, Path file) {
+        try {
+            disk.delete(file);
+        } catch (NoSuchFileException purgedByAnother) {
+            // A server and a tool may purge concurrently.
         } catch (IOException e) {
             throw DiskFailure.of("delete", file, e);
         }

@@ -138,7 +138,8 @@ record BenchmarkOptions(
         FOOTPRINT,
         COUNTS,
         SNAPSHOTS,
-        START, OLD_DIRECTORY,
+        START,
+        OLD_DIRECTORY,
         COMEBACK,
         GROWTH,
         LARGE,
@@ -204,7 +205,7 @@ record BenchmarkOptions(
                 case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
                 case "--old-directory" -> mode = Mode.OLD_DIRECTORY;
-case "--comeback" -> mode = Mode.COMEBACK;
+                case "--comeback" -> mode = Mode.COMEBACK;
                 case "--sessions" -> {
                     mode = Mode.ALL;
                     values.put("--only", "sessions,watches");
@@ -369,9 +370,16 @@ case "--comeback" -> mode = Mode.COMEBACK;
                     switch (name) {
                         case ServerCommand.ZOOKIT ->
                             ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions);
-                        case "zookit-files" -> ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions).named(name).withSetting("plugin.storage", "files");
-case "apache-netty" -> ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions).named(name).withSetting("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
-case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
+                        case "zookit-files" ->
+                            ServerCommand.zookit(Path.of(needed(values, "--zookit-home")), java, javaOptions)
+                                    .named(name)
+                                    .withSetting("plugin.storage", "files");
+                        case "apache-netty" ->
+                            ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions)
+                                    .named(name)
+                                    .withSetting(
+                                            "serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
+                        case ServerCommand.NULL -> ServerCommand.nullServer(java, javaOptions);
                         case ServerCommand.APACHE ->
                             ServerCommand.apache(needed(values, "--apache-class-path"), java, javaOptions);
                         default ->

@@ -51,7 +51,7 @@ final class Main {
                     case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case OLD_DIRECTORY -> new OldDirectoryTrial(options, System.err).run();
-case COMEBACK -> new ReconnectTrial(options, System.err).run();
+                    case COMEBACK -> new ReconnectTrial(options, System.err).run();
                     case LARGE -> new LargeTreeTrial(options, java, System.err).run();
                     case CAPACITY -> capacity(options);
                     case CAPACITY_TABLE ->

@@ -1,17 +1,18 @@
 package io.zookit.benchmarks;
 
-import java.time.Instant;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.Adler32;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Arrays;
-import java.nio.file.StandardOpenOption;
+
 /** Writes a ZooKeeper data directory that was never purged: a small snapshot and a log file for each hour, and an epoch for each week. */
 final class OldDirectory {
     private static final int HOURS_PER_EPOCH = 168;
@@ -40,15 +41,28 @@ final class OldDirectory {
 
     /** Syncs each file, so that a measurement does not wait for these writes. */
     private static void store(Path file, ByteBuffer content, FileTime time) throws IOException {
-        Files.write(file, Arrays.copyOf(content.array(), content.position()), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        Files.write(
+                file,
+                Arrays.copyOf(content.array(), content.position()),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.SYNC);
         Files.setLastModifiedTime(file, time);
     }
 
     /** Returns a log with one transaction, which sets the root. */
     private static ByteBuffer log(long zxid, int version, long millis) {
-        ByteBuffer txn = ByteBuffer.allocate(FILE_BYTES_MAX).putLong(1).putInt(version).putLong(zxid).putLong(millis).putInt(SET_DATA);
+        ByteBuffer txn = ByteBuffer.allocate(FILE_BYTES_MAX)
+                .putLong(1)
+                .putInt(version)
+                .putLong(zxid)
+                .putLong(millis)
+                .putInt(SET_DATA);
         txn.put(text("/")).put(text("")).putInt(version);
-        return header("ZKLG", 0).putLong(checksum(txn)).putInt(txn.position()).put(txn.flip()).put((byte) 'B');
+        return header("ZKLG", 0)
+                .putLong(checksum(txn))
+                .putInt(txn.position())
+                .put(txn.flip())
+                .put((byte) 'B');
     }
 
     private static ByteBuffer snapshot(long zxid, int version) {
@@ -70,11 +84,17 @@ final class OldDirectory {
     }
 
     private static ByteBuffer header(String magic, long databaseId) {
-        return ByteBuffer.allocate(FILE_BYTES_MAX).put(StandardCharsets.US_ASCII.encode(magic)).putInt(FORMAT_VERSION).putLong(databaseId);
+        return ByteBuffer.allocate(FILE_BYTES_MAX)
+                .put(StandardCharsets.US_ASCII.encode(magic))
+                .putInt(FORMAT_VERSION)
+                .putLong(databaseId);
     }
 
     private static ByteBuffer text(String ascii) {
-        return ByteBuffer.allocate(Integer.BYTES + ascii.length()).putInt(ascii.length()).put(StandardCharsets.US_ASCII.encode(ascii)).flip();
+        return ByteBuffer.allocate(Integer.BYTES + ascii.length())
+                .putInt(ascii.length())
+                .put(StandardCharsets.US_ASCII.encode(ascii))
+                .flip();
     }
 
     private static long checksum(ByteBuffer written) {

@@ -1,14 +1,15 @@
 package io.zookit.benchmarks;
 
-import java.util.List;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Map;
+import java.util.Objects;
+
 /** Measures the startup, the idle load and the first purge of a single member on an {@link OldDirectory}, and on a recent one. */
 final class OldDirectoryTrial {
     private static final int RECENT_SNAPSHOTS = 10;
@@ -24,7 +25,8 @@ final class OldDirectoryTrial {
     OldDirectoryTrial(BenchmarkOptions options, PrintStream progress) {
         this.options = options;
         this.progress = progress;
-        this.table = new SummaryTable(options.servers().stream().map(ServerCommand::name).toList(), List.of());
+        this.table = new SummaryTable(
+                options.servers().stream().map(ServerCommand::name).toList(), List.of());
     }
 
     /** Writes new directories for each round, and returns the table. */
@@ -50,7 +52,8 @@ final class OldDirectoryTrial {
                 table.add("startup" + size, "ms", command.name(), (System.nanoTime() - launched) / 1e6);
                 table.add("startup" + size, "CPU ms", command.name(), ProcessCpu.nanos(server.id()) / 1e6);
                 IdleUsage.idle(List.of(), Objects.requireNonNullElse(options.warmUp(), SETTLING));
-                IdleUsage idle = IdleUsage.measure(server.processes(), List.of(), options.measured()).get(0);
+                IdleUsage idle = IdleUsage.measure(server.processes(), List.of(), options.measured())
+                        .get(0);
                 table.add("idle" + size, "CPU ms/s", command.name(), idle.cpuMillis());
             }
             if (snapshots == OLD_SNAPSHOTS) {
@@ -59,13 +62,17 @@ final class OldDirectoryTrial {
         }
     }
 
-    private void measurePurge(ServerCommand command, ServerSite site, String title) throws IOException, InterruptedException {
+    private void measurePurge(ServerCommand command, ServerSite site, String title)
+            throws IOException, InterruptedException {
         site.set(Map.of("autopurge.purgeInterval", "1", "history.retentionHours", "0"));
-        List<Path> purged = SnapshotFiles.all(site.data()).values().stream().limit(OLD_SNAPSHOTS - RECENT_SNAPSHOTS).toList();
+        List<Path> purged = SnapshotFiles.all(site.data()).values().stream()
+                .limit(OLD_SNAPSHOTS - RECENT_SNAPSHOTS)
+                .toList();
         long launched = System.nanoTime();
         try (ServerProcess server = ServerProcess.start(command, site)) {
             for (Path snapshot : purged) {
-                Path log = snapshot.resolveSibling(String.valueOf(snapshot.getFileName()).replace("snapshot", "log"));
+                Path log = snapshot.resolveSibling(
+                        String.valueOf(snapshot.getFileName()).replace("snapshot", "log"));
                 while (Files.exists(snapshot) || Files.exists(log)) {
                     if (System.nanoTime() - launched > LONGEST_PURGE.toNanos()) {
                         throw new IOException(command.name() + " has not purged " + snapshot + ". " + server.state());

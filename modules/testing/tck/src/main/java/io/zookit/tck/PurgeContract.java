@@ -98,6 +98,30 @@ public abstract class PurgeContract {
         }
     }
 
+    /** Deletions that are not synced may leave gaps, but only in the purged part. */
+    @Test
+    void aPowerFailureInALargePurgeKeepsTheNeededRecords() {
+        int last = 4 * LAST;
+        SimulatedDisk disk = new SimulatedDisk();
+        Storage storage = openOn(disk);
+        for (int zxid = 1; zxid <= last; zxid++) {
+            append(storage, zxid);
+            storage.log().roll();
+        }
+        writeSnapshot(storage, last - STEP);
+        disk.cutPowerAt(POWER_CUTS);
+        assertThrows(StorageException.class, () -> storage.log().purgeBefore(last - STEP));
+        for (int crash = 0; crash < POWER_CUTS; crash++) {
+            try (Storage again = openOn(disk.afterPowerLoss(0.5, new Random(crash)))) {
+                long from = again.log().unbrokenFrom();
+                assertTrue(from <= last - STEP, "seed " + crash);
+                assertEquals(last - from + 1, read(again, from - 1).size(), "seed " + crash);
+                again.log().purgeBefore(last - STEP);
+                assertEquals(last - again.log().firstZxid() + 1, read(again, 0).size(), "seed " + crash);
+            }
+        }
+    }
+
     private void assertWhole(SimulatedDisk left, String moment) {
         try (Storage storage = openOn(left)) {
             List<Long> zxids = read(storage, 0);

@@ -1,6 +1,5 @@
 package io.zookit.storage.files;
 
-import java.util.Arrays;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
@@ -24,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -149,18 +149,29 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     @Override
-    public void append(long zxid, byte[] record) { add(zxid, record, 0, record.length); }
+    public void append(long zxid, byte[] record) {
+        add(zxid, record, 0, record.length);
+    }
 
-@Override
-public void append(long zxid, byte[] bytes, int offset, int length) {
-if (length < PendingEntries.SHARED_BYTES_MIN) { add(zxid, bytes, offset, length); } else { append(zxid, Arrays.copyOfRange(bytes, offset, offset + length)); }
-}
+    @Override
+    public void append(long zxid, byte[] bytes, int offset, int length) {
+        if (length < PendingEntries.SHARED_BYTES_MIN) {
+            add(zxid, bytes, offset, length);
+        } else {
+            append(zxid, Arrays.copyOfRange(bytes, offset, offset + length));
+        }
+    }
 
-private void add(long zxid, byte[] bytes, int offset, int length) {
-failure.requireNone();
-// Check.state would build each message for every record.
-if (zxid <= lastAppended) { throw new IllegalStateException("zxids must increase: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppended)); }
-if (LogFormat.zxidOf(bytes, offset, length) != zxid) { throw new IllegalStateException("the record for " + Zxid.text(zxid) + " contains a different zxid"); }
+    private void add(long zxid, byte[] bytes, int offset, int length) {
+        failure.requireNone();
+        // Check.state would build each message for every record.
+        if (zxid <= lastAppended) {
+            throw new IllegalStateException(
+                    "zxids must increase: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppended));
+        }
+        if (LogFormat.zxidOf(bytes, offset, length) != zxid) {
+            throw new IllegalStateException("the record for " + Zxid.text(zxid) + " contains a different zxid");
+        }
         if (lastAppended != 0 && (!Zxid.follows(zxid, lastAppended) || isAfterSnapshot(zxid))) {
             // Start a new file at a gap, because gap detection checks file boundaries.
             sync();

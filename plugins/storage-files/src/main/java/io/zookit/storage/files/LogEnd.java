@@ -22,7 +22,8 @@ import java.util.Arrays;
  */
 record LogEnd(long firstStray) {
     private static final int CHUNK_BYTES = 1 << 18;
-    private static final int SECTOR_BYTES = 512; private static final byte[] ZEROS = new byte[CHUNK_BYTES];
+    private static final int SECTOR_BYTES = 512;
+    private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
     /**
      * Inspects the end of a file.
@@ -47,12 +48,14 @@ record LogEnd(long firstStray) {
             }
             Search search = new Search(file, end, length, cursor.zxid());
             long entry = search.run(synced == 0);
-long lagEnd = synced + LogFormat.SYNCED_LAG_BYTES;
-if (synced != 0 && end > synced && length < lagEnd) {
-// The writer keeps at least that much room after the synced entries.
-throw damaged(path, end, problem + ", and the file was truncated to " + length + " bytes");
-}
-if (synced != 0 && end < lagEnd) { entry = entryAfterWrittenSectors(file, cursor, Math.min(length, lagEnd)); }
+            long lagEnd = synced + LogFormat.SYNCED_LAG_BYTES;
+            if (synced != 0 && end > synced && length < lagEnd) {
+                // The writer keeps at least that much room after the synced entries.
+                throw damaged(path, end, problem + ", and the file was truncated to " + length + " bytes");
+            }
+            if (synced != 0 && end < lagEnd) {
+                entry = entryAfterWrittenSectors(file, cursor, Math.min(length, lagEnd));
+            }
             if (entry >= 0) {
                 throw damaged(path, end, problem + ", but a valid entry follows at offset " + entry);
             }
@@ -71,13 +74,15 @@ if (synced != 0 && end < lagEnd) { entry = entryAfterWrittenSectors(file, cursor
         for (long at = cursor.offset(); at < entry; ) {
             byte[] rest = new byte[SECTOR_BYTES - (int) (at % SECTOR_BYTES)];
             file.read(ByteBuffer.wrap(rest), at);
-            if (Arrays.equals(rest, 0, rest.length, ZEROS, 0, rest.length)) { return -1; }
+            if (Arrays.equals(rest, 0, rest.length, ZEROS, 0, rest.length)) {
+                return -1;
+            }
             at += rest.length;
         }
         return entry;
     }
 
-/**
+    /**
      * Moves a cursor over corrupt data to the next valid entry, provided that no skipped transaction can be later than a
      * zxid. Returns whether it has moved.
      */

@@ -25,12 +25,13 @@ final class LogFileWriter implements AutoCloseable {
     private long end = LogFormat.HEADER_BYTES;
     private long syncedOffset;
 
-/** The file's length. Since Linux 6.13, querying it makes the next write change the inode, which an fsync may have to write too. */
-private long capacity = LogFormat.HEADER_BYTES;
+    /** The file's length. Since Linux 6.13, querying it makes the next write change the inode, which an fsync may have to write too. */
+    private long capacity = LogFormat.HEADER_BYTES;
 
     private LogFileWriter(DiskFile file, LogFile entry, LogOptions options, ServerClock clock) {
         this.file = file;
-        this.entry = entry; this.syncedOffset = entry.end();
+        this.entry = entry;
+        this.syncedOffset = entry.end();
         this.options = options;
         this.clock = clock;
     }
@@ -74,9 +75,10 @@ private long capacity = LogFormat.HEADER_BYTES;
      */
     void add(List<ByteBuffer> entries, long lastZxid) throws IOException {
         if (options.force() && end + length(entries) - syncedOffset > LogFormat.SYNCED_LAG_BYTES) {
-// Record in the header that all earlier data is synced. The next fsync makes both this field and the new
+            // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
             // entries durable.
-            file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT); syncedOffset = end;
+            file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+            syncedOffset = end;
         }
         write(entries);
         if (options.force()) {
@@ -86,7 +88,8 @@ private long capacity = LogFormat.HEADER_BYTES;
     }
 
     private void write(List<ByteBuffer> entries) throws IOException {
-        long count = length(entries); long before = capacity;
+        long count = length(entries);
+        long before = capacity;
         while (end + count + ROOM_BYTES_MIN > capacity) {
             capacity += options.growthBytes();
         }
@@ -101,7 +104,11 @@ private long capacity = LogFormat.HEADER_BYTES;
     }
 
     private static long length(List<ByteBuffer> entries) {
-        long bytes = 0; for (ByteBuffer part : entries) { bytes += part.remaining(); } return bytes;
+        long bytes = 0;
+        for (ByteBuffer part : entries) {
+            bytes += part.remaining();
+        }
+        return bytes;
     }
 
     private void force() throws IOException {
@@ -120,9 +127,9 @@ private long capacity = LogFormat.HEADER_BYTES;
             file.force();
         }
         // No entry is removed, so these changes may become durable in either order.
-file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
-file.truncate(end);
-file.force();
+        file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+        file.truncate(end);
+        file.force();
     }
 
     @Override

@@ -20,9 +20,9 @@ final class LogFormat {
     static final byte ENTRY_END = 0x42;
 
     /** How far the entries may extend beyond the synced offset, unless it is the start of the last batch. */
-static final int SYNCED_LAG_BYTES = 4096;
+    static final int SYNCED_LAG_BYTES = 4096;
 
-/** Size of the transaction header: session ID, cxid, zxid, time and type. */
+    /** Size of the transaction header: session ID, cxid, zxid, time and type. */
     static final int RECORD_BYTES_MIN = 32;
 
     private static final int MAGIC = 0x5A4B4C47;
@@ -49,8 +49,8 @@ static final int SYNCED_LAG_BYTES = 4096;
 
     /** Returns the zxid in the header of a record. */
     static long zxidOf(byte[] bytes, int offset, int length) {
-Check.state(length >= RECORD_BYTES_MIN, "a transaction must begin with a 32-byte header");
-return ByteBuffer.wrap(bytes).getLong(offset + ZXID_AT);
+        Check.state(length >= RECORD_BYTES_MIN, "a transaction must begin with a 32-byte header");
+        return ByteBuffer.wrap(bytes).getLong(offset + ZXID_AT);
     }
 
     static long zxidOf(ByteBuffer record) {
@@ -58,14 +58,14 @@ return ByteBuffer.wrap(bytes).getLong(offset + ZXID_AT);
     }
 
     static void putEntry(ByteBuffer into, byte[] bytes, int offset, int length) {
-putEntryHeader(into, bytes, offset, length);
-into.put(bytes, offset, length).put(ENTRY_END);
-}
+        putEntryHeader(into, bytes, offset, length);
+        into.put(bytes, offset, length).put(ENTRY_END);
+    }
 
-static void putEntryHeader(ByteBuffer into, byte[] bytes, int offset, int length) {
-Adler32 adler = new Adler32();
-adler.update(bytes, offset, length);
-into.putLong(adler.getValue()).putInt(length);
+    static void putEntryHeader(ByteBuffer into, byte[] bytes, int offset, int length) {
+        Adler32 adler = new Adler32();
+        adler.update(bytes, offset, length);
+        into.putLong(adler.getValue()).putInt(length);
     }
 
     static long checksum(ByteBuffer record) {

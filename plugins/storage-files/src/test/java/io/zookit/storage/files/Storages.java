@@ -1,10 +1,10 @@
 package io.zookit.storage.files;
 
-import java.nio.ByteBuffer;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.RealDisk;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** Makes storages on a simulated disk. */
@@ -41,5 +41,7 @@ final class Storages {
         return DATA.resolve(FilesStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, zxid));
     }
 
-static void putEntry(ByteBuffer into, byte[] record) { LogFormat.putEntry(into, record, 0, record.length); }
+    static void putEntry(ByteBuffer into, byte[] record) {
+        LogFormat.putEntry(into, record, 0, record.length);
+    }
 }

@@ -1,6 +1,7 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
 import io.zookit.spi.storage.StorageException;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ public final class LogFiles<F extends LogFiles.Metadata> {
 
     /**
      * Deletes the files that hold only records before a zxid, except for the newest. Starts with the oldest file, so
-     * that an interruption leaves no gap in the log; see {@link OldFiles#purge}.
+     * that an interruption leaves no gap in the log; see {@link PurgedFiles#deleteOld}.
      *
      * @throws StorageException if a file cannot be deleted
      */
@@ -101,7 +102,7 @@ public final class LogFiles<F extends LogFiles.Metadata> {
             F oldest;
             while ((oldest = takeOldestBefore(zxid)) != null) {
                 try {
-                    OldFiles.purge(disk, oldest.path(), files.size());
+                    PurgedFiles.deleteOld(disk, oldest.path(), files.size());
                 } catch (StorageException e) {
                     // Keep the file so that the next purge retries it. Skipping it would leave a gap in the log.
                     insert(0, oldest);

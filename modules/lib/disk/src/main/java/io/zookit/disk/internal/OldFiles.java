@@ -1,19 +1,13 @@
 package io.zookit.disk.internal;
 
-import io.zookit.disk.DiskCalls;
-import io.zookit.disk.DiskFailure;
-import io.zookit.disk.PurgedFiles;
 import io.zookit.spi.storage.SnapshotStore;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 
 /** The limits that keep thousands of old files, which are normal without purging, from slowing a storage down. */
 public final class OldFiles {
-    /** Up to this number of files, it is cheap to list a directory, read a header or sync the directory for each of them. */
+    /** Up to this number of files, it is cheap to list a directory or read a header for each of them. */
     public static final int FEW = 64;
 
     /** The default of {@code autopurge.snapRetainCount}. */
@@ -38,30 +32,6 @@ public final class OldFiles {
         }
         int following = Math.abs(Collections.binarySearch(firstZxids, purgeableZxid(snapshots)) + 1);
         return Math.max(0, following - FEW);
-    }
-
-    /**
-     * Deletes a file that no restart needs. The deletion is synced only if few files of its kind remain, because a sync takes
-     * much longer than a deletion. A power failure can therefore bring back any part of a large backlog, as in ZooKeeper. Readers
-     * detect the gaps between such files, and the next purge deletes them again.
-     */
-    public static void purge(DiskCalls disk, Path file, int remaining) {
-        if (remaining <= FEW) {
-            PurgedFiles.delete(disk, file);
-        } else {
-            deleteIfExists(disk, file);
-        }
-    }
-
-    /** Deletes a file without syncing its directory. */
-    public static void deleteIfExists(DiskCalls disk, Path file) {
-        try {
-            disk.delete(file);
-        } catch (NoSuchFileException purgedByAnother) {
-            // A server and a tool may purge concurrently.
-        } catch (IOException e) {
-            throw DiskFailure.of("delete", file, e);
-        }
     }
 
     /** Returns whether a part of a file name has 1 to 16 hexadecimal digits. A regular expression would dominate a listing. */

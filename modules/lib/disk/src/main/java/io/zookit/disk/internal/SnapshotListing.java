@@ -2,6 +2,7 @@ package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -111,9 +112,9 @@ public final class SnapshotListing {
         }
     }
 
-    /** Deletes the files of a snapshot. That is durable unless it belongs to {@linkplain OldFiles#purge a large backlog}. */
+    /** Deletes the files of a snapshot. That is durable unless it belongs to {@linkplain PurgedFiles#deleteOld a large backlog}. */
     public void delete(long zxid) {
-        paths(zxid).forEach(file -> OldFiles.purge(disk, file, countNewer(zxid)));
+        paths(zxid).forEach(file -> PurgedFiles.deleteOld(disk, file, countNewer(zxid)));
         forget(zxid);
     }
 
