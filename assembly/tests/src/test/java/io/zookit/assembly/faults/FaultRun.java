@@ -151,7 +151,7 @@ public final class FaultRun implements AutoCloseable {
             lines.add("plugin.storage=" + plan.storage());
             if (plan.software() == Software.BUILD && plan.storage().equals("mapdb")) {
                 lines.add("storage.mapdb.snapshotFormat="
-                        + (schedule.has(Option.BLOCK_SNAPSHOTS) ? "blocks" : "records"));
+                        + (schedule.has(Option.BLOCK_SNAPSHOTS) ? "table" : "records"));
             }
             if (plan.software() == Software.BUILD && schedule.timing() == Timing.CHECK) {
                 lines.add("repair.checkIntervalSeconds=1");

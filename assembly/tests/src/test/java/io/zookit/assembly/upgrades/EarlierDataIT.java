@@ -68,7 +68,7 @@ class EarlierDataIT {
         assertRecoversFrom("0x1c");
 
         FileTime written = Files.getLastModifiedTime(newest);
-        for (String format : List.of("records", "blocks")) {
+        for (String format : List.of("records", "table", "blocks")) {
             convert(format, data).expect(0, "converted " + newest);
             assertEquals(
                     format.equals("blocks"),

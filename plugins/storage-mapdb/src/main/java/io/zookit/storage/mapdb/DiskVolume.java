@@ -22,7 +22,7 @@ import org.mapdb.volume.Volume;
 final class DiskVolume extends Volume {
     private final Path path;
     private final DiskFile file;
-    private ByteBuffer tableNode = ByteBuffer.allocate(0);
+    private long knownLength; private ByteBuffer tableNode = ByteBuffer.allocate(0);
 
     private DiskVolume(Path path, DiskFile file) {
         this.path = path;
@@ -114,7 +114,8 @@ final class DiskVolume extends Volume {
         }
         requireRange(offset, length);
         if (tableNode.capacity() < length) {
-            tableNode = ByteBuffer.allocate(length);
+            // A direct buffer saves a copy of the large nodes of a snapshot.
+tableNode = length > SnapshotLayout.BLOCK_BYTES_MAX ? ByteBuffer.allocateDirect(SnapshotLayout.PAGE_BYTES) : ByteBuffer.allocate(length);
         }
         readInto(offset, tableNode.clear().limit(length));
         return new DataInput2.ByteBuffer(tableNode.flip(), 0);
@@ -126,7 +127,7 @@ final class DiskVolume extends Volume {
     }
 
     private void requireRange(long offset, int length) {
-        if (length < 0 || offset < 0 || offset > length() - length) {
+        if (offset > knownLength - length) { knownLength = length(); } if (length < 0 || offset < 0 || offset > knownLength - length) {
             throw new StorageException(path + " ends before offset " + (offset + length), null);
         }
     }

@@ -25,8 +25,8 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     private static final Setting SNAPSHOT_FORMAT = new Setting(
             SnapshotFormat.NAME,
             null,
-            "The format of new snapshots: records, which every release reads, or blocks, which is faster to write and"
-                    + " load. If unset, a data directory keeps its format, and a new one uses blocks unless the storage has a codec.");
+            "The format of new snapshots: table, blocks or records. Every release reads records, but the others are faster."
++ " If unset, a data directory keeps its format, and a new one uses table unless the storage has a codec.");
 
     private static final int SEGMENT_KILOBYTES_MIN = 4;
     private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;
@@ -68,7 +68,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
         SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());
         // A codec transforms single znodes, so it passes no blocks on.
-        SnapshotFormat preferred = context.storageCodecs().isEmpty() ? SnapshotFormat.BLOCKS : SnapshotFormat.RECORDS;
+        SnapshotFormat preferred = context.storageCodecs().isEmpty() ? SnapshotFormat.TABLE : SnapshotFormat.RECORDS;
         return new MapdbStorage(
                 disk,
                 context.dataDirectory(),
@@ -84,18 +84,18 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     }
 
     private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {
-        return switch (settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT)) {
+        String name = settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT); return switch (name) {
             case "" -> null;
             case "records" -> SnapshotFormat.RECORDS;
-            case "blocks" -> {
+            case "blocks", "table" -> {
                 if (!codecs.isEmpty()) {
                     throw settings.invalid(
                             SnapshotFormat.NAME,
                             "a storage with the codec " + codecs.get(0) + " cannot use this format. Remove the key");
                 }
-                yield SnapshotFormat.BLOCKS;
+                yield name.equals("table") ? SnapshotFormat.TABLE : SnapshotFormat.BLOCKS;
             }
-            default -> throw settings.invalid(SnapshotFormat.NAME, "expected records or blocks");
+            default -> throw settings.invalid(SnapshotFormat.NAME, "expected table, blocks or records");
         };
     }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. The
- * file has format 2 if the znodes arrive as blocks, and otherwise format 1. Not thread-safe.
+ * file has format 1 unless the znodes arrive as blocks. Not thread-safe.
  */
 final class SnapshotFileWriter implements SnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFileWriter.class);
@@ -38,7 +38,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private static final long FORCE_BYTES = 1L << 20;
 
     /**
-     * The same for format 2 while the snapshot is ahead of the log, which is idle while a leader sends its state.
+     * The same for tree blocks while the snapshot is ahead of the log, which is idle while a leader sends its state.
      * These fsyncs run in the background, so that the transfer continues.
      */
     private static final long FORCE_BYTES_AHEAD_OF_LOG = 8L << 20;
@@ -56,7 +56,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final CRC32C crcOfCrcs = new CRC32C();
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
     private final ByteBuffer block = ByteBuffer.allocate(SnapshotLayout.BLOCK_BYTES_MAX);
-    private final Map<List<Acl>, Integer> lists = new HashMap<>();
+    private final BlockSerializer serializer = new BlockSerializer(); private final Map<List<Acl>, Integer> lists = new HashMap<>();
 
     /** The sessions that arrived before the format of the file was known. */
     private final List<Session> earlySessions = new ArrayList<>();
@@ -69,7 +69,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private long sessions;
     private long nodes;
     private long unforcedBytes;
-    private boolean ended;
+    private boolean hasTreeBlocks; private boolean ended;
     private boolean isClosed;
 
     private record Session(long id, int timeoutMillis) {}
@@ -104,14 +104,12 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
     }
 
-    private SortedTableMap.Sink<Long, byte[]> useTable() {
-        if (table == null) {
-            Check.state(pages == null, "a snapshot cannot have both blocks and single znodes");
-            table = SortedTableMap.create(volume, Serializer.LONG, new BlockSerializer())
+    private SortedTableMap.Sink<Long, byte[]> useTable() { if (table == null) {
+            table = SortedTableMap.create(volume, Serializer.LONG, serializer)
                     .pageSize(SnapshotLayout.PAGE_BYTES)
                     .nodeSize(SnapshotLayout.BLOCKS_IN_NODE)
                     .createFromSink();
-            begin(SnapshotLayout.RECORDS_VERSION);
+            begin(hasTreeBlocks ? SnapshotLayout.TABLE_VERSION : SnapshotLayout.RECORDS_VERSION);
         }
         return table;
     }
@@ -126,22 +124,34 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     @Override
     public boolean acceptsBlocks() {
-        return format == SnapshotFormat.BLOCKS;
+        return format != SnapshotFormat.RECORDS;
     }
 
     @Override
     public void block(ByteBuffer znodes) {
-        Check.state(table == null && !ended, "the snapshot does not accept blocks, has single znodes, or has ended");
-        if (pages == null) {
-            begin(SnapshotLayout.BLOCKS_VERSION);
+        Check.state((hasTreeBlocks || table == null) && !ended, "the snapshot does not accept blocks, has single znodes, or has ended");
+        if (!hasTreeBlocks) {
+            hasTreeBlocks = true;
+            if (format == SnapshotFormat.TABLE) { useTable(); } else { begin(SnapshotLayout.BLOCKS_VERSION); }
             endRecords();
         }
-        endBlock(SnapshotLayout.TREE, znodes);
+        if (table == null) { endBlock(SnapshotLayout.TREE, znodes); } else { stream(znodes); }
+    }
+
+    private void stream(ByteBuffer znodes) {
+        if (block.remaining() < Integer.BYTES) { endBlock(SnapshotLayout.STREAM); }
+        block.putInt(znodes.remaining());
+        for (int at = znodes.position(); at < znodes.limit(); ) {
+            if (!block.hasRemaining()) { endBlock(SnapshotLayout.STREAM); }
+            int count = Math.min(znodes.limit() - at, block.remaining());
+            block.put(znodes.slice(at, count));
+            at += count;
+        }
     }
 
     @Override
     public void session(long id, int timeoutMillis) {
-        Check.state(nodes == 0 && pages == null && !ended, "sessions must be written before znodes");
+        Check.state(nodes == 0 && !hasTreeBlocks && !ended, "sessions must be written before znodes");
         if (table == null) {
             earlySessions.add(new Session(id, timeoutMillis));
         } else {
@@ -158,10 +168,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        Check.state(!ended, "the snapshot has already ended");
-        if (table == null) {
-            useTable();
-            LOG.info(
+        Check.state(!ended, "the snapshot has already ended"); Check.state(!hasTreeBlocks, "a snapshot cannot have both blocks and single znodes"); if (table == null) { useTable(); LOG.info(
                     "Writing {} as records instead of blocks: the snapshot comes from a leader"
                             + " or a storage wrapper that does not provide blocks",
                     target);
@@ -273,7 +280,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
         if (table != null) {
             try {
-                table.put((long) sequence, Arrays.copyOf(block.array(), block.limit()));
+                byte[] value = serializer.array(block.limit()); block.get(0, value); table.put((long) sequence, value);
             } catch (DBException | AssertionError e) {
                 throw new StorageException("cannot write " + volume.path() + ": " + e, e);
             }
@@ -291,7 +298,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private void syncIfDue() {
-        boolean isAheadOfLog = pages != null && zxid > loggedZxid.getAsLong();
+        boolean isAheadOfLog = hasTreeBlocks && zxid > loggedZxid.getAsLong();
         if (unforcedBytes >= (isAheadOfLog ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
             unforcedBytes = 0;
             if (isAheadOfLog) {
@@ -305,7 +312,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void end(@Nullable Long digest) {
         Check.state(!ended, "the snapshot has already ended");
-        Runnable finish = pages == null ? useTable()::create : pages::finish;
+        Runnable finish = pages == null ? useTable()::create : pages::finish; if (hasTreeBlocks && table != null) { endBlock(SnapshotLayout.STREAM); }
         endRecords();
         block.putLong(sessions).putLong(nodes).putInt(sequence).putInt((int) crcOfCrcs.getValue());
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 enum SnapshotFormat {
     RECORDS,
-    BLOCKS;
+    BLOCKS, TABLE;
 
     /** The name of the setting and of the stored value. */
     static final String NAME = "snapshotFormat";
@@ -27,7 +27,9 @@ enum SnapshotFormat {
     /** Returns the directory's format. Replaces a corrupt value with the format that every release reads. */
     static SnapshotFormat stored(ValueStore values, Consumer<String> repairs) {
         try {
-            return Arrays.equals(values.get(NAME), BLOCKS.bytes()) ? BLOCKS : RECORDS;
+            byte[] stored = values.get(NAME);
+for (SnapshotFormat format : values()) { if (Arrays.equals(stored, format.bytes())) { return format; } }
+return RECORDS;
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             values.put(NAME, RECORDS.bytes());
             repairs.accept(corrupt.getMessage() + "; new snapshots use the configured format, or else records");

@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * On-disk format of a snapshot: a sequence of checksummed blocks. Format 1 keeps them in a MapDB sorted table under the
- * keys 0, 1, 2, ... Format 2 keeps them in {@link SnapshotPages}, and has TREE blocks instead of ACL and NODE records.
+ * On-disk format of a snapshot: a sequence of checksummed blocks. Formats 1 and 3 keep them in a MapDB sorted table under
+ * the keys 0, 1, 2, ..., and format 2 in {@link SnapshotPages}. Instead of ACL and NODE records, format 2 has TREE blocks, and format 3
+ * has STREAM blocks. Earlier releases can read the header of each format, so they report its version instead of damage.
  * All integers are big-endian. A text is an int length in bytes followed by UTF-8.
  *
  * <pre>
@@ -18,6 +19,8 @@ import java.util.zip.CRC32C;
  *   PART       a fragment of a record that is too large for one block; more fragments follow
  *   LAST_PART  the last fragment
  *   TREE       one block of {@link io.zookit.wire.BlockEncoder}, of any length
+ *   STREAM     the next bytes of a sequence of: int length, one block of that encoder. They have about the maximum
+ *              size, so that they fill the pages of the table. A length is never split
  *   FOOTER     long sessions, long NODE records, int number of preceding blocks, int CRC32C of their crc fields,
  *              byte hasDigest, long digest
  *
@@ -31,14 +34,14 @@ import java.util.zip.CRC32C;
  */
 final class SnapshotLayout {
     static final int RECORDS_VERSION = 1;
-    static final int BLOCKS_VERSION = 2;
+    static final int BLOCKS_VERSION = 2; static final int TABLE_VERSION = 3;
 
     static final byte HEADER = 1;
     static final byte RECORDS = 2;
     static final byte PART = 3;
     static final byte LAST_PART = 4;
     static final byte FOOTER = 5;
-    static final byte TREE = 6;
+    static final byte TREE = 6; static final byte STREAM = 7;
 
     static final byte SESSION = 1;
     static final byte ACL = 2;

@@ -5,7 +5,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tck.CrashContract;
 import org.junit.jupiter.api.Tag;
 
-@Tag("slow")
+@Tag("full")
 final class BlockCrashTest extends CrashContract {
     @Override
     protected Storage newStorage(DiskCalls disk) {

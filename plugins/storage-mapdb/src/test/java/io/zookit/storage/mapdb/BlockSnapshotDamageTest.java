@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 final class BlockSnapshotDamageTest extends SnapshotDamageTest {
     @Override
-    boolean usesBlocks() {
-        return true;
+    SnapshotFormat format() { return SnapshotFormat.BLOCKS;
     }
 }

@@ -52,7 +52,7 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
         return new SimulatedDiskFixture(Storages::withBlocks);
     }
 
-    private record Sink(boolean acceptsBlocks, List<ByteBuffer> blocks) implements SnapshotSink {
+    record Sink(boolean acceptsBlocks, List<ByteBuffer> blocks) implements SnapshotSink {
         @Override
         public void session(long id, int timeoutMillis) {}
 

@@ -30,10 +30,9 @@ class SnapshotDamageTest {
     private static final Path FILE = Storages.snapshotFile(5);
 
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final MapdbStorage storage = Storages.withBlocks(disk);
+    private final MapdbStorage storage = Storages.with(disk, Storages.OPTIONS, format());
 
-    boolean usesBlocks() {
-        return false;
+    SnapshotFormat format() { return SnapshotFormat.RECORDS;
     }
 
     @BeforeEach
@@ -42,7 +41,7 @@ class SnapshotDamageTest {
         try (SnapshotWriter writer = storage.snapshots().write(5)) {
             writer.session(1, 4_000);
             BlockEncoder encoder = new BlockEncoder(0, writer::block);
-            BlockContent znodes = usesBlocks() ? encoder : writer::node;
+            BlockContent znodes = writer.acceptsBlocks() ? encoder : writer::node;
             PersistedStat stat = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
             Random random = new Random(5);
             for (int i = 0; i < 20; i++) {
@@ -51,7 +50,7 @@ class SnapshotDamageTest {
                 znodes.node("/" + i, ByteBuffer.wrap(data), Acl.OPEN_UNSAFE, stat);
             }
             znodes.node("/large", ByteBuffer.allocate(300_000).put(7, (byte) 1), Acl.READ_UNSAFE, stat);
-            if (usesBlocks()) {
+            if (writer.acceptsBlocks()) {
                 encoder.flush();
             }
             writer.end(3L);

@@ -41,7 +41,7 @@ public final class Storages {
                 Map<String, String> given = new TreeMap<>(Map.of("preAllocSize", Integer.toString(logKilobytes)));
                 if (provider.id().equals("mapdb")) {
                     Map<String, String> blocks = new TreeMap<>(given);
-                    blocks.put("snapshotFormat", "blocks");
+                    blocks.put("snapshotFormat", "table");
                     shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
                     given.put("snapshotFormat", "records");
                 }

@@ -52,7 +52,7 @@ public final class ConvertCommand extends ToolCommand {
     @Option(
             names = "--snapshot-format",
             paramLabel = "FORMAT",
-            description = "The snapshot format of a mapdb storage: records or blocks. Without TO, convert the snapshots"
+            description = "The snapshot format of a mapdb storage: table, blocks or records. Without TO, convert the snapshots"
                     + " of FROM in place and keep its log.")
     private @Nullable String format;
 
@@ -60,8 +60,8 @@ public final class ConvertCommand extends ToolCommand {
     public Integer call() throws IOException {
         ToolContext context = context();
         PrintWriter out = out();
-        if (format != null && !List.of("records", "blocks").contains(format)) {
-            throw new ToolException("--snapshot-format must be records or blocks, not " + format, ExitCodes.INVALID);
+        if (format != null && !List.of("table", "blocks", "records").contains(format)) {
+            throw new ToolException("--snapshot-format must be table, blocks or records, not " + format, ExitCodes.INVALID);
         }
         if (to == null && (format == null || setAside)) {
             throw invalid("Missing required parameter: 'TO'");
