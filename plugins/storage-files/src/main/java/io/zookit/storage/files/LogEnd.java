@@ -49,7 +49,9 @@ record LogEnd(long firstStray) {
             Search search = new Search(file, end, length, cursor.zxid());
             long entry = search.run(synced == 0);
             long lagEnd = synced + LogFormat.SYNCED_LAG_BYTES;
-            if (synced != 0 && end > synced && length < lagEnd) {
+            // An entry starts with four zeros.
+boolean wasLonger = end > synced || search.firstStray >= end + Integer.BYTES;
+if (synced != 0 && wasLonger && length < lagEnd) {
                 // The writer keeps at least that much room after the synced entries.
                 throw damaged(path, end, problem + ", and the file was truncated to " + length + " bytes");
             }

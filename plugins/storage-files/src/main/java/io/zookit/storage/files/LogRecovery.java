@@ -173,7 +173,8 @@ final class LogRecovery {
         try {
             file.force();
             if (end.isTorn() || (isOurs && length != cursor.offset())) {
-                cut(file, cursor.offset(), isOurs);
+                // A torn write must be gone before the synced offset advances, or it could look like a truncated file.
+cut(file, cursor.offset(), false); if (isOurs) { markSynced(file, cursor.offset()); }
             }
         } catch (IOException e) {
             throw DiskFailure.of("write", path, e);
@@ -191,14 +192,15 @@ final class LogRecovery {
      */
     static void cut(DiskFile file, long end, boolean updateSyncedOffset) throws IOException {
         if (updateSyncedOffset) {
-            file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
-            file.force();
+            markSynced(file, end);
         }
         file.truncate(end);
         file.force();
     }
 
-    static ByteBuffer syncedOffset(long offset) {
+    private static void markSynced(DiskFile file, long end) throws IOException { file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT); file.force(); }
+
+static ByteBuffer syncedOffset(long offset) {
         return ByteBuffer.allocate(Long.BYTES).putLong(offset).flip();
     }
 }
