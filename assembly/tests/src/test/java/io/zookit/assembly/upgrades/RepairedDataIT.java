@@ -37,7 +37,8 @@ class RepairedDataIT {
             ensemble.start(
                     1,
                     "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
-                    "storage.mapdb.snapshotFormat=blocks", "metricsProvider.httpHost=127.0.0.1",
+                    "storage.mapdb.snapshotFormat=blocks",
+                    "metricsProvider.httpHost=127.0.0.1",
                     "metricsProvider.httpPort=" + metricsPort);
             ensemble.start(2, "plugin.storage=files");
             ensemble.awaitAll();

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +18,17 @@ public final class ReadOnlyDisk implements DiskCalls {
     private static final int LISTINGS_MAX = 4;
 
     private final DiskCalls disk;
+    private final Map<Path, List<String>> listings = new ConcurrentHashMap<>();
+    private volatile boolean locked;
 
     /** @param disk the disk to read, on which a server may be writing */
     public ReadOnlyDisk(DiskCalls disk) {
         this.disk = underlying(disk);
+    }
+
+    /** Declares that no server is writing, so that each directory needs to be listed only once. */
+    void markLocked() {
+        locked = true;
     }
 
     /** Returns the disk that shows whether a directory really exists. */
@@ -29,14 +39,30 @@ public final class ReadOnlyDisk implements DiskCalls {
     @Override
     public DiskFile open(Path file, Access access) throws IOException {
         boolean creates = access == Access.CREATE || access == Access.CREATE_BLOCKS;
-        return new UnchangedFile(creates ? null : disk.open(file, Access.READ));
+        try {
+            return new UnchangedFile(creates ? null : disk.open(file, Access.READ));
+        } catch (NoSuchFileException missing) {
+            // A purge needs no lock.
+            listings.computeIfPresent(
+                    file.resolveSibling(""),
+                    (directory, names) -> names.contains(String.valueOf(file.getFileName())) ? null : names);
+            throw missing;
+        }
     }
 
     /** Repeats the listing until it is stable, because one that overlaps the creation of two files may show only the second. */
     @Override
     public List<String> list(Path directory) throws IOException {
         try {
+            List<String> known = listings.get(directory);
+            if (known != null) {
+                return new ArrayList<>(known);
+            }
             List<String> names = disk.list(directory);
+            if (locked) {
+                listings.put(directory, new ArrayList<>(names));
+                return names;
+            }
             for (int i = 1; i < LISTINGS_MAX; i++) {
                 List<String> again = disk.list(directory);
                 if (again.equals(names)) {

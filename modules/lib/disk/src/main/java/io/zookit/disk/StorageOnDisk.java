@@ -69,6 +69,9 @@ public abstract class StorageOnDisk implements Storage {
         Optional<Storage> view = readOnlyView();
         if (view.isPresent()) {
             directories.lock();
+            if (view.get() instanceof StorageOnDisk files && files.directories.disk() instanceof ReadOnlyDisk disk) {
+                disk.markLocked();
+            }
         }
         return view;
     }

@@ -50,8 +50,8 @@ record LogEnd(long firstStray) {
             long entry = search.run(synced == 0);
             long lagEnd = synced + LogFormat.SYNCED_LAG_BYTES;
             // An entry starts with four zeros.
-boolean wasLonger = end > synced || search.firstStray >= end + Integer.BYTES;
-if (synced != 0 && wasLonger && length < lagEnd) {
+            boolean wasLonger = end > synced || search.firstStray >= end + Integer.BYTES;
+            if (synced != 0 && wasLonger && length < lagEnd) {
                 // The writer keeps at least that much room after the synced entries.
                 throw damaged(path, end, problem + ", and the file was truncated to " + length + " bytes");
             }

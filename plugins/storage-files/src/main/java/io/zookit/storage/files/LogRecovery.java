@@ -174,7 +174,10 @@ final class LogRecovery {
             file.force();
             if (end.isTorn() || (isOurs && length != cursor.offset())) {
                 // A torn write must be gone before the synced offset advances, or it could look like a truncated file.
-cut(file, cursor.offset(), false); if (isOurs) { markSynced(file, cursor.offset()); }
+                cut(file, cursor.offset(), false);
+                if (isOurs) {
+                    markSynced(file, cursor.offset());
+                }
             }
         } catch (IOException e) {
             throw DiskFailure.of("write", path, e);
@@ -198,9 +201,12 @@ cut(file, cursor.offset(), false); if (isOurs) { markSynced(file, cursor.offset(
         file.force();
     }
 
-    private static void markSynced(DiskFile file, long end) throws IOException { file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT); file.force(); }
+    private static void markSynced(DiskFile file, long end) throws IOException {
+        file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+        file.force();
+    }
 
-static ByteBuffer syncedOffset(long offset) {
+    static ByteBuffer syncedOffset(long offset) {
         return ByteBuffer.allocate(Long.BYTES).putLong(offset).flip();
     }
 }

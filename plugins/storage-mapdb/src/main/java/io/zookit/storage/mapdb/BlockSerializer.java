@@ -1,9 +1,9 @@
 package io.zookit.storage.mapdb;
 
-import org.mapdb.DataOutput2;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import org.mapdb.DataInput2;
+import org.mapdb.DataOutput2;
 import org.mapdb.serializer.SerializerByteArray;
 
 /**
@@ -12,30 +12,31 @@ import org.mapdb.serializer.SerializerByteArray;
  * Not thread-safe.
  */
 final class BlockSerializer extends SerializerByteArray {
-/** MapDB holds the values of one table node, and reads the next node before it returns the last of them. */
-private final byte[][] arrays = new byte[SnapshotLayout.BLOCKS_IN_NODE + 1][0];
+    /** MapDB holds the values of one table node, and reads the next node before it returns the last of them. */
+    private final byte[][] arrays = new byte[SnapshotLayout.BLOCKS_IN_NODE + 1][0];
 
-private int next;
-private byte[] node = new byte[0];
+    private int next;
+    private byte[] node = new byte[0];
 
-/** Returns an array for a value, which stays valid until a table node of further values has been requested. */
-byte[] array(int length) {
-next = (next + 1) % arrays.length;
-if (arrays[next].length != length) { arrays[next] = new byte[length]; }
-return arrays[next];
-}
+    /** Returns an array for a value, which stays valid until a table node of further values has been requested. */
+    byte[] array(int length) {
+        next = (next + 1) % arrays.length;
+        if (arrays[next].length != length) {
+            arrays[next] = new byte[length];
+        }
+        return arrays[next];
+    }
 
-@Override
-public void valueArraySerialize(DataOutput2 out, Object values) throws IOException {
-// MapDB grows a new buffer for each node, and copies the result before the next call.
-if (out.pos == 0 && node.length > out.buf.length) {
-out.buf = node;
-out.sizeMask = -node.length;
-}
-super.valueArraySerialize(out, values);
-node = out.buf;
-}
-
+    @Override
+    public void valueArraySerialize(DataOutput2 out, Object values) throws IOException {
+        // MapDB grows a new buffer for each node, and copies the result before the next call.
+        if (out.pos == 0 && node.length > out.buf.length) {
+            out.buf = node;
+            out.sizeMask = -node.length;
+        }
+        super.valueArraySerialize(out, values);
+        node = out.buf;
+    }
 
     @Override
     public byte[][] valueArrayDeserialize(DataInput2 in, int size) throws IOException {

@@ -22,7 +22,8 @@ import org.mapdb.volume.Volume;
 final class DiskVolume extends Volume {
     private final Path path;
     private final DiskFile file;
-    private long knownLength; private ByteBuffer tableNode = ByteBuffer.allocate(0);
+    private long knownLength;
+    private ByteBuffer tableNode = ByteBuffer.allocate(0);
 
     private DiskVolume(Path path, DiskFile file) {
         this.path = path;
@@ -115,7 +116,9 @@ final class DiskVolume extends Volume {
         requireRange(offset, length);
         if (tableNode.capacity() < length) {
             // A direct buffer saves a copy of the large nodes of a snapshot.
-tableNode = length > SnapshotLayout.BLOCK_BYTES_MAX ? ByteBuffer.allocateDirect(SnapshotLayout.PAGE_BYTES) : ByteBuffer.allocate(length);
+            tableNode = length > SnapshotLayout.BLOCK_BYTES_MAX
+                    ? ByteBuffer.allocateDirect(SnapshotLayout.PAGE_BYTES)
+                    : ByteBuffer.allocate(length);
         }
         readInto(offset, tableNode.clear().limit(length));
         return new DataInput2.ByteBuffer(tableNode.flip(), 0);
@@ -127,7 +130,10 @@ tableNode = length > SnapshotLayout.BLOCK_BYTES_MAX ? ByteBuffer.allocateDirect(
     }
 
     private void requireRange(long offset, int length) {
-        if (offset > knownLength - length) { knownLength = length(); } if (length < 0 || offset < 0 || offset > knownLength - length) {
+        if (offset > knownLength - length) {
+            knownLength = length();
+        }
+        if (length < 0 || offset < 0 || offset > knownLength - length) {
             throw new StorageException(path + " ends before offset " + (offset + length), null);
         }
     }

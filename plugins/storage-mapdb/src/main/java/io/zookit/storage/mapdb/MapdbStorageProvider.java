@@ -26,7 +26,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             SnapshotFormat.NAME,
             null,
             "The format of new snapshots: table, blocks or records. Every release reads records, but the others are faster."
-+ " If unset, a data directory keeps its format, and a new one uses table unless the storage has a codec.");
+                    + " If unset, a data directory keeps its format, and a new one uses table unless the storage has a codec.");
 
     private static final int SEGMENT_KILOBYTES_MIN = 4;
     private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;
@@ -84,7 +84,8 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     }
 
     private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {
-        String name = settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT); return switch (name) {
+        String name = settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT);
+        return switch (name) {
             case "" -> null;
             case "records" -> SnapshotFormat.RECORDS;
             case "blocks", "table" -> {

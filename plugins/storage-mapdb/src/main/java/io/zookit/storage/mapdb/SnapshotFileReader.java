@@ -26,8 +26,8 @@ final class SnapshotFileReader {
     private int version = SnapshotLayout.RECORDS_VERSION;
     private int sequence;
 
-/** The tree block that is being read from STREAM blocks. It has no bytes remaining between two of them. */
-private ByteBuffer treeBlock = ByteBuffer.allocate(0);
+    /** The tree block that is being read from STREAM blocks. It has no bytes remaining between two of them. */
+    private ByteBuffer treeBlock = ByteBuffer.allocate(0);
 
     SnapshotFileReader(DiskVolume volume, long zxid, SnapshotSink sink) {
         this.volume = volume;
@@ -122,7 +122,9 @@ private ByteBuffer treeBlock = ByteBuffer.allocate(0);
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
         if (kind == SnapshotLayout.TREE && version == SnapshotLayout.BLOCKS_VERSION) {
             records.block(bytes);
-        } else if (kind == SnapshotLayout.STREAM && version == SnapshotLayout.TABLE_VERSION) { stream(bytes); } else {
+        } else if (kind == SnapshotLayout.STREAM && version == SnapshotLayout.TABLE_VERSION) {
+            stream(bytes);
+        } else {
             take(
                     kind,
                     bytes.hasArray()
@@ -152,21 +154,30 @@ private ByteBuffer treeBlock = ByteBuffer.allocate(0);
     }
 
     private void stream(ByteBuffer bytes) {
-while (bytes.hasRemaining()) {
-if (!treeBlock.hasRemaining()) { beginTreeBlock(bytes.remaining() < Integer.BYTES ? -1 : bytes.getInt()); }
-int count = Math.min(bytes.remaining(), treeBlock.remaining());
-treeBlock.put(bytes.slice(bytes.position(), count));
-bytes.position(bytes.position() + count);
-if (!treeBlock.hasRemaining()) { records.block(treeBlock.slice(0, treeBlock.limit())); }
-} }
+        while (bytes.hasRemaining()) {
+            if (!treeBlock.hasRemaining()) {
+                beginTreeBlock(bytes.remaining() < Integer.BYTES ? -1 : bytes.getInt());
+            }
+            int count = Math.min(bytes.remaining(), treeBlock.remaining());
+            treeBlock.put(bytes.slice(bytes.position(), count));
+            bytes.position(bytes.position() + count);
+            if (!treeBlock.hasRemaining()) {
+                records.block(treeBlock.slice(0, treeBlock.limit()));
+            }
+        }
+    }
 
-private void beginTreeBlock(int length) {
-if (length < 0 || (length > treeBlock.capacity() && length > volume.length())) { throw damaged("a tree block has the invalid length " + length); }
-if (length > treeBlock.capacity()) { treeBlock = ByteBuffer.allocate(length); }
-treeBlock.clear().limit(length);
-}
+    private void beginTreeBlock(int length) {
+        if (length < 0 || (length > treeBlock.capacity() && length > volume.length())) {
+            throw damaged("a tree block has the invalid length " + length);
+        }
+        if (length > treeBlock.capacity()) {
+            treeBlock = ByteBuffer.allocate(length);
+        }
+        treeBlock.clear().limit(length);
+    }
 
-private void addPart(ByteBuffer bytes) {
+    private void addPart(ByteBuffer bytes) {
         parts.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
     }
 
@@ -192,7 +203,8 @@ private void addPart(ByteBuffer bytes) {
         if ((found == SnapshotLayout.BLOCKS_VERSION) != (version == SnapshotLayout.BLOCKS_VERSION)) {
             throw damaged("the table header does not match snapshot format " + found);
         }
-        version = found; if (bytes.remaining() != Long.BYTES || bytes.getLong() != zxid) {
+        version = found;
+        if (bytes.remaining() != Long.BYTES || bytes.getLong() != zxid) {
             throw damaged("the snapshot's zxid does not match the file name");
         }
     }
@@ -213,7 +225,8 @@ private void addPart(ByteBuffer bytes) {
                 || expectedCrc != (int) crcOfCrcs.getValue()
                 || sessions != records.sessions()
                 || nodes != records.nodes()
-                || treeBlock.hasRemaining() || !parts.isEmpty()) {
+                || treeBlock.hasRemaining()
+                || !parts.isEmpty()) {
             throw damaged("the footer does not match the blocks, sessions or znodes that were read");
         }
         return new Footer(hasDigest ? digest : null);

@@ -56,7 +56,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final CRC32C crcOfCrcs = new CRC32C();
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
     private final ByteBuffer block = ByteBuffer.allocate(SnapshotLayout.BLOCK_BYTES_MAX);
-    private final BlockSerializer serializer = new BlockSerializer(); private final Map<List<Acl>, Integer> lists = new HashMap<>();
+    private final BlockSerializer serializer = new BlockSerializer();
+    private final Map<List<Acl>, Integer> lists = new HashMap<>();
 
     /** The sessions that arrived before the format of the file was known. */
     private final List<Session> earlySessions = new ArrayList<>();
@@ -69,7 +70,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private long sessions;
     private long nodes;
     private long unforcedBytes;
-    private boolean hasTreeBlocks; private boolean ended;
+    private boolean hasTreeBlocks;
+    private boolean ended;
     private boolean isClosed;
 
     private record Session(long id, int timeoutMillis) {}
@@ -104,7 +106,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
     }
 
-    private SortedTableMap.Sink<Long, byte[]> useTable() { if (table == null) {
+    private SortedTableMap.Sink<Long, byte[]> useTable() {
+        if (table == null) {
             table = SortedTableMap.create(volume, Serializer.LONG, serializer)
                     .pageSize(SnapshotLayout.PAGE_BYTES)
                     .nodeSize(SnapshotLayout.BLOCKS_IN_NODE)
@@ -129,20 +132,34 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     @Override
     public void block(ByteBuffer znodes) {
-        Check.state((hasTreeBlocks || table == null) && !ended, "the snapshot does not accept blocks, has single znodes, or has ended");
+        Check.state(
+                (hasTreeBlocks || table == null) && !ended,
+                "the snapshot does not accept blocks, has single znodes, or has ended");
         if (!hasTreeBlocks) {
             hasTreeBlocks = true;
-            if (format == SnapshotFormat.TABLE) { useTable(); } else { begin(SnapshotLayout.BLOCKS_VERSION); }
+            if (format == SnapshotFormat.TABLE) {
+                useTable();
+            } else {
+                begin(SnapshotLayout.BLOCKS_VERSION);
+            }
             endRecords();
         }
-        if (table == null) { endBlock(SnapshotLayout.TREE, znodes); } else { stream(znodes); }
+        if (table == null) {
+            endBlock(SnapshotLayout.TREE, znodes);
+        } else {
+            stream(znodes);
+        }
     }
 
     private void stream(ByteBuffer znodes) {
-        if (block.remaining() < Integer.BYTES) { endBlock(SnapshotLayout.STREAM); }
+        if (block.remaining() < Integer.BYTES) {
+            endBlock(SnapshotLayout.STREAM);
+        }
         block.putInt(znodes.remaining());
         for (int at = znodes.position(); at < znodes.limit(); ) {
-            if (!block.hasRemaining()) { endBlock(SnapshotLayout.STREAM); }
+            if (!block.hasRemaining()) {
+                endBlock(SnapshotLayout.STREAM);
+            }
             int count = Math.min(znodes.limit() - at, block.remaining());
             block.put(znodes.slice(at, count));
             at += count;
@@ -168,7 +185,11 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     @Override
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
-        Check.state(!ended, "the snapshot has already ended"); Check.state(!hasTreeBlocks, "a snapshot cannot have both blocks and single znodes"); if (table == null) { useTable(); LOG.info(
+        Check.state(!ended, "the snapshot has already ended");
+        Check.state(!hasTreeBlocks, "a snapshot cannot have both blocks and single znodes");
+        if (table == null) {
+            useTable();
+            LOG.info(
                     "Writing {} as records instead of blocks: the snapshot comes from a leader"
                             + " or a storage wrapper that does not provide blocks",
                     target);
@@ -280,7 +301,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
         if (table != null) {
             try {
-                byte[] value = serializer.array(block.limit()); block.get(0, value); table.put((long) sequence, value);
+                byte[] value = serializer.array(block.limit());
+                block.get(0, value);
+                table.put((long) sequence, value);
             } catch (DBException | AssertionError e) {
                 throw new StorageException("cannot write " + volume.path() + ": " + e, e);
             }
@@ -312,7 +335,10 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void end(@Nullable Long digest) {
         Check.state(!ended, "the snapshot has already ended");
-        Runnable finish = pages == null ? useTable()::create : pages::finish; if (hasTreeBlocks && table != null) { endBlock(SnapshotLayout.STREAM); }
+        Runnable finish = pages == null ? useTable()::create : pages::finish;
+        if (hasTreeBlocks && table != null) {
+            endBlock(SnapshotLayout.STREAM);
+        }
         endRecords();
         block.putLong(sessions).putLong(nodes).putInt(sequence).putInt((int) crcOfCrcs.getValue());
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);

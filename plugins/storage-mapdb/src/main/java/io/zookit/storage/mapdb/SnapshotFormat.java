@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
  */
 enum SnapshotFormat {
     RECORDS,
-    BLOCKS, TABLE;
+    BLOCKS,
+    TABLE;
 
     /** The name of the setting and of the stored value. */
     static final String NAME = "snapshotFormat";
@@ -28,8 +29,12 @@ enum SnapshotFormat {
     static SnapshotFormat stored(ValueStore values, Consumer<String> repairs) {
         try {
             byte[] stored = values.get(NAME);
-for (SnapshotFormat format : values()) { if (Arrays.equals(stored, format.bytes())) { return format; } }
-return RECORDS;
+            for (SnapshotFormat format : values()) {
+                if (Arrays.equals(stored, format.bytes())) {
+                    return format;
+                }
+            }
+            return RECORDS;
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             values.put(NAME, RECORDS.bytes());
             repairs.accept(corrupt.getMessage() + "; new snapshots use the configured format, or else records");

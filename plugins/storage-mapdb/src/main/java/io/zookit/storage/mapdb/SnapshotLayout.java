@@ -34,14 +34,16 @@ import java.util.zip.CRC32C;
  */
 final class SnapshotLayout {
     static final int RECORDS_VERSION = 1;
-    static final int BLOCKS_VERSION = 2; static final int TABLE_VERSION = 3;
+    static final int BLOCKS_VERSION = 2;
+    static final int TABLE_VERSION = 3;
 
     static final byte HEADER = 1;
     static final byte RECORDS = 2;
     static final byte PART = 3;
     static final byte LAST_PART = 4;
     static final byte FOOTER = 5;
-    static final byte TREE = 6; static final byte STREAM = 7;
+    static final byte TREE = 6;
+    static final byte STREAM = 7;
 
     static final byte SESSION = 1;
     static final byte ACL = 2;

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 final class BlockSnapshotDamageTest extends SnapshotDamageTest {
     @Override
-    SnapshotFormat format() { return SnapshotFormat.BLOCKS;
+    SnapshotFormat format() {
+        return SnapshotFormat.BLOCKS;
     }
 }

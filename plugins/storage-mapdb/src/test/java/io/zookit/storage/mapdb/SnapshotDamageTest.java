@@ -32,7 +32,8 @@ class SnapshotDamageTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final MapdbStorage storage = Storages.with(disk, Storages.OPTIONS, format());
 
-    SnapshotFormat format() { return SnapshotFormat.RECORDS;
+    SnapshotFormat format() {
+        return SnapshotFormat.RECORDS;
     }
 
     @BeforeEach

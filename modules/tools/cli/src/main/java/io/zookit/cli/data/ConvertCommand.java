@@ -52,8 +52,9 @@ public final class ConvertCommand extends ToolCommand {
     @Option(
             names = "--snapshot-format",
             paramLabel = "FORMAT",
-            description = "The snapshot format of a mapdb storage: table, blocks or records. Without TO, convert the snapshots"
-                    + " of FROM in place and keep its log.")
+            description =
+                    "The snapshot format of a mapdb storage: table, blocks or records. Without TO, convert the snapshots"
+                            + " of FROM in place and keep its log.")
     private @Nullable String format;
 
     @Override
@@ -61,7 +62,8 @@ public final class ConvertCommand extends ToolCommand {
         ToolContext context = context();
         PrintWriter out = out();
         if (format != null && !List.of("table", "blocks", "records").contains(format)) {
-            throw new ToolException("--snapshot-format must be table, blocks or records, not " + format, ExitCodes.INVALID);
+            throw new ToolException(
+                    "--snapshot-format must be table, blocks or records, not " + format, ExitCodes.INVALID);
         }
         if (to == null && (format == null || setAside)) {
             throw invalid("Missing required parameter: 'TO'");
