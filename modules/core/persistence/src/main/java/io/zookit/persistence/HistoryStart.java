@@ -43,32 +43,44 @@ final class HistoryStart {
             return timeOfFirstRecord(first);
         }
         Long base = before != null && Zxid.follows(first, before) ? before : snapshots.ceiling(first);
-        return base == null ? UNKNOWN : storage.snapshots().completedMillis(base);
+        if (base == null) {
+            return UNKNOWN;
+        }
+        // The server renews the time of a snapshot's file for as long as it is the newest, so the next log file may be
+        // earlier.
+        long completed = storage.snapshots().completedMillis(base);
+        long next = logFiles.stream()
+                .filter(zxid -> zxid > base)
+                .findFirst()
+                .map(this::timeOfFirstRecord)
+                .orElse(UNKNOWN);
+        return next == UNKNOWN ? completed : Math.min(completed, next);
     }
 
     private long timeOfFirstRecord(long zxid) {
         if (zxid != timedZxid || timedMillis == UNKNOWN) {
-            timedMillis = storage.archive().map(HistoryStart::timeOfFirstRecord).orElse(UNKNOWN);
+            timedMillis = storage.archive()
+                    .map(archive -> timeOfFirstRecord(archive, zxid))
+                    .orElse(UNKNOWN);
             timedZxid = zxid;
         }
         return timedMillis;
     }
 
-    private static long timeOfFirstRecord(StorageArchive archive) {
-        try (StorageArchive.SegmentReader reader =
-                archive.segments().stream().findFirst().flatMap(archive::read).orElse(null)) {
+    private static long timeOfFirstRecord(StorageArchive archive, long zxid) {
+        try (StorageArchive.SegmentReader reader = archive.segments().stream()
+                .filter(file -> file.firstZxid() >= zxid)
+                .findFirst()
+                .flatMap(archive::read)
+                .orElse(null)) {
             return reader != null && reader.next() ? timeOf(reader) : UNKNOWN;
+        } catch (StorageException unreadable) {
+            // The history begins later. Queries and zkTool.sh verify report the reason, and purging must continue.
+            return UNKNOWN;
         }
     }
 
     private static long timeOf(StorageArchive.SegmentReader reader) {
-        try {
-            return TxnCodec.read(JuteReader.skippingData(reader.record()))
-                    .header()
-                    .timeMillis();
-        } catch (StorageException undecodable) {
-            // The history begins later. Queries and zkTool.sh verify report the reason, and purging must continue.
-            return UNKNOWN;
-        }
+        return TxnCodec.read(JuteReader.skippingData(reader.record())).header().timeMillis();
     }
 }

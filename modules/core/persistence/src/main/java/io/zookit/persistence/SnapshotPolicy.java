@@ -46,6 +46,11 @@ public record SnapshotPolicy(
         return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE);
     }
 
+    /** Returns a copy of this policy that also takes a snapshot after a replay. */
+    public SnapshotPolicy withSnapshotAfterReplay() {
+        return new SnapshotPolicy(transactions, logBytes, outgrowsData, logBytesLimit, true);
+    }
+
     /** Returns a copy of this policy with a limit on the log size between snapshots; 0 or less means no limit. */
     public SnapshotPolicy withLogLimit(long bytes) {
         return new SnapshotPolicy(

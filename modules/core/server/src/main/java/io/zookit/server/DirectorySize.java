@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * owned by root, or files deleted during the walk.
  */
 final class DirectorySize extends SimpleFileVisitor<Path> {
+    private final Set<Object> counted = new HashSet<>();
     private long bytes;
 
     private DirectorySize() {}
@@ -28,7 +30,9 @@ final class DirectorySize extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
-        bytes += facts.isRegularFile() ? facts.size() : 0;
+        // The storage mapdb gives some log files a second name.
+        boolean isNew = facts.fileKey() == null || counted.add(facts.fileKey());
+        bytes += (facts.isRegularFile() && isNew) ? facts.size() : 0;
         return FileVisitResult.CONTINUE;
     }
 

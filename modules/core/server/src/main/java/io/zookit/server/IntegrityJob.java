@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the durable position of the log, and runs the {@link Scrubber} slowly enough that clients do not notice it. While a
- * member waits for its repair, reads its files again.
+ * Records the durable position of the log, renews the {@link NeededFiles}, and runs the {@link Scrubber} slowly enough that clients
+ * do not notice it. While a member waits for its repair, reads its files again.
  */
 final class IntegrityJob implements BackgroundJob.Task {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
@@ -47,6 +47,7 @@ final class IntegrityJob implements BackgroundJob.Task {
     private final Node node;
     private final ServerClock clock;
     private final Scrubber scrubber;
+    private final NeededFiles neededFiles;
     private final DirectorySite site;
     private final Consumer<StorageException> onDirectoryReplaced;
     private final Runnable onDamageGone;
@@ -83,6 +84,7 @@ final class IntegrityJob implements BackgroundJob.Task {
         this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         this.nextCheckMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
+        this.neededFiles = new NeededFiles(config);
     }
 
     @Override
@@ -101,6 +103,7 @@ final class IntegrityJob implements BackgroundJob.Task {
     @Override
     public long work() {
         saveIfDue();
+        renewFiles();
         if (!stopped && repair.state().awaitsRepair() && clock.monotonicMillis() >= nextRecheckMillis) {
             recheck();
         }
@@ -116,6 +119,12 @@ final class IntegrityJob implements BackgroundJob.Task {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
             repair.savePosition(node.isStandalone());
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
+        }
+    }
+
+    private void renewFiles() {
+        if (!stopped && !repair.state().awaitsRepair()) {
+            neededFiles.renewIfDue(repair.storage().log().lastZxid(), clock.wallMillis());
         }
     }
 
@@ -177,6 +186,7 @@ final class IntegrityJob implements BackgroundJob.Task {
         checkAborted();
         if (clock.monotonicMillis() >= sliceEndMillis) {
             saveIfDue();
+            renewFiles();
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             sliceEndMillis = clock.monotonicMillis() + SLICE_MILLIS;
         }

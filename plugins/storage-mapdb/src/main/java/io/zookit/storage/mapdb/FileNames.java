@@ -35,20 +35,33 @@ final class FileNames {
      * @throws StorageException if the directory cannot be read
      */
     static List<Long> zxids(DiskCalls disk, Path directory, String prefix) {
-        List<Long> zxids = new ArrayList<>();
         try {
-            for (String name : disk.list(directory)) {
-                if (name.startsWith(prefix)
-                        && name.length() == prefix.length() + DIGITS
-                        && OldFiles.isZxid(name, prefix.length(), name.length())
-                        && name.equals(name.toLowerCase(Locale.ROOT))) {
-                    zxids.add(HexFormat.fromHexDigitsToLong(name, prefix.length(), name.length()));
-                }
-            }
+            return zxids(disk.list(directory), prefix);
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }
+    }
+
+    /** Returns the zxids in the names with the given prefix, in ascending order. */
+    static List<Long> zxids(List<String> names, String prefix) {
+        List<Long> zxids = new ArrayList<>();
+        for (String name : names) {
+            long zxid = zxid(prefix, name);
+            if (zxid != -1) {
+                zxids.add(zxid);
+            }
+        }
         Collections.sort(zxids);
         return zxids;
+    }
+
+    /** Returns the zxid in a name with the given prefix, or -1 for any other name. */
+    static long zxid(String prefix, String name) {
+        return name.startsWith(prefix)
+                        && name.length() == prefix.length() + DIGITS
+                        && OldFiles.isZxid(name, prefix.length(), name.length())
+                        && name.equals(name.toLowerCase(Locale.ROOT))
+                ? HexFormat.fromHexDigitsToLong(name, prefix.length(), name.length())
+                : -1;
     }
 }

@@ -54,7 +54,15 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
         Settings settings = context.settings();
         // Without fsync no write waits for the disk, so going through the page cache is faster.
         boolean directIo = settings.flag(FORCE_SYNC.name()) && settings.flag(DIRECT_WRITES.name());
-        return create(context, new RealDisk(directIo));
+        DiskCalls disk = new RealDisk(directIo);
+        // Cleanup jobs that were written for Apache ZooKeeper search this directory.
+        if (context.logDirectory().endsWith("version-2")) {
+            disk = new NeededSegments(
+                    disk,
+                    context.dataDirectory().resolve(MapdbStorage.DIRECTORY),
+                    context.logDirectory().resolve(MapdbStorage.DIRECTORY));
+        }
+        return create(context, disk);
     }
 
     @Override

@@ -50,7 +50,10 @@ final class Storages {
 
     /** In a directory of the machine, with the thread that prepares log files; not open yet. */
     static Storage inDirectory(Path directory) {
-        DiskCalls disk = new RealDisk(true);
+        return inDirectory(directory, new RealDisk(true));
+    }
+
+    static Storage inDirectory(Path directory, DiskCalls disk) {
         long segmentBytes = 64 * 1024;
         return new MapdbStorage(
                 disk,

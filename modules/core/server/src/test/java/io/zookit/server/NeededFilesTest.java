@@ -1,0 +1,81 @@
+package io.zookit.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.config.Config;
+import io.zookit.model.Zxid;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NeededFilesTest {
+    private static final long MINUTE = 60_000;
+    private static final long START = 1_000_000 * MINUTE;
+    private static final List<String> NAMES = List.of(
+            "log.1", "log.8", "log.20", "snapshot.7", "snapshot.10", "value.membership", "acceptedEpoch", "notes");
+
+    @TempDir
+    Path directory;
+
+    private Path folder;
+
+    private NeededFiles start(String storage, String path) throws IOException {
+        folder = Files.createDirectories(directory.resolve(path));
+        for (String name : NAMES) {
+            Files.setLastModifiedTime(Files.createFile(folder.resolve(name)), FileTime.fromMillis(0));
+        }
+        Files.setLastModifiedTime(folder, FileTime.fromMillis(0));
+        NeededFiles files = new NeededFiles(Config.of(Map.of(
+                "dataDir", directory.toString(), "clientPort", "0", "plugin.storage", storage, "snapCount", "100")));
+        files.renewIfDue(0, START);
+        return files;
+    }
+
+    private long time(String name) {
+        return folder.resolve(name).toFile().lastModified();
+    }
+
+    private boolean renews(NeededFiles files, long zxid, int minutes) {
+        long before = time("snapshot.10");
+        files.renewIfDue(zxid, START + minutes * MINUTE);
+        return time("snapshot.10") > before;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"files,version-2", "mapdb,mapdb-1", "mapdb,version-2/mapdb-1", "encrypted+mapdb,encrypted+mapdb/mapdb-1"
+    })
+    void startupRenewsOnlyWhatARestartNeedsAndTheDataLast(String storage, String path) throws IOException {
+        start(storage, path);
+        assertEquals(
+                List.of("value.membership", "acceptedEpoch", "log.8", "log.20", "snapshot.10"),
+                NAMES.stream()
+                        .filter(name -> time(name) > START - MINUTE)
+                        .sorted(Comparator.comparing(this::time))
+                        .toList());
+        assertTrue(time(".") > START - MINUTE);
+    }
+
+    @Test
+    void theTimesAreRenewedWhenZooKeeperMayHaveTakenASnapshot() throws IOException {
+        NeededFiles files = start("files", "version-2");
+        assertEquals(
+                List.of(false, true, true),
+                List.of(renews(files, 49, 1), renews(files, 50, 2), renews(files, Zxid.of(1, 1), 3)));
+    }
+
+    @Test
+    void anIdleServerRenewsThemEveryHalfHour() throws IOException {
+        NeededFiles files = start("files", "version-2");
+        assertEquals(
+                List.of(false, true, false), List.of(renews(files, 0, 29), renews(files, 0, 30), renews(files, 0, 31)));
+    }
+}
