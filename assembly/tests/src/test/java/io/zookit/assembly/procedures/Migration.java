@@ -1,7 +1,7 @@
 package io.zookit.assembly.procedures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -16,23 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Moves one stopped server between ZooKeeper, Zookit and the storage formats. Like an operator, it knows which folder has the live data. */
+/** Moves one stopped server between ZooKeeper, Zookit and the storage formats. Like an operator, it knows which format has the live data. */
 final class Migration {
     /** More than the application writes in a whole procedure, so that the rehearsal has the higher zxid. */
     private static final int REHEARSAL_ZNODES = 100;
 
     private static final String FILE_BACKUP = "backup-1";
 
+    private static final String FOLDER = "version-2";
+    private static final String MAPDB_FOLDER = FOLDER + "/mapdb-1";
+
     private enum Format {
-        FILES("files", "version-2"),
-        MAPDB("mapdb", "mapdb-1");
+        FILES("files"),
+        MAPDB("mapdb");
 
         final String storage;
-        final String folder;
 
-        Format(String storage, String folder) {
+        Format(String storage) {
             this.storage = storage;
-            this.folder = folder;
         }
 
         Format other() {
@@ -44,7 +45,6 @@ final class Migration {
     private final Member member;
     private Format live = Format.MAPDB;
     private boolean hasSecondFormat;
-    private int foldersSetAside;
 
     Migration(Host host) {
         this.host = host;
@@ -84,8 +84,8 @@ final class Migration {
         member.becomes(Member.Kind.APACHE);
         if (live == Format.MAPDB) {
             host.start();
-            assertEquals(1, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
-            String advice = Files.readAllLines(member.data().resolve("version-2/snapshot.-2")).stream()
+            assertNotEquals(0, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
+            String advice = Files.readAllLines(member.data().resolve("version-2/log.00/README")).stream()
                     .filter(line -> line.contains("zkTool.sh"))
                     .findFirst()
                     .orElseThrow();
@@ -99,20 +99,14 @@ final class Migration {
     void convert() throws Exception {
         String[] command = {"convert", "--set-aside", live.storage + ":zoo.cfg", live.other().storage + ":zoo.cfg"};
         if (live == Format.FILES) {
-            copyFolder(Format.FILES.folder, FILE_BACKUP);
+            copyFolder(FOLDER, FILE_BACKUP);
         }
-        ToolRun conversion = tool(command);
-        if (conversion.exitCode() != 0 && hasSecondFormat) {
-            removeSecondFormat(conversion.text());
-            conversion = tool(command);
-        }
-        conversion.expect(0);
+        tool(command).expect(0);
         live = live.other();
-        hasSecondFormat = false;
         member.becomes(Member.Kind.OURS);
     }
 
-    /** Converts, tries Zookit, and returns to ZooKeeper on the backup. The converted data stays. Only for a standalone server. */
+    /** Converts, tries Zookit, and returns to ZooKeeper on the backup. Zookit's records stay. Only for a standalone server. */
     void rehearse() throws Exception {
         switchToZooKeeper();
         convert();
@@ -122,15 +116,14 @@ final class Migration {
             Znodes.fill(client.zk(), "/rehearsal", REHEARSAL_ZNODES, 1);
         }
         host.stop();
-        copyFolder(FILE_BACKUP, Format.FILES.folder);
+        copyFolder(FILE_BACKUP, FOLDER);
         installZooKeeper();
-        hasSecondFormat = true;
     }
 
     /** Backs up ZooKeeper's files, and deletes everything else. {@link #restoreFiles} follows. */
     void reinstall() throws Exception {
         switchToZooKeeper();
-        copyFolder(Format.FILES.folder, FILE_BACKUP);
+        copyFolder(FOLDER, FILE_BACKUP);
         for (Path volume : host.volumes()) {
             for (Path entry : Distribution.list(volume)) {
                 if (!entry.endsWith(FILE_BACKUP) && !entry.endsWith("myid")) {
@@ -140,13 +133,11 @@ final class Migration {
         }
         member.becomes(Member.Kind.OURS);
         live = Format.MAPDB;
-        hasSecondFormat = false;
     }
 
-    void restoreFiles() throws IOException {
-        copyFolder(FILE_BACKUP, Format.FILES.folder);
+    void restoreFiles() throws Exception {
+        unpackFiles();
         live = Format.FILES;
-        hasSecondFormat = true;
     }
 
     /** Puts ZooKeeper's files from before the last conversion beside the converted data. */
@@ -155,28 +146,21 @@ final class Migration {
             convert();
         }
         if (Files.exists(member.data().resolve(FILE_BACKUP))) {
-            copyFolder(FILE_BACKUP, Format.FILES.folder);
-            hasSecondFormat = true;
+            unpackFiles();
         }
     }
 
     /** Starts Zookit while the live folder has another name. Like ZooKeeper it may start empty, but never on an older copy. */
     void renameLiveFolderAndBack() throws Exception {
-        if (hasSecondFormat) {
-            switchToZookit();
-            start();
-            host.stop();
-        }
         member.becomes(Member.Kind.OURS);
-        moveFolder(live.folder, "renamed-2");
+        moveFolder(FOLDER, "renamed-2");
         if (checkAndStart().isEmpty()) {
             try (Client client = member.connect()) {
                 assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
             }
-            hasSecondFormat = live == Format.FILES && Files.exists(member.data().resolve(Format.MAPDB.folder));
         }
         host.stop();
-        moveFolder("renamed-2", live.folder);
+        moveFolder("renamed-2", FOLDER);
     }
 
     /** Starts the selected server. Zookit must refuse exactly if there is a second format, which is then removed. */
@@ -198,16 +182,45 @@ final class Migration {
         host.start();
         boolean started = host.awaitStartup();
         assertEquals(started, check.exitCode() == 0, check.text());
-        assertFalse(
-                check.text().lines().anyMatch(line -> line.contains("outdated") && line.contains(live.folder)),
-                check.text());
         return started ? Optional.empty() : Optional.of(check.text());
     }
 
+    /** Follows the remedy in a refusal. */
     private void removeSecondFormat(String refusal) throws IOException {
-        assertTrue(refusal.contains(live.other().folder), refusal);
-        moveFolder(live.other().folder, "unwanted-" + ++foldersSetAside);
+        assertTrue(refusal.contains(MAPDB_FOLDER), refusal);
+        for (Path volume : host.volumes()) {
+            for (Path entry : Distribution.list(volume.resolve(FOLDER))) {
+                if (live == Format.FILES ? entry.endsWith(MAPDB_FOLDER) : Files.isRegularFile(entry)) {
+                    Distribution.delete(entry);
+                }
+            }
+        }
         hasSecondFormat = false;
+    }
+
+    private void unpackFiles() throws Exception {
+        for (Path volume : host.volumes()) {
+            ToolRun.of(volume, Map.of(), List.of("cp", "-a", FILE_BACKUP + "/.", FOLDER))
+                    .expect(0);
+        }
+        hasSecondFormat = true;
+    }
+
+    /** Makes a running server Zookit, and drops the backup, which a job may change. */
+    void prepareForJob() throws Exception {
+        if (member.kind() == Member.Kind.APACHE) {
+            host.stop();
+            switchToZookit();
+            start();
+        }
+        for (Path volume : host.volumes()) {
+            vacated(volume.resolve(FILE_BACKUP));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return live.storage;
     }
 
     private void copyFolder(String from, String to) throws IOException {

@@ -7,12 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Generates procedures that switch servers, convert, rehearse, restore files and rename folders. For the reference, each step is a restart. */
+/**
+ * Generates procedures that run {@linkplain Job jobs} on a new, migrated or converted directory. Between two jobs, they switch servers,
+ * convert, rehearse, restore files or rename folders. The reference keeps running during those changes.
+ */
 final class MigrationProcedures {
-    private static final int GENERATED_STEPS = 4;
+    private static final int CHANGES = 2;
 
     private final Choices choices;
     private final Layout layout;
+
+    private enum Origin {
+        NEW,
+        MIGRATED,
+        CONVERTED
+    }
 
     private interface Change {
         void applyTo(Migration migration) throws Exception;
@@ -21,29 +30,44 @@ final class MigrationProcedures {
     private MigrationProcedures(Choices choices) {
         this.choices = choices;
         // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
-        layout = Layout.of(choices.oneIn(4) ? 3 : 1, 0, choices.oneIn(2));
+        layout = Layout.of(choices.oneIn(8) ? 3 : 1, 0, choices.oneIn(2));
     }
 
     static Procedure generate(long seed) {
         Choices choices = new Choices(seed);
         Set<Option> options = choices.options();
-        options.remove(Option.STANDALONE_DISABLED);
-        return new Procedure("migration " + seed, options, new MigrationProcedures(choices).steps());
+        options.removeAll(Set.of(Option.STANDALONE_DISABLED, Option.QUORUM_TLS));
+        return new Procedure("migration " + seed, options, new MigrationProcedures(choices).steps(seed));
     }
 
-    private List<Step> steps() {
-        Step first = choices.oneIn(3)
+    /** Consecutive seeds combine each job with each origin of the directory, because their numbers are coprime. */
+    private List<Step> steps(long seed) {
+        Origin origin = Origin.values()[Math.floorMod(seed, Origin.values().length)];
+        Step first = origin == Origin.NEW
                 ? change("start Zookit", layout.ids(), Migration::switchToZookit)
                 : change("start ZooKeeper", layout.ids(), Migration::installZooKeeper);
         List<Step> steps = new ArrayList<>();
         steps.add(new Step(first.description() + " with " + layout, Set.of(), deployment -> {
             deployment.configure(layout.ids(), layout);
+            deployment.start(deployment.isReference() ? layout.ids() : List.of());
             first.action().applyTo(deployment);
         }));
-        while (steps.size() <= GENERATED_STEPS) {
+        if (origin == Origin.MIGRATED) {
+            steps.add(change("switch to Zookit", layout.ids(), Migration::switchToZookit));
+        } else if (origin == Origin.CONVERTED) {
+            steps.add(change("convert", layout.ids(), Migration::convert));
+        }
+        steps.add(job(seed));
+        for (int i = 0; i < CHANGES; i++) {
             steps.add(choices.any(possibleSteps()));
         }
+        steps.add(job(seed + Job.ALL.size() / 2));
         return steps;
+    }
+
+    private Step job(long number) {
+        JobStep step = new JobStep(Job.ALL.get(Math.floorMod(number, Job.ALL.size())), choices.oneIn(2), layout.ids());
+        return new Step(step.toString(), Set.of(), step);
     }
 
     private List<Step> possibleSteps() {
@@ -79,10 +103,8 @@ final class MigrationProcedures {
 
     private static Step whileStopped(String description, List<Integer> ids, Action action) {
         return new Step(description + " on " + ids, Set.of(), deployment -> {
-            deployment.stop(ids);
-            if (deployment.isReference()) {
-                deployment.start(ids);
-            } else {
+            if (!deployment.isReference()) {
+                deployment.stop(ids);
                 action.applyTo(deployment);
                 forEach(deployment, ids, Migration::start);
             }

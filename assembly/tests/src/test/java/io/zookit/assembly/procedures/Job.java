@@ -1,0 +1,78 @@
+package io.zookit.assembly.procedures;
+
+import java.util.List;
+
+/**
+ * An operator's shell commands, which know nothing of Zookit. They run for each volume, with its path in {@code $DIR} and an empty
+ * directory in {@code $SAVED}.
+ *
+ * @param prepare saves the data, or runs before the restart that precedes a purge
+ * @param change restores or deletes files
+ */
+record Job(Kind kind, String prepare, String change) {
+    enum Kind {
+        /** Replaces the data with a backup. */
+        RESTORE,
+        /** Restores only some files, or leaves newer ones. */
+        INEXACT_RESTORE,
+        RESET,
+        /** Runs beside the server, which is killed right afterwards. */
+        PURGE,
+        /** Affects one server. */
+        LOSS_OF_DATA_DIR,
+        LOSS_OF_LOG_DIR
+    }
+
+    private static final String A_MONTH_PASSES = "find $DIR -exec touch -d '30 days ago' {} +";
+    private static final String EMPTY_THE_VOLUME = "find $DIR -mindepth 1 ! -name myid -delete";
+    private static final String ARCHIVE = "tar -C $DIR -cf $SAVED/data.tar version-2";
+    private static final String UNPACK = "tar -C $DIR -xf $SAVED/data.tar";
+    private static final String DATA_FILES = "\\( -name 'log.*' -o -name 'snapshot.*' \\)";
+    private static final String OLDEST_FIRST = "-printf '%T@ %p\\n' | sort -n | cut -d' ' -f2-";
+
+    static final List<Job> ALL = List.of(
+            new Job(Kind.RESTORE, ARCHIVE, "rm -rf $DIR/version-2; " + UNPACK),
+            new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -type f -mtime +7 -delete"),
+            new Job(
+                    Kind.PURGE,
+                    "",
+                    "for name in log snapshot; do find $DIR/version-2 -type f -name \"$name.*\" " + OLDEST_FIRST
+                            + " | head -n -3 | xargs rm -f; done"),
+            new Job(Kind.RESET, "", "rm -rf $DIR/version-2"),
+            new Job(Kind.LOSS_OF_DATA_DIR, "", EMPTY_THE_VOLUME),
+            new Job(Kind.RESTORE, "rsync -a $DIR/version-2/ $SAVED/", "rsync -a -c --delete $SAVED/ $DIR/version-2/"),
+            new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -mtime +7 -prune -exec rm -rf {} +"),
+            new Job(Kind.LOSS_OF_LOG_DIR, "", EMPTY_THE_VOLUME),
+            new Job(Kind.INEXACT_RESTORE, ARCHIVE, UNPACK),
+            new Job(
+                    Kind.RESTORE,
+                    "cp -r $DIR/version-2 $SAVED",
+                    "mv $DIR/version-2 $SAVED/old; mv $SAVED/version-2 $DIR"),
+            new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR " + DATA_FILES + " -mtime +7 -delete"),
+            new Job(Kind.RESET, "", "rm -rf $DIR/version-2/*"),
+            new Job(Kind.RESTORE, ARCHIVE, EMPTY_THE_VOLUME + "; " + UNPACK),
+            new Job(
+                    Kind.PURGE,
+                    "",
+                    "find $DIR/version-2 -type f " + DATA_FILES + " " + OLDEST_FIRST + " | head -n -6 | xargs rm -f"),
+            new Job(Kind.LOSS_OF_DATA_DIR, "", "find $DIR/version-2 -name 'snapshot.*' -delete"),
+            new Job(Kind.RESTORE, "tar -C $DIR -cf $SAVED/data.tar .", "rm -rf $DIR; mkdir $DIR; " + UNPACK),
+            new Job(Kind.RESET, "", "mv $DIR/version-2 $DIR/version-2.bak"),
+            new Job(Kind.PURGE, "", "cd $DIR/version-2; ls -t | tail -n +11 | xargs rm -rf"),
+            new Job(
+                    Kind.INEXACT_RESTORE,
+                    "cp $(ls -d $DIR/version-2/* | grep -E '/(log|snapshot)[.]|Epoch$') $SAVED",
+                    "rm -rf $DIR/version-2/*; cp $SAVED/* $DIR/version-2"),
+            new Job(Kind.RESTORE, "rsync -a $DIR/ $SAVED/", "rsync -a -c --delete $SAVED/ $DIR/"),
+            new Job(Kind.RESET, "", "find $DIR/version-2 -type f -delete"),
+            new Job(Kind.LOSS_OF_LOG_DIR, "", "find $DIR/version-2 -type f -name 'log.*' -delete"),
+            new Job(
+                    Kind.PURGE,
+                    "",
+                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"));
+
+    @Override
+    public String toString() {
+        return prepare.isEmpty() ? change : prepare + " ... " + change;
+    }
+}

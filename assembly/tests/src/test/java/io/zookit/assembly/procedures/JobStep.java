@@ -1,0 +1,238 @@
+package io.zookit.assembly.procedures;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.procedures.Job.Kind;
+import io.zookit.assembly.procedures.JobWrites.Tree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Runs a {@link Job} on ZooKeeper and later on Zookit, and compares the trees that they serve after a restart. If data is missing then, it
+ * is put back, so that the procedure can continue.
+ */
+final class JobStep implements Procedure.Action {
+    /** How long members may take to serve before they count as refusing. */
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+
+    private final Job job;
+    private final boolean busy;
+    private final List<Integer> ids;
+    private Outcome reference;
+
+    /** @param trees one for each server that serves */
+    private record Outcome(boolean commandsSucceeded, List<Tree> trees) {}
+
+    /** @param busy whether a client writes during a backup or purge. For other jobs, the servers are killed instead of stopped */
+    JobStep(Job job, boolean busy, List<Integer> ids) {
+        this.job = job;
+        this.busy = busy;
+        this.ids = ids;
+    }
+
+    @Override
+    public void applyTo(Deployment deployment) throws Exception {
+        Outcome outcome = new Run(deployment).run();
+        if (deployment.isReference()) {
+            reference = outcome;
+        } else {
+            String report = this + " in " + deployment.migration(ids.get(0)) + ": ZooKeeper " + reference + ", Zookit "
+                    + outcome;
+            System.out.println(report);
+            assertTrue(isAcceptable(outcome), report);
+        }
+        if (!isAsIntended(outcome) || !(job.kind() == Kind.PURGE || job.kind() == Kind.RESTORE)) {
+            deployment.stopAll();
+            for (int id : ids) {
+                deployment.host(id).restore();
+            }
+            deployment.start(ids);
+        }
+    }
+
+    private Tree intended() {
+        return switch (job.kind()) {
+            case RESTORE, INEXACT_RESTORE -> Tree.BACKUP;
+            case RESET -> Tree.EMPTY;
+            case PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
+        };
+    }
+
+    private boolean isAsIntended(Outcome outcome) {
+        return outcome.trees().equals(Collections.nCopies(ids.size(), intended()));
+    }
+
+    /** The usual jobs must work. After the others a server may refuse, but it serves no other tree than the intended one or ZooKeeper's. */
+    private boolean isAcceptable(Outcome outcome) {
+        if (job.kind() == Kind.PURGE
+                || (isAsIntended(reference) && (job.kind() == Kind.RESET || (job.kind() == Kind.RESTORE && !busy)))) {
+            return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
+        }
+        // After a loss, the times of the snapshots decide how much remains.
+        return outcome.trees().stream()
+                .allMatch(tree -> tree == intended()
+                        || (tree != Tree.PARTIAL && reference.trees().contains(tree))
+                        || (tree == Tree.OLDER && reference.trees().contains(Tree.EMPTY)));
+    }
+
+    @Override
+    public String toString() {
+        return (busy ? "busy: " : "idle: ") + job;
+    }
+
+    private final class Run {
+        private final Deployment deployment;
+        private final List<Member> members;
+        private final JobWrites writes;
+
+        Run(Deployment deployment) throws Exception {
+            this.deployment = deployment;
+            members = ids.stream().map(id -> deployment.host(id).member()).toList();
+            for (int id : deployment.isReference() ? List.<Integer>of() : ids) {
+                deployment.migration(id).prepareForJob();
+            }
+            awaitAll();
+            for (Path volume : volumes()) {
+                Distribution.delete(Files.createDirectories(saved(volume)));
+            }
+            writes = new JobWrites(members.get(0));
+        }
+
+        Outcome run() throws Exception {
+            writes.writeBatch();
+            return switch (job.kind()) {
+                case PURGE -> purge();
+                case RESTORE, INEXACT_RESTORE -> backUpAndRestore();
+                case RESET, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> changeWhileStopped();
+            };
+        }
+
+        private Outcome purge() throws Exception {
+            if (!job.prepare().isEmpty()) {
+                assertTrue(whileStopped(job.prepare()));
+                if (busy) {
+                    writes.writeBatch();
+                }
+            }
+            if (deployment.isReference()) {
+                keepCopies();
+            }
+            boolean succeeded = busy ? writes.writeDuring(() -> shell(job.change())) : shell(job.change());
+            kill();
+            return startAndRead(succeeded);
+        }
+
+        private Outcome backUpAndRestore() throws Exception {
+            writes.backupStarts();
+            boolean saved = busy ? writes.writeDuring(() -> shell(job.prepare())) : whileStopped(job.prepare());
+            // Operators ignore the complaint that files have changed during a complete copy.
+            if (!saved && !(busy && job.kind() == Kind.RESTORE)) {
+                deployment.stopAll();
+                keepCopies();
+                return new Outcome(false, List.of());
+            }
+            writes.writeBatch();
+            return changeWhileStopped();
+        }
+
+        private Outcome changeWhileStopped() throws Exception {
+            if (busy) {
+                kill();
+            }
+            deployment.stopAll();
+            keepCopies();
+            return startAndRead(shell(job.change()));
+        }
+
+        private boolean whileStopped(String commands) throws Exception {
+            deployment.stopAll();
+            boolean succeeded = shell(commands);
+            deployment.start(ids);
+            awaitAll();
+            return succeeded;
+        }
+
+        private void awaitAll() throws Exception {
+            Waiting.until(
+                    Running.PATIENCE,
+                    () -> members.stream().noneMatch(member -> member.mode().isEmpty()),
+                    deployment::logs);
+        }
+
+        private void kill() throws InterruptedException {
+            for (int id : ids) {
+                deployment.host(id).kill();
+            }
+        }
+
+        private void keepCopies() throws Exception {
+            for (int id : ids) {
+                deployment.host(id).backUp();
+            }
+        }
+
+        private Outcome startAndRead(boolean succeeded) throws Exception {
+            deployment.start(ids);
+            Waiting.within(
+                    STARTUP_TIMEOUT,
+                    () -> 2 * deployment.running().size() <= ids.size()
+                            || members.stream()
+                                    .noneMatch(member ->
+                                            member.lives() && member.mode().isEmpty()));
+            List<Tree> trees = new ArrayList<>();
+            for (Member member : members) {
+                if (!member.mode().isEmpty()) {
+                    trees.add(writes.treeOf(member));
+                }
+            }
+            assertTrue(
+                    trees.size() == ids.size()
+                            || deployment.isReference()
+                            || members.stream()
+                                    .anyMatch(member -> !member.lives()
+                                            || member.process().text().contains("ERROR")),
+                    "a server that does not serve exits or logs an error");
+            return new Outcome(succeeded, trees);
+        }
+
+        private List<Path> volumes() {
+            List<Path> ofLast = deployment.host(ids.get(ids.size() - 1)).volumes();
+            return switch (job.kind()) {
+                case LOSS_OF_DATA_DIR -> List.of(ofLast.get(0));
+                case LOSS_OF_LOG_DIR -> List.of(ofLast.get(ofLast.size() - 1));
+                default ->
+                    ids.stream()
+                            .flatMap(id -> deployment.host(id).volumes().stream())
+                            .toList();
+            };
+        }
+
+        private static Path saved(Path volume) {
+            return volume.resolveSibling("saved-" + volume.getFileName());
+        }
+
+        private boolean shell(String commands) throws Exception {
+            boolean succeeded = true;
+            for (Path volume : volumes()) {
+                Path saved = Files.createDirectories(saved(volume));
+                ToolRun run = ToolRun.of(
+                        saved,
+                        Map.of("DIR", volume.toString(), "SAVED", saved.toString()),
+                        List.of("sh", "-euc", commands));
+                System.out.print(run.text());
+                succeeded &= run.exitCode() == 0;
+            }
+            return succeeded;
+        }
+    }
+}
