@@ -110,7 +110,7 @@ final class BasicKeys {
             prefixed("emulate353TTLNodes", SWITCH, false, "Reads TTL znodes in the format of ZooKeeper 3.5.3.")
                     .without(
                             "only the format of 3.5.4 and later is supported. TTL znodes that ZooKeeper 3.5.3 created are"
-                                    + " deleted like the ephemeral znodes of an expired session; create them again before you migrate"),
+                                    + " deleted like the ephemeral znodes of an expired session, unless they have children; create them again before you migrate"),
             prefixed(
                     "enforceQuota",
                     SWITCH,
