@@ -42,6 +42,7 @@ class CodeRulesTest {
     private static final Set<String> MAINS = Set.of(
             "io.zookit.server.Main",
             "io.zookit.server.FoldersMain",
+            "io.zookit.server.distribution.PluginConfigMain",
             "io.zookit.cli.Main",
             "io.zookit.cli.assembly.Main",
             "io.zookit.gateway.Main",
