@@ -153,6 +153,11 @@ public final class BlockingClient {
         return read(() -> client.getTogether(paths));
     }
 
+    /** See {@link Client#childrenTogether}. */
+    public List<Optional<List<String>>> childrenTogether(List<String> paths) {
+        return read(() -> client.childrenTogether(paths));
+    }
+
     /** Applies several changes atomically, in one transaction. */
     public List<Change.Result> multi(List<Change> changes) {
         return await(client.multi(changes));

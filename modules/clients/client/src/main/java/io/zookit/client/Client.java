@@ -486,9 +486,20 @@ public final class Client implements AutoCloseable {
 
     /** Reads the data of several znodes atomically ({@code multiRead}). */
     public CompletableFuture<DataTogether> getTogether(List<String> paths) {
-        byte[] body = MultiRequests.get(paths.stream().map(sender::toServer).toList());
+        byte[] body = MultiRequests.reads(
+                OpCode.GET_DATA, paths.stream().map(sender::toServer).toList());
         Call<List<DataTogether.Part>> call = sender.call(OpCode.MULTI_READ, "", body, MultiRequests::dataParts);
         return sender.send(call).thenApply(parts -> new DataTogether(call.zxid, List.copyOf(parts)));
+    }
+
+    /**
+     * Lists the children of several znodes atomically ({@code multiRead}). Returns one result per path, which is empty if
+     * the znode does not exist. Any other error fails the whole request.
+     */
+    public CompletableFuture<List<Optional<List<String>>>> childrenTogether(List<String> paths) {
+        byte[] body = MultiRequests.reads(
+                OpCode.GET_CHILDREN, paths.stream().map(sender::toServer).toList());
+        return sender.send(OpCode.MULTI_READ, "", body, MultiRequests::childrenParts);
     }
 
     /**

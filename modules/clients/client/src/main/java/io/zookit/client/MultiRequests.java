@@ -7,6 +7,7 @@ import io.zookit.wire.RequestEncoder;
 import io.zookit.wire.WireFormatException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class MultiRequests {
     private MultiRequests() {}
 
-    static byte[] get(List<String> serverPaths) {
+    static byte[] reads(OpCode operation, List<String> serverPaths) {
         RequestEncoder.Multi multi = new RequestEncoder.Multi();
-        serverPaths.forEach(path -> multi.add(OpCode.GET_DATA, RequestEncoder.pathWithoutWatch(path)));
+        serverPaths.forEach(path -> multi.add(operation, RequestEncoder.pathWithoutWatch(path)));
         return multi.finish();
     }
 
@@ -41,7 +42,26 @@ final class MultiRequests {
     }
 
     static List<DataTogether.Part> dataParts(JuteReader response) {
-        List<DataTogether.Part> parts = new ArrayList<>();
+        return parts(response, OpCode.GET_DATA, Responses::data, DataTogether.Part::new);
+    }
+
+    /** Decodes the children of each znode, which are empty if it does not exist. Throws for any other error. */
+    static List<Optional<List<String>>> childrenParts(JuteReader response) {
+        return parts(response, OpCode.GET_CHILDREN, JuteReader::readStrings, (code, names) -> {
+            if (code != ErrorCode.OK && code != ErrorCode.NO_NODE) {
+                throw new ClientException(code, "", false, ClientException.messageOf(code, ""));
+            }
+            return Optional.ofNullable(names);
+        });
+    }
+
+    private interface PartFactory<V, P> {
+        P of(ErrorCode code, @Nullable V value);
+    }
+
+    private static <V, P> List<P> parts(
+            JuteReader response, OpCode operation, Function<JuteReader, V> body, PartFactory<V, P> part) {
+        List<P> parts = new ArrayList<>();
         while (true) {
             int type = response.readInt();
             boolean done = response.readBoolean();
@@ -49,14 +69,14 @@ final class MultiRequests {
             if (done) {
                 return parts;
             } else if (type == OpCode.ERROR.code()) {
-                parts.add(new DataTogether.Part(ClientSession.codeOf(response.readInt()), null));
-            } else if (type != OpCode.GET_DATA.code()) {
+                parts.add(part.of(ClientSession.codeOf(response.readInt()), null));
+            } else if (type != operation.code()) {
                 throw new WireFormatException("a multiRead was answered with a result of type " + type);
             } else if (error != ErrorCode.OK.code()) {
                 // ClickHouse Keeper reports a failed read with an error code in the header and no body.
-                parts.add(new DataTogether.Part(ClientSession.codeOf(error), null));
+                parts.add(part.of(ClientSession.codeOf(error), null));
             } else {
-                parts.add(new DataTogether.Part(ErrorCode.OK, Responses.data(response)));
+                parts.add(part.of(ErrorCode.OK, body.apply(response)));
             }
         }
     }

@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * session, in which only one consumer at a time may attempt it. Neither form uses any of a byte quota.
  */
 final class Claim {
+    static final String NAME = "claim";
+
     /** The claims of one session that have no marker, by path, from before their creation until after their deletion. */
     private static final class Unmarked {
         final Map<String, Claim> claims = new ConcurrentHashMap<>();
@@ -47,7 +49,7 @@ final class Claim {
     }
 
     static String pathOf(String item) {
-        return ZnodePath.child(item, "claim");
+        return ZnodePath.child(item, NAME);
     }
 
     /** Creates the claim and returns its fencing token, or empty if another consumer was first. */

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 record ItemListing(Queue<String> names, long zxid, int missesMax) {
     private static final int MISSES_MIN = 16;
-    /** About this many listed names cost as much as probing one item. */
-    private static final int NAMES_PER_MISS = 100;
+    /** About this many listed names cost as much as probing one item in a batch. */
+    private static final int NAMES_PER_MISS = 4;
 
     static ItemListing empty() {
         return new ItemListing(new ConcurrentLinkedQueue<>(), 0, 0);
@@ -32,8 +32,8 @@ record ItemListing(Queue<String> names, long zxid, int missesMax) {
                 MISSES_MIN + names.size() / NAMES_PER_MISS);
     }
 
-    /** Returns whether an item is newer than this listing. Names repeat after a server has removed the empty queue. */
-    boolean predates(Stat item) {
-        return item.czxid() > zxid;
+    /** Returns whether the queue's znode is newer than this listing. Names repeat after a server has removed the empty queue. */
+    boolean predates(Stat queue) {
+        return queue.czxid() > zxid;
     }
 }

@@ -1,21 +1,18 @@
 package io.zookit.recipes;
 
 import io.zookit.client.Change;
-import io.zookit.client.Children;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
-import io.zookit.client.Data;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
-import io.zookit.model.Stat;
 import io.zookit.model.ZnodePath;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,23 +23,26 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  *
  * <p>Reuse one instance: it lists the queue only when it has used up its last listing, so the amortized cost of a take
- * does not depend on the backlog.
+ * does not depend on the backlog. A consumer that keeps losing items to others pauses for up to a second between its
+ * attempts.
  *
  * <p>The transaction that adds an item also creates a <em>marker</em>, an ephemeral znode with a unique name. After a
  * lost response, the marker shows whether that transaction was executed. Deleting the marker frees the one znode of a
  * quota that a consumer needs for its claim.
  */
 public final class WorkQueue {
-    private static final String ITEM = "item-";
+    static final String ITEM = "item-";
     private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
     /** No watch reports that a quota has capacity again. */
     private static final long QUOTA_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long CLAIM_WATCH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Client client;
     private final String path;
     private final @Nullable List<Acl> acl;
     private final AtomicBoolean quotaReported = new AtomicBoolean();
-    private volatile ItemListing listing = ItemListing.empty();
+    private final AtomicReference<ItemListing> listing = new AtomicReference<>(ItemListing.empty());
 
     /**
      * @param path the parent znode of the items
@@ -132,31 +132,39 @@ public final class WorkQueue {
         Requests requests = Requests.waiting(client, patience).withAcl(acl);
         try (ChangeSignal signal = new ChangeSignal(client, requests.deadline())) {
             return new Take(signal, requests).run();
+        } catch (ClientException failure) {
+            Requests.throwIfInterrupt(failure);
+            throw failure;
         } catch (Deadline.ExceededException exceeded) {
             return Optional.empty();
         }
     }
 
-    /** One call of {@link #take}. */
+    /** One call of {@link #take}: decides how long to wait between the attempts. */
     private final class Take {
         private final ChangeSignal signal;
         private final Requests requests;
+        private final ItemSearch search;
+        private final ContentionBackoff afterLostClaims = new ContentionBackoff(client.environment(), 128);
+        private final ContentionBackoff afterEmptySearch = new ContentionBackoff(client.environment(), 1024);
         private boolean sawOtherClaim;
 
         Take(ChangeSignal signal, Requests requests) {
             this.signal = signal;
             this.requests = requests;
+            this.search = new ItemSearch(client, path, listing, signal, requests);
         }
 
         Optional<Item> run() throws InterruptedException {
             while (true) {
                 try {
-                    Optional<Item> item = claimOldest(listing, true).or(() -> claimOldest(list(), false));
-                    if (item.isPresent() || !signal.await()) {
+                    long start = client.environment().nanoTime();
+                    Optional<Item> item = search.attempt();
+                    if (item.isPresent()
+                            || !awaitNextAttempt(client.environment().nanoTime() - start)) {
                         return item;
                     }
                 } catch (ClientException failure) {
-                    Requests.throwIfInterrupt(failure);
                     if (failure.code() != ErrorCode.QUOTA_EXCEEDED) {
                         throw failure;
                     }
@@ -167,6 +175,34 @@ public final class WorkQueue {
             }
         }
 
+        /** Returns false at the timeout, which does not end a take while items may be free. */
+        private boolean awaitNextAttempt(long attemptNanos) throws InterruptedException {
+            if (search.isContended()) {
+                afterLostClaims.pause(attemptNanos, Long.MAX_VALUE);
+                return true;
+            }
+            if (requests.deadline().remainingNanos() <= 0) {
+                return false;
+            }
+            afterEmptySearch.pause(attemptNanos, requests.deadline().remainingNanos());
+            // On a busy queue, the next attempt finds a released item, which is cheaper than a watch on each claim.
+            if (!signal.awaitSignal(CLAIM_WATCH_DELAY_NANOS) && watchClaims()) {
+                if (!signal.awaitSignal(ContentionBackoff.PAUSE_NANOS_MAX)) {
+                    afterEmptySearch.reset();
+                    afterLostClaims.reset();
+                    return signal.await();
+                }
+            }
+            return true;
+        }
+
+        /** Watches the claims of other consumers. Returns false if one has already ended. */
+        private boolean watchClaims() {
+            return search.claimedItems().stream().map(Claim::pathOf).allMatch(claim -> requests.ifExists(
+                            () -> client.get(claim, signal.watcher(claim)))
+                    .isPresent());
+        }
+
         /** Returns false at the timeout, or throws the refusal if no other consumer is about to free capacity. */
         private boolean awaitQuota(ClientException refusal) throws InterruptedException {
             if (!quotaReported.getAndSet(true)) {
@@ -174,89 +210,12 @@ public final class WorkQueue {
                         "Cannot claim an item of {}: a quota is exhausted. Waiting for other claims to end, or for a higher quota",
                         path);
             }
-            boolean inTime = signal.await(QUOTA_RETRY_NANOS);
+            sawOtherClaim |= !search.claimedItems().isEmpty();
+            boolean inTime = !watchClaims() || signal.await(QUOTA_RETRY_NANOS);
             if (!inTime && !sawOtherClaim) {
                 throw refusal;
             }
             return inTime;
-        }
-
-        /**
-         * Lists and watches the children. Recreates the parent if it is missing, because servers delete the parent some
-         * time after its last item is removed.
-         */
-        private ItemListing list() {
-            while (true) {
-                Optional<Children> children = requests.ifExists(() -> client.children(path, signal.watcher(path)));
-                if (children.isPresent()) {
-                    ItemListing fresh = ItemListing.of(children.get(), ITEM);
-                    listing = fresh;
-                    return fresh;
-                }
-                requests.ensure(path);
-            }
-        }
-
-        /**
-         * Claims the oldest free item of a listing, and watches the claims of the items before it.
-         *
-         * @param cached whether to give up if the listing turns out to be outdated
-         */
-        private Optional<Item> claimOldest(ItemListing items, boolean cached) {
-            int misses = 0;
-            for (Iterator<String> names = items.names().iterator(); names.hasNext(); ) {
-                String item = ZnodePath.child(path, names.next());
-                while (!isClaimed(item)) {
-                    Optional<Stat> stat = requests.ifExists(() -> client.stat(item, null));
-                    if (stat.isEmpty()) {
-                        names.remove();
-                        misses++;
-                        break;
-                    }
-                    if (cached && items.predates(stat.get())) {
-                        return Optional.empty();
-                    }
-                    Optional<Item> claimed = claim(item);
-                    if (claimed.isPresent()) {
-                        return claimed;
-                    }
-                }
-                if (cached && misses > items.missesMax()) {
-                    break;
-                }
-            }
-            return Optional.empty();
-        }
-
-        private boolean isClaimed(String item) {
-            String claim = Claim.pathOf(item);
-            boolean claimed = requests.ifExists(() -> client.get(claim, signal.watcher(claim)))
-                    .isPresent();
-            sawOtherClaim |= claimed;
-            return claimed;
-        }
-
-        /** Tries to claim an item. Returns empty if another consumer has claimed or completed it. */
-        private Optional<Item> claim(String item) {
-            Optional<List<Acl>> own = requests.aclIfExists(item, InheritedAcl.Use.MARKER);
-            if (own.isEmpty()) {
-                return Optional.empty();
-            }
-            Claim claim = new Claim(client, item);
-            try {
-                return claim.create(own.get(), requests).map(token -> {
-                    Data work = requests.retry(() -> client.get(item, null));
-                    return new Item(client, claim, work.bytes(), token);
-                });
-            } catch (RuntimeException failure) {
-                if (Backoff.hasCode(failure, ErrorCode.NO_NODE)) {
-                    claim.forget();
-                    return Optional.empty();
-                }
-                // The claim may have been created, and would block the item until the session ends.
-                claim.release();
-                throw failure;
-            }
         }
     }
 
@@ -275,7 +234,7 @@ public final class WorkQueue {
         /** The failure of an earlier call of {@link #done} whose outcome is unknown. */
         private @Nullable ClientException unresolved;
 
-        private Item(Client client, Claim claim, byte @Nullable [] data, long token) {
+        Item(Client client, Claim claim, byte @Nullable [] data, long token) {
             this.client = client;
             this.claim = claim;
             this.data = data;

@@ -113,9 +113,24 @@ class RecipeCostTest {
         others.blocking().deleteRecursively(PATH);
         assertCost(
                 "take after others drained the queue",
-                45 + size / 50,
-                4_000 + 2L * size,
+                10,
+                2_000,
                 () -> assertEquals(Optional.empty(), queue.take(Duration.ZERO)));
+    }
+
+    @Test
+    void workQueueWithBusyConsumers() throws Throwable {
+        populate("item-");
+        WorkQueue competing = new WorkQueue(others, PATH);
+        for (int i = 0; i < 50; i++) {
+            competing.take();
+        }
+        WorkQueue queue = new WorkQueue(client, PATH);
+        assertCost(
+                "take behind 50 claims",
+                9,
+                11_000 + 19L * size,
+                () -> assertTrue(queue.take().done()));
     }
 
     @Test

@@ -10,8 +10,10 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.localserver.LocalServer;
+import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.OpCode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,12 +22,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The order of items, and queues at their quota. */
@@ -134,6 +139,54 @@ class WorkQueueTest {
             queue.put(new byte[] {(byte) (step + 3)});
             client.blocking().sync("/");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNIMPLEMENTED", "BAD_ARGUMENTS"})
+    void aServerNeedNotAcceptMultiRead(ErrorCode refusal) throws Exception {
+        filled().take();
+        try (FaultyLink link = new FaultyLink(server.port())) {
+            link.refuse(OpCode.MULTI_READ, refusal);
+            assertDrains(new WorkQueue(link.client(), "/queue"), 1, 2);
+        }
+    }
+
+    @Test
+    void anUnreadableItemDoesNotHideOlderOnes() throws Exception {
+        WorkQueue queue = filled();
+        Client.await(client.setAccessList("/queue/item-0000000003", Acl.NOBODY, Client.ANY_VERSION));
+        assertEquals(0, queue.take().data()[0]);
+        assertEquals(
+                ErrorCode.NO_AUTH,
+                assertThrows(ClientException.class, queue::take).code());
+    }
+
+    @Test
+    void competingConsumersTakeEachItemOnceAndInOrder() throws Exception {
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        List<Integer> items = IntStream.range(0, 120).boxed().toList();
+        items.forEach(item -> queue.put(new byte[] {item.byteValue()}));
+        List<FutureTask<List<Integer>>> consumers =
+                Stream.generate(() -> new FutureTask<>(this::takeSix)).limit(20).toList();
+        consumers.forEach(consumer -> new Thread(consumer).start());
+        List<Integer> taken = new ArrayList<>();
+        for (FutureTask<List<Integer>> consumer : consumers) {
+            assertEquals(consumer.get().stream().sorted().toList(), consumer.get());
+            taken.addAll(consumer.get());
+        }
+        assertEquals(items, taken.stream().sorted().toList());
+    }
+
+    private List<Integer> takeSix() throws InterruptedException {
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        List<Integer> taken = new ArrayList<>();
+        while (taken.size() < 6) {
+            // A lost race must not look like an empty queue.
+            WorkQueue.Item item = queue.take(Duration.ZERO).orElseThrow();
+            taken.add((int) item.data()[0]);
+            assertTrue(item.done());
+        }
+        return taken;
     }
 
     @Test
