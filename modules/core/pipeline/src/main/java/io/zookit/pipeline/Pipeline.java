@@ -150,7 +150,7 @@ public final class Pipeline implements AutoCloseable {
         List<TimedTask> timers = new ArrayList<>(replication.timers());
         timers.add(handshakes);
         timers.add(TimedTask.of(
-                now -> core.authenticate.denyTimedOut(now, core.replies),
+                now -> core.authenticate.checkPending(now, core.replies),
                 now -> core.authenticate.nextDeadlineMillis()));
         timers.addAll(more);
         timers.add(core.heap);

@@ -215,8 +215,42 @@ class AuthPluginTest {
                 writer.writeInt(0);
                 writer.writeInt(0);
             });
-            assertEquals(xid, late.read().xid());
+            Frame restored = late.read();
+            assertEquals(xid, restored.xid());
+            assertEquals(0, restored.zxid(), "another reconnect must find the change again");
             assertRenewalDeliversOneEvent(late);
+        }
+    }
+
+    @Test
+    void aHeldEventSurvivesItsConnection() {
+        authenticate(client, "token", "alice");
+        create(client, "/mine", MINE);
+        client.getData("/mine", true);
+        client.exists("/public", true);
+        valid.set(false);
+        try (RawClient writer = RawClient.open(server.clientAddress())) {
+            authenticate(writer, "token", "alice-renewed");
+            writer.setData("/mine", "x", -1);
+            writer.create("/public", "", 0);
+        }
+        long lastZxid = Math.max(
+                client.read().zxid(), client.setData("/public", "x", -1).zxid());
+        try (RawClient resumed = RawClient.connect(server.clientAddress())) {
+            resumed.handshake(
+                    lastZxid,
+                    30_000,
+                    client.session().sessionId(),
+                    client.session().password());
+            authenticate(resumed, "token", "alice-renewed");
+            resumed.request(OpCode.SET_WATCHES, writer -> {
+                writer.writeLong(lastZxid);
+                writer.writeStrings(List.of("/mine"));
+                writer.writeInt(0);
+                writer.writeInt(0);
+            });
+            assertEquals(Xid.NOTIFICATION, resumed.read().xid());
+            assertTrue(resumed.read().zxid() > lastZxid);
         }
     }
 

@@ -22,6 +22,7 @@ import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,12 @@ public final class ClientConnection implements Caller, CommandClient {
     private @Nullable AuthInfo authInfo;
 
     private @Nullable HeldEvents held;
+
+    /** The highest zxid of a response. */
+    private long reportedZxid;
+
+    /** The requests that follow a slow login. Null at other times. */
+    private @Nullable List<Request> afterLogin;
 
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
@@ -115,8 +122,38 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Resumes reading after a connect request or credentials have been accepted. */
     public void acceptRequests() {
-        input.phase(ConnectionInput.Phase.OPEN);
-        transport.resumeReading();
+        if (afterLogin == null) {
+            input.phase(ConnectionInput.Phase.OPEN);
+            transport.resumeReading();
+            return;
+        }
+        afterLogin.forEach(queue::add);
+        afterLogin = null;
+        if (input.endSlowLogin()) {
+            transport.resumeReading();
+        }
+    }
+
+    /** Resumes reading while credentials are being verified, so that pings get responses. Other requests wait for {@link #acceptRequests}. */
+    public void beginSlowLogin() {
+        if (!closed) {
+            input.beginSlowLogin();
+            acceptRequests();
+            afterLogin = new ArrayList<>();
+        }
+    }
+
+    public boolean hasSlowLogin() {
+        return afterLogin != null;
+    }
+
+    /** Abandons a closed connection whose slow login has not succeeded. Its requests are queued, and thus discarded. */
+    public void abandonSlowLogin() {
+        if (afterLogin != null) {
+            abandon();
+            afterLogin.forEach(queue::add);
+            afterLogin = null;
+        }
     }
 
     /** Resumes reading after a pause for lack of capacity. */
@@ -189,7 +226,9 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Adds a received request to the queue. */
     public void enqueue(Request request) {
-        if (mayOvertake(request)) {
+        if (afterLogin != null && request.code() != OpCode.PING) {
+            afterLogin.add(request);
+        } else if (mayOvertake(request)) {
             queue().addFirst(request);
         } else {
             queue().add(request);
@@ -238,6 +277,19 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Returns whether watch events wait for the client to renew its credentials. */
     public boolean holdsEvents() {
         return held != null && held.heapBytes() > 0;
+    }
+
+    /**
+     * Returns the zxid for the header of a response. After a reconnect, a client's watches fire for the changes after the last such zxid. It
+     * therefore does not advance while events are held, or while setWatches may be waiting for a login. The client still never reads an older
+     * state, because the next member applies its reconnect in log order.
+     */
+    public long reportableZxid(long zxid) {
+        return holdsEvents() || afterLogin != null ? Math.min(zxid, reportedZxid) : zxid;
+    }
+
+    public void reported(long zxid) {
+        reportedZxid = Math.max(reportedZxid, zxid);
     }
 
     /** Closes the connection because of its input. Call on the transport thread. */
@@ -326,7 +378,8 @@ public final class ClientConnection implements Caller, CommandClient {
     @Override
     public void event(WatchEventType type, String path, long zxid) {
         if (!closed) {
-            replies.event(this, type, path, zxid);
+            // Some clients also take their position from events; see reportableZxid.
+            replies.event(this, type, path, holdsEvents() ? HeldEvents.MISSED : zxid);
         }
     }
 

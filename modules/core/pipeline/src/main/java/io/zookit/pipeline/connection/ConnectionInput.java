@@ -28,7 +28,28 @@ public final class ConnectionInput {
     /** Set by the state thread before it announces the extension, and thus before the client uses it. */
     private volatile boolean extendedMultiRead;
 
+    // Guarded by this.
+    private boolean readsDuringLogin;
+    private boolean awaitsLogin;
+
     ConnectionInput() {}
+
+    /** Returns whether further credentials must wait for a slow login, in which case its end resumes reading. */
+    public synchronized boolean pauseForLogin() {
+        awaitsLogin = readsDuringLogin;
+        return awaitsLogin;
+    }
+
+    synchronized void beginSlowLogin() {
+        readsDuringLogin = true;
+        awaitsLogin = false;
+    }
+
+    /** Returns whether reading must be resumed. */
+    synchronized boolean endSlowLogin() {
+        readsDuringLogin = false;
+        return awaitsLogin;
+    }
 
     public Admission admission() {
         return admission;

@@ -20,7 +20,7 @@ final class HeldEvents {
     private static final int EVENT_BYTES = 128;
 
     /** The zxid of an event that is delivered late, as after a reconnect. */
-    private static final long MISSED = -1;
+    static final long MISSED = -1;
 
     private record Event(WatchEventType type, String path) {
         long heapBytes() {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The requests of one connection that have been received but not started, in order.
  *
- * <p>A connect request or the result of an authentication step is always the last entry, because the connection is not
- * read until that entry has been handled.
+ * <p>A connect request or the result of an authentication step is always the last entry, because no later request is
+ * added until that entry has been handled. Only pings can overtake a slow login.
  *
  * <p>Not thread-safe; used only by the state thread.
  */

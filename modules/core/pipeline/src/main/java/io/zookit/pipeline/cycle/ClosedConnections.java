@@ -81,6 +81,7 @@ public final class ClosedConnections {
             if (closed.session() != null) {
                 server.statistics().countDisconnected();
             }
+            closed.abandonSlowLogin();
             if (closed.queue().isEmpty()) {
                 remove(closed);
             } else {

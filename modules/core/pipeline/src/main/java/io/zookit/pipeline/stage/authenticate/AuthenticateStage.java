@@ -43,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * because it may call external systems. A failure of the scheme denies
  * the client, but after a timeout or an {@link AuthUnavailableException} the client may retry.
  *
- * <p>A connection is not read while its credentials are being verified. A client therefore has at most one attempt at a
- * time, and the steps of an exchange run in order.
+ * <p>A connection is not read while its credentials are being verified, unless that is slow. Even then, only its pings are
+ * processed. A client therefore has at most one attempt at a time, and the steps of an exchange run in order.
  */
 public final class AuthenticateStage implements AutoCloseable, MetricRegistry.Source {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticateStage.class);
@@ -53,6 +53,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
 
     private static final String UNKNOWN = "unknown scheme";
     private static final long ROOM_PAUSE_NANOS = 100_000;
+    private static final int SLOW_MILLIS = 200;
     private static final long END_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Pending credentials up to this total always fit, so that the console's caches cannot prevent logins. */
@@ -70,6 +71,9 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     private final AuthExecutor unknown;
     /** The pending attempts, oldest first. Each connection has at most one. */
     private final ConcurrentSkipListMap<Long, Attempt> attempts = new ConcurrentSkipListMap<>();
+
+    /** The pending attempts that are not slow yet. */
+    private final ConcurrentSkipListMap<Long, Attempt> recent = new ConcurrentSkipListMap<>();
 
     private final AtomicLong begun = new AtomicLong();
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -141,6 +145,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     private final class Attempt {
         private final long number = begun.incrementAndGet();
         private final long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
+        private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
         private final AtomicBoolean decided = new AtomicBoolean();
         private final ClientConnection connection;
         private final MemoryAccount memory;
@@ -169,6 +174,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
          */
         boolean decide() {
             attempts.remove(number);
+            recent.remove(number);
             boolean first = decided.compareAndSet(false, true);
             if (first) {
                 pendingBytes.addAndGet(-chargedBytes);
@@ -185,6 +191,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 pendingBytes.addAndGet(-chargedBytes);
                 return false;
             }
+            recent.put(number, this);
             attempts.put(number, this);
             return authExecutor.execute(work) || !decide();
         }
@@ -310,12 +317,16 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     }
 
     /**
-     * Interrupts the attempts that have timed out, and closes their connections
+     * Lets the pings of slow attempts pass. Interrupts the attempts that have timed out, and closes their connections
      * without a response. Client libraries then reconnect and keep their session, whereas a denial would make
      * them end the session. Call only on the state thread.
      */
-    public void denyTimedOut(long nowMillis, ReplyStage replies) {
+    public void checkPending(long nowMillis, ReplyStage replies) {
         Map.Entry<Long, Attempt> oldest;
+        while ((oldest = recent.firstEntry()) != null && nowMillis >= oldest.getValue().slowMillis) {
+            recent.remove(oldest.getKey());
+            oldest.getValue().connection.beginSlowLogin();
+        }
         while ((oldest = attempts.firstEntry()) != null && nowMillis >= oldest.getValue().deadlineMillis) {
             Attempt attempt = oldest.getValue();
             if (attempt.decide()) {
@@ -328,10 +339,13 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
         }
     }
 
-    /** Returns when the oldest attempt times out, or {@link Long#MAX_VALUE} if none is pending. */
+    /** Returns when the next attempt becomes slow or times out, or {@link Long#MAX_VALUE} if none is pending. */
     public long nextDeadlineMillis() {
         Map.Entry<Long, Attempt> oldest = attempts.firstEntry();
-        return oldest == null ? Long.MAX_VALUE : oldest.getValue().deadlineMillis;
+        Map.Entry<Long, Attempt> next = recent.firstEntry();
+        return Math.min(
+                oldest == null ? Long.MAX_VALUE : oldest.getValue().deadlineMillis,
+                next == null ? Long.MAX_VALUE : next.getValue().slowMillis);
     }
 
     /** Truncates and sanitizes client input for logging. */

@@ -146,6 +146,11 @@ public final class DecodeStage {
             if (!hasMemory(connection, length) || (needsReservation && !passesGate(connection, bytes, length))) {
                 return false;
             }
+            if (length >= HEADER_BYTES
+                    && isLogin(opcode(bytes))
+                    && connection.input().pauseForLogin()) {
+                return false;
+            }
             int end = bytes.position() + LENGTH_BYTES + length;
             if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
                 limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
@@ -230,6 +235,10 @@ public final class DecodeStage {
         OptionalLong bytesMax =
                 paused.largeWrites().admit(connection, length, bytes.remaining() < LENGTH_BYTES + length);
         return bytesMax.isPresent() && fits(connection, length, bytesMax.getAsLong());
+    }
+
+    private boolean isLogin(int code) {
+        return code == OpCode.AUTH.code() || (code == OpCode.SASL.code() && authenticate.takesSasl());
     }
 
     private static int opcode(ByteBuffer frame) {
@@ -329,7 +338,7 @@ public final class DecodeStage {
         }
         int xid = payload.getInt();
         int code = payload.getInt();
-        if (code == OpCode.AUTH.code() || (code == OpCode.SASL.code() && authenticate.takesSasl())) {
+        if (isLogin(code)) {
             authenticate(connection, xid, code, payload);
             return true;
         }

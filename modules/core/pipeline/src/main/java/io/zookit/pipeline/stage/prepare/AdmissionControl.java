@@ -85,6 +85,7 @@ public final class AdmissionControl {
     public Request admit(ClientConnection connection, Request request, long nowNanos) {
         if (needsAuthentication(connection)
                 && request.code() != OpCode.SASL
+                && !(request.code() == OpCode.PING && connection.hasSlowLogin())
                 && !connection.protocol().mayPrecedeLogin(request)) {
             rejectUnauthenticated(connection, request);
             return null;

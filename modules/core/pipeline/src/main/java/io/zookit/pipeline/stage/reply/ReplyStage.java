@@ -92,8 +92,8 @@ public final class ReplyStage implements ConnectionOutput {
         replying = connection;
         replyFrame = writer.beginFrame();
         replyXid = xid;
-        responseZxid = zxid;
-        ReplyHeader.write(writer, xid, zxid, ErrorCode.OK);
+        responseZxid = connection.reportableZxid(zxid);
+        ReplyHeader.write(writer, xid, responseZxid, ErrorCode.OK);
         return writer;
     }
 
@@ -101,10 +101,13 @@ public final class ReplyStage implements ConnectionOutput {
     public void end(ClientConnection connection, ErrorCode result) {
         JuteWriter writer = Objects.requireNonNull(connection.output(), "no response has begun");
         replying = null;
-        if (result != ErrorCode.OK) {
+        // Only setWatches starts to hold events during its response, which has no body.
+        long zxid = connection.reportableZxid(responseZxid);
+        connection.reported(zxid);
+        if (result != ErrorCode.OK || zxid != responseZxid) {
             writer.truncate(replyFrame);
             writer.beginFrame();
-            ReplyHeader.write(writer, replyXid, responseZxid, result);
+            ReplyHeader.write(writer, replyXid, zxid, result);
         }
         statistics.countResponse(writer.endFrame(replyFrame));
         if (eventsBeforeResponse.size() > 0) {

@@ -123,7 +123,7 @@ class AuthenticateStageTest {
         send(client(), "quick", "ann");
         assertEquals("ann", verdict().proved().get(0).id());
 
-        stage.denyTimedOut(clock.monotonicMillis() + TIMEOUT_MILLIS, replies);
+        stage.checkPending(clock.monotonicMillis() + TIMEOUT_MILLIS, replies);
         assertEquals(0, memory.accountedBytes());
     }
 
@@ -186,14 +186,14 @@ class AuthenticateStageTest {
         SilentConnection transport = new SilentConnection();
         send(new ClientConnection(1, transport, replies, List.of(), 0), "slow", "x");
         assertTrue(slowHangs.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
-        stage.denyTimedOut(TIMEOUT_MILLIS - 1, replies);
+        stage.checkPending(TIMEOUT_MILLIS - 1, replies);
         assertFalse(transport.isClosed());
         assertEquals(TIMEOUT_MILLIS, stage.nextDeadlineMillis());
         for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
             send(client(), "deaf", "x");
         }
         assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
-        stage.denyTimedOut(TIMEOUT_MILLIS, replies);
+        stage.checkPending(TIMEOUT_MILLIS, replies);
         assertTrue(transport.isClosed());
         assertEquals(0, transport.pendingBytes(), "a response would end the session");
         assertEquals(Long.MAX_VALUE, stage.nextDeadlineMillis());
@@ -217,7 +217,7 @@ class AuthenticateStageTest {
         assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
         SilentConnection queued = new SilentConnection();
         send(new ClientConnection(1, queued, replies, List.of(), 0), "deaf", "x");
-        stage.denyTimedOut(TIMEOUT_MILLIS, replies);
+        stage.checkPending(TIMEOUT_MILLIS, replies);
         assertTrue(queued.isClosed());
         assertEquals(0, queued.pendingBytes());
     }
