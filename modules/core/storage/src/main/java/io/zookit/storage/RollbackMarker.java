@@ -31,8 +31,7 @@ public final class RollbackMarker {
     private static final String GUARD_CONTENT = "The data of this server is in ../mapdb-1, in a format of Zookit.\n"
             + "This directory keeps other servers from starting without it. To return to Apache ZooKeeper, run:\n\n"
             + "    zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg\n\n"
-            + "To return to Zookit 1.2.0 or earlier, stop the server, and run this in dataDir and in dataLogDir:\n\n"
-            + "    mv version-2/mapdb-1 . && rm -r version-2/log.00\n";
+            + "To return to Zookit 1.2.0 or earlier, see \"Downgrade\" in docs/reference/upgrade-steps.md of the later release.\n";
 
     private static final String CONTENT =
             "The data of this server is in a format of Zookit, which ../storage-owner names.\n"

@@ -31,6 +31,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -497,5 +498,25 @@ class DirectoriesTest {
         Server server = written(Layout.FILES);
         assertFalse(server.tool("check-config").output().contains("a server that starts empty"));
         server.set(KEY, null).tool("check-config").expect(0, "a server that starts empty");
+    }
+
+    @Test
+    void dataThatIsSetAsideStaysPrivate() throws IOException {
+        Server server = written(Layout.FILES).set(KEY, null);
+        var mode = PosixFilePermissions.fromString("rwx------");
+        Files.setPosixFilePermissions(server.dataDir.resolve("version-2"), mode);
+        server.convertFrom("files").expect(0, "compared");
+        for (Path parent : List.of(server.dataDir, server.setAside().get(0))) {
+            assertEquals(mode, Files.getPosixFilePermissions(parent.resolve("version-2")));
+        }
+    }
+
+    @Test
+    void resettingAServerWithoutWritesNeedsForce() throws IOException {
+        Server server = new Server(directory, Layout.BLOCKS);
+        server.start().stop();
+        assertThrows(StorageException.class, () -> DataReset.run(server.config(), false, id -> false));
+        DataReset.run(server.config(), true, id -> false);
+        assertTrue(Files.notExists(server.dataDir.resolve("version-2")));
     }
 }

@@ -38,6 +38,9 @@ public final class DataReset {
             }
         }
         for (Path directory : Directories.of(config)) {
+            if (Files.isDirectory(MapdbLayout.inside(directory))) {
+                paths.add(directory.resolve(StoredData.APACHE_FOLDER));
+            }
             StoredData.in(directory, id -> ownership.storages().contains(id) || plugins.test(id))
                     .forEach(data -> paths.add(directory.resolve(
                             directory.relativize(data.folder()).getName(0))));

@@ -177,7 +177,11 @@ final class FolderMoves {
 
     /** The snapshots go first, because a snapshot without its log would look like complete, older data. */
     private static void moveContent(Path folder, Path to) throws IOException {
-        Directories.create(to);
+        if (Files.notExists(to)) {
+            // This keeps the mode, which may be all that protects the files.
+            Files.copy(folder, to, StandardCopyOption.COPY_ATTRIBUTES);
+            Directories.force(to.resolve(".."));
+        }
         // Other directories beside mapdb-1 are the operator's.
         boolean isGuarded = Files.exists(folder.resolve(RollbackMarker.GUARD));
         Map<Integer, List<Path>> byRank = content(folder).stream()
