@@ -12,8 +12,10 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Release;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,14 @@ class RepairedDataIT {
         Map<String, String> tree = ensemble.filled(root, 20).assertConsistent("With " + root);
         stop(ensemble);
         for (Member member : ensemble.members()) {
+            if (Files.exists(member.data().resolve("version-2/mapdb-1"))) {
+                // This is the documented step of a downgrade.
+                ToolRun.of(
+                                member.data(),
+                                Map.of(),
+                                List.of("sh", "-c", "mv version-2/mapdb-1 . && rm -r version-2/log.00"))
+                        .expect(0);
+            }
             member.runs(target);
             member.startAgain();
         }
