@@ -17,9 +17,12 @@ import javax.security.auth.x500.X500Principal;
 /**
  * The certificate revocation lists (CRLs) beside a trust store, such as {@code ca.crl} for {@code ca.crt}. The file is as trusted as the store, so
  * its entries apply whatever the age or signature of their list.
+ *
+ * @param isUnreadable whether the file has been unusable since startup. Any certificate may then be revoked, so all are rejected
  */
-record RevocationFile(List<X509CRL> lists) {
-    static final RevocationFile NONE = new RevocationFile(List.of());
+record RevocationFile(List<X509CRL> lists, boolean isUnreadable) {
+    static final RevocationFile NONE = new RevocationFile(List.of(), false);
+    static final RevocationFile UNREADABLE = new RevocationFile(List.of(), true);
 
     private static final String DISTRIBUTION_POINTS = "2.5.29.31";
 
@@ -43,7 +46,7 @@ record RevocationFile(List<X509CRL> lists) {
             if (lists.isEmpty()) {
                 throw new CRLException("it is empty");
             }
-            return new RevocationFile(lists);
+            return new RevocationFile(lists, false);
         } catch (GeneralSecurityException | IllegalArgumentException corrupt) {
             throw settings.wrongLocation(
                     file + " is not a certificate revocation list (" + corrupt.getMessage() + "). Replace the file.",
@@ -59,8 +62,14 @@ record RevocationFile(List<X509CRL> lists) {
                 .map(each -> CertificatePath.name(each) + " was revoked");
     }
 
+    Optional<String> rejectionOfAll() {
+        return isUnreadable
+                ? Optional.of("all certificates are rejected until the .crl file beside the trust store is readable or removed")
+                : Optional.empty();
+    }
+
     void check(X509Certificate[] chain) throws RejectedCertificateException {
-        Optional<String> revoked = revoked(List.of(chain));
+        Optional<String> revoked = rejectionOfAll().or(() -> revoked(List.of(chain)));
         if (revoked.isPresent()) {
             throw new RejectedCertificateException(revoked.get());
         }

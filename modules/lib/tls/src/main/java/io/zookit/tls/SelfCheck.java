@@ -99,6 +99,7 @@ record SelfCheck(TlsRules rules, boolean mutual, boolean needsLists, NameCheck n
                         + own.source().keys().file() + ".")
                 .or(() -> usage.or(() -> rejection(chain, path, asServer, now)).map(subject::concat))
                 .ifPresent(text -> faults.put(asServer ? Fault.INVALID : Fault.INVALID_FOR_QUORUM, text));
+        peer.source().lists().rejectionOfAll().ifPresent(text -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, text));
         if (needsLists) {
             peer.missingList(path, now).ifPresent(text -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, text));
         }

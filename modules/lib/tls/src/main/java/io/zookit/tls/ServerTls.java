@@ -257,11 +257,14 @@ public final class ServerTls {
 
     /** The clients' certificates are unknown. Until one shows otherwise, they are assumed to need the same lists as the server's own. */
     private Optional<String> findMissingList() {
-        if (!certificates.revocation().needsLists() || rules.clientAuth() == ClientAuth.NONE || hasDownloadedList) {
+        if (!certificates.hasFiles() || rules.clientAuth() == ClientAuth.NONE) {
             return Optional.empty();
         }
         ServerContext.FromFiles files = certificates.incoming().loaded();
         RevocationFile lists = files.source().lists();
+        if (lists.isUnreadable() || !certificates.revocation().needsLists() || hasDownloadedList) {
+            return lists.rejectionOfAll();
+        }
         Instant now = health().now();
         List<CertificatePath> own = files.paths(files).stream()
                 .filter(path -> !path.anchors().isEmpty())

@@ -51,7 +51,7 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
             StoreContent own = StoreContent.ofKeys(keys);
             Optional<StoreContent> trusted = read(direction.authorities(settings, prefix));
             return build(new Contents(
-                    own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.NONE, failures)));
+                    own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.UNREADABLE, failures)));
         } catch (StoreException unusable) {
             SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
             refusal.initCause(unusable);

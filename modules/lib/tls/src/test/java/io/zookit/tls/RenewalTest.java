@@ -276,6 +276,21 @@ class RenewalTest {
     }
 
     @Test
+    void aListThatIsUnreadableAtStartupRejectsAllUntilItIsRemoved() throws Exception {
+        X509Bundle app = KeyFiles.issued("app", root);
+        write("ca.crl", "text");
+        start(Map.of());
+        refresh();
+        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
+        assertContains("all certificates are rejected", connect(app));
+
+        Files.delete(directory.resolve("ca.crl"));
+        refresh();
+        assertHealthy();
+        assertEquals(Optional.empty(), connect(app));
+    }
+
+    @Test
     void aRequiredListIsReportedBeforeAndAfterItExpires() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
         start(Map.of("ssl.crl", "true"));

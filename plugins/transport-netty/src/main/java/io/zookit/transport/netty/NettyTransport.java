@@ -86,7 +86,7 @@ final class NettyTransport implements Transport {
     Optional<String> readinessFailure() {
         return port == null && tls().filter(ServerTls::rejectsAllClients).isPresent()
                 ? Optional.of(
-                        "ssl.crl=true rejects all clients, because there is no current certificate revocation list; see the log")
+                        "all clients are rejected, because a certificate revocation list (.crl) is missing, outdated or unreadable; see the log")
                 : Optional.empty();
     }
 
