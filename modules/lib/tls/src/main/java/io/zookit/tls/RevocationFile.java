@@ -64,7 +64,8 @@ record RevocationFile(List<X509CRL> lists, boolean isUnreadable) {
 
     Optional<String> rejectionOfAll() {
         return isUnreadable
-                ? Optional.of("all certificates are rejected until the .crl file beside the trust store is readable or removed")
+                ? Optional.of(
+                        "all certificates are rejected until the .crl file beside the trust store is readable or removed")
                 : Optional.empty();
     }
 
