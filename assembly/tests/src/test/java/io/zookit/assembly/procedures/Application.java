@@ -4,21 +4,25 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Member;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 
-/** Writes znodes with Apache's client, and remembers which were acknowledged. */
+/** Writes znodes with Apache's client, and remembers which were acknowledged. Thread-safe. */
 final class Application {
     private static final int WRITES_PER_BATCH = 5;
 
-    private final Set<String> acknowledged = new TreeSet<>();
-    private int nextNumber;
+    private final NavigableSet<String> acknowledged = new ConcurrentSkipListSet<>();
+    private final AtomicInteger nextNumber = new AtomicInteger();
 
-    private interface Requests {
+    interface Requests {
         void send(ZooKeeperAdmin session) throws KeeperException, InterruptedException;
     }
 
@@ -34,11 +38,19 @@ final class Application {
     void write(Member member) throws IOException, KeeperException, InterruptedException {
         inSession(member, session -> {
             for (int i = 0; i < WRITES_PER_BATCH; i++) {
-                String name = "write-" + nextNumber++;
-                session.create("/" + name, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                acknowledged.add(name);
+                writeOne(session);
             }
         });
+    }
+
+    void writeOne(ZooKeeper session) throws KeeperException, InterruptedException {
+        String name = "write-%06d".formatted(nextNumber.getAndIncrement());
+        session.create("/" + name, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        acknowledged.add(name);
+    }
+
+    boolean findsLastWrite(ZooKeeper session) throws KeeperException, InterruptedException {
+        return !acknowledged.isEmpty() && session.exists("/" + acknowledged.last(), false) != null;
     }
 
     /** Opening the session is a write, so the member has applied all earlier ones. */
@@ -53,8 +65,7 @@ final class Application {
         inSession(member, session -> session.reconfigure(null, null, serverLines, -1, null));
     }
 
-    private static void inSession(Member member, Requests requests)
-            throws IOException, KeeperException, InterruptedException {
+    static void inSession(Member member, Requests requests) throws IOException, KeeperException, InterruptedException {
         ZooKeeperAdmin session = new ZooKeeperAdmin(member.connectString(), Client.SESSION_TIMEOUT_MILLIS, event -> {});
         try {
             requests.send(session);

@@ -1,47 +1,46 @@
 package io.zookit.assembly.procedures;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Step;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** Runs a procedure on ZooKeeper, and requires Zookit to be as good after each step. */
+/**
+ * Runs a procedure on Zookit. A step that misses its goal or interrupts the service must be as good as on ZooKeeper. If it leaves
+ * a member waiting, the {@link Operator} must be able to end that wait.
+ */
 final class Comparison {
-    /** Longer than {@code initLimit}. If ZooKeeper needs more time, the comparison ends at that step. */
-    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
+    private final Procedure procedure;
+    private final Deployment deployment;
+    private final ReferenceRun reference;
+    private final StringJoiner report = new StringJoiner("\n", "", "\n");
 
-    private Comparison() {}
-
-    /** Returns the result of each step, up to the first that leaves ZooKeeper unhealthy. */
-    static List<Observation> runReference(Procedure procedure, Deployment deployment) throws Exception {
-        List<Observation> results = new ArrayList<>();
-        for (Step step : procedure.steps()) {
-            step.action().applyTo(deployment);
-            Observation result = observeRecovery(deployment);
-            results.add(result);
-            if (!result.healthy()) {
-                break;
-            }
-        }
-        assertTrue(results.get(0).healthy(), () -> "ZooKeeper does not start\n" + deployment.logs());
-        return results;
+    private Comparison(Procedure procedure, Deployment deployment, ReferenceRun reference) {
+        this.procedure = procedure;
+        this.deployment = deployment;
+        this.reference = reference;
     }
 
-    /** Runs the same steps on Zookit, up to the first known difference, and returns a report. */
-    static String compare(Procedure procedure, List<Observation> reference, Deployment deployment) {
-        StringJoiner report = new StringJoiner("\n", "", "\n").add(procedure.name() + " " + procedure.options());
+    /** Runs the steps up to the first difference or wait, and returns a report. */
+    static String run(Procedure procedure, Path directory) throws Exception {
+        try (Deployment apache = new Deployment(directory.resolve("apache"), Member.Kind.APACHE, procedure.options());
+                Deployment zookit =
+                        new Deployment(directory.resolve("zookit"), Member.Kind.OURS, procedure.options())) {
+            return new Comparison(procedure, zookit, new ReferenceRun(procedure, apache)).runSteps();
+        }
+    }
+
+    private String runSteps() {
+        report.add(procedure.name() + " " + procedure.options());
         try {
-            for (int i = 0; i < reference.size(); i++) {
-                if (!compareStep(procedure.steps().get(i), reference.get(i), deployment, report)) {
+            for (int i = 0; i < procedure.steps().size(); i++) {
+                if (!runStep(i)) {
                     break;
                 }
             }
@@ -51,50 +50,73 @@ final class Comparison {
         return report.toString();
     }
 
-    /** Returns whether both deployments are in the same state afterwards. */
-    private static boolean compareStep(Step step, Observation expected, Deployment deployment, StringJoiner report)
-            throws Exception {
-        report.add("  " + step.description()).add("    ZooKeeper: " + expected);
+    /** Returns whether the procedure can continue. */
+    private boolean runStep(int index) throws Exception {
+        Step step = procedure.steps().get(index);
+        report.add("  " + step.description());
         step.action().applyTo(deployment);
+        Set<String> outages = deployment.takeOutages();
+        Observation actual = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::healthy);
+        report.add("    Zookit:    " + describe(actual, outages));
+        assertNotEquals(Observation.VOTERS_DIFFER, actual.fault());
+        boolean reached = step.goal().filter(goal -> goal.isReachedIn(actual)).isPresent();
+        assertTrue(reached || step.goal().filter(Goal::promised).isEmpty(), "The manual promises another result");
+        if (!outages.isEmpty()) {
+            reference.after(index).ifPresent(expected -> compareOutages(outages, expected));
+        }
+        boolean continues = reached || matchesReference(step, actual, reference.after(index));
+        if (!actual.serving().containsAll(deployment.started()) && step.goal().isPresent()) {
+            followAdvice(index);
+            return false;
+        }
+        deployment.stepEnded(actual);
+        // The later steps of a generator assume that this goal was reached.
+        return continues && (reached || step.goal().isEmpty());
+    }
+
+    private void compareOutages(Set<String> outages, ReferenceRun.Result expected) {
+        report.add("    ZooKeeper: " + describe(expected.observation(), expected.outages()));
+        assertTrue(
+                !expected.observation().healthy() || expected.outages().containsAll(outages),
+                "Zookit has an outage that ZooKeeper lacks");
+    }
+
+    /** Fails if Zookit is worse without a known reason. Returns whether both deployments are healthy and in the same state. */
+    private boolean matchesReference(Step step, Observation actual, Optional<ReferenceRun.Result> result)
+            throws Exception {
+        if (result.isEmpty()) {
+            report.add("    ZooKeeper has failed at an earlier step");
+            assertTrue(actual.healthy() || !actual.serving().containsAll(deployment.started()), actual.fault());
+            return false;
+        }
+        Observation expected = result.get().observation();
+        report.add("    ZooKeeper: " + expected);
         if (!expected.healthy()) {
-            Observation actual = observeRecovery(deployment);
-            report.add("    Zookit:    " + actual);
             assertTrue(actual.leaders().size() <= Math.max(1, expected.leaders().size()), "Zookit has more leaders");
             return false;
         }
-        Function<Observation, Optional<KnownDifference>> explanation = seen -> step.differences().stream()
-                .filter(difference -> difference.explains(expected, seen, deployment))
-                .findFirst();
-        Observation actual = observeUntil(
-                deployment,
-                Running.PATIENCE,
-                expected.serving(),
-                seen -> seen.isAsGoodAs(expected) || explanation.apply(seen).isPresent());
-        report.add("    Zookit:    " + actual);
-        if (actual.isAsGoodAs(expected)) {
-            deployment.stepEnded(actual);
+        Observation current = deployment.observe(expected.serving());
+        if (current.isAsGoodAs(expected)) {
             return true;
         }
-        KnownDifference difference =
-                explanation.apply(actual).orElseThrow(() -> new AssertionError("Zookit differs from ZooKeeper"));
+        KnownDifference difference = step.differences().stream()
+                .filter(each -> each.explains(expected, current, deployment))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("Zookit differs from ZooKeeper: " + current));
         report.add("    known difference: " + difference);
         return false;
     }
 
-    private static Observation observeRecovery(Deployment deployment) throws Exception {
-        Observation result = observeUntil(deployment, RECOVERY_TIMEOUT, deployment.running(), Observation::healthy);
-        return result.healthy() ? result : deployment.observe(Set.of());
+    private void followAdvice(int index) throws Exception {
+        Operator operator = new Operator(deployment, layoutAfter(Math.max(0, index - 1)), layoutAfter(index), report);
+        operator.recover(procedure.name().hashCode());
     }
 
-    /** Returns the first accepted observation, or the last one. */
-    private static Observation observeUntil(
-            Deployment deployment, Duration timeout, Set<Integer> required, Predicate<Observation> accepted)
-            throws Exception {
-        Observation[] last = new Observation[1];
-        Waiting.within(timeout, () -> {
-            last[0] = deployment.observe(required);
-            return accepted.test(last[0]);
-        });
-        return last[0];
+    private Layout layoutAfter(int index) {
+        return procedure.steps().get(index).goal().orElseThrow().layout();
+    }
+
+    private static String describe(Observation seen, Set<String> outages) {
+        return seen + (outages.isEmpty() ? "" : ", outages " + outages);
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Produces the lines of {@code zoo.cfg} that both servers accept, except for the directories. */
 final class ConfigurationTemplate {
@@ -25,10 +26,10 @@ final class ConfigurationTemplate {
         common.addAll(List.of(
                 "4lw.commands.whitelist=*",
                 "admin.enableServer=false",
+                "plugin.metrics=",
                 "skipACL=yes",
                 "extendedTypesEnabled=true",
-                "preAllocSize=64",
-                "standaloneEnabled=" + !options.contains(Option.STANDALONE_DISABLED)));
+                "preAllocSize=64"));
         if (options.contains(Option.FREQUENT_SNAPSHOTS)) {
             common.add("snapCount=10");
         }
@@ -42,7 +43,9 @@ final class ConfigurationTemplate {
     List<String> lines(int id, Layout layout) {
         List<String> lines = new ArrayList<>(common);
         lines.add("reconfigEnabled=" + layout.reconfigEnabled());
-        if (!options.contains(Option.CLIENT_PORT_IN_LINES)) {
+        boolean hasNoLines = layout.ids().isEmpty();
+        lines.add("standaloneEnabled=" + (hasNoLines || !options.contains(Option.STANDALONE_DISABLED)));
+        if (hasNoLines || !options.contains(Option.CLIENT_PORT_IN_LINES)) {
             lines.add("clientPortAddress=127.0.0.1");
             lines.add("clientPort=" + ensemble.member(id).clientPort());
         }
@@ -51,7 +54,14 @@ final class ConfigurationTemplate {
     }
 
     List<String> serverLines(Layout layout) {
-        return layout.ids().stream().map(id -> serverLine(id, layout.line(id))).toList();
+        List<String> lines = new ArrayList<>();
+        layout.ids().forEach(id -> lines.add(serverLine(id, layout.line(id))));
+        for (List<Integer> group : layout.groups()) {
+            lines.add("group." + group.get(0) + "="
+                    + group.stream().map(String::valueOf).collect(Collectors.joining(":")));
+            group.forEach(id -> lines.add("weight." + id + "=1"));
+        }
+        return lines;
     }
 
     private String serverLine(int id, Layout.Line line) {

@@ -3,7 +3,9 @@ package io.zookit.assembly.procedures;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.assembly.procedures.Procedure.Option;
+import io.zookit.wire.WaitReason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,11 +13,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 
@@ -23,6 +27,13 @@ import org.apache.zookeeper.KeeperException;
 final class Deployment implements AutoCloseable {
     /** How long an operator waits for a server that may have no quorum, before continuing. */
     private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(15);
+
+    /** How long a reason must persist before the operator acts. Members that have just started may still end the wait. */
+    private static final Duration LASTING_WAIT = Duration.ofSeconds(4);
+
+    /** Most of a procedure's CPU time goes into starting servers that then do little. */
+    private static final List<String> FAST_STARTUP =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:-UsePerfData", "-XX:CompileThresholdScaling=20");
 
     private static final Pattern VOTER_LINE = Pattern.compile("(?m)^server\\.(\\d+)=([^:]+):\\d+:\\d+:participant");
 
@@ -33,6 +44,9 @@ final class Deployment implements AutoCloseable {
     private final Map<Integer, Migration> migrations = new TreeMap<>();
     private final Application application = new Application();
     private final List<String> failedReconfigurations = new ArrayList<>();
+    private final Set<Integer> lost = new TreeSet<>();
+    private final Set<String> outages = new TreeSet<>();
+    private Optional<BackgroundWriter> writer = Optional.empty();
     private List<Integer> backedUp = List.of();
     private Set<String> writesInBackup = Set.of();
     private Map<Integer, String> previousVoters = Map.of();
@@ -44,12 +58,22 @@ final class Deployment implements AutoCloseable {
         template = new ConfigurationTemplate(ensemble, options, directory.resolve("keys"));
         for (Member member : ensemble.members()) {
             member.becomes(kind);
+            member.startsWith(FAST_STARTUP);
             hosts.put(member.id(), new Host(member, template, options));
         }
     }
 
     Host host(int id) {
         return hosts.get(id);
+    }
+
+    Application application() {
+        return application;
+    }
+
+    /** Returns the modifiable set of hosts that are lost for good. */
+    Set<Integer> lost() {
+        return lost;
     }
 
     Migration migration(int id) {
@@ -81,6 +105,31 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    void start(Collection<Integer> ids, Layout layout) throws Exception {
+        configure(ids, layout);
+        start(ids);
+    }
+
+    void wipe(Collection<Integer> ids) throws IOException {
+        for (int id : ids) {
+            host(id).wipe();
+        }
+    }
+
+    /** Starts servers without server lines, opens a session on each, writes on some, and stops them. */
+    void runStandalone(List<Integer> ids, List<Integer> written) throws Exception {
+        start(ids, Layout.STANDALONE);
+        for (int id : ids) {
+            Member member = host(id).member();
+            Waiting.until(() -> !member.lives() || !member.mode().isEmpty(), member::text);
+            if (written.contains(id)) {
+                application.write(member);
+            }
+            countMissingWrites(id);
+        }
+        stop(ids);
+    }
+
     void stop(Collection<Integer> ids) throws InterruptedException {
         for (int id : ids) {
             host(id).stop();
@@ -89,6 +138,17 @@ final class Deployment implements AutoCloseable {
 
     void stopAll() throws InterruptedException {
         stop(hosts.keySet());
+    }
+
+    /** Changes a stopped member. Clients must be able to write afterwards, and meanwhile if the layout tolerates a failure. */
+    void restart(int id, Layout layout, Action change) throws Exception {
+        stop(List.of(id));
+        if (layout.voters().size() > 2) {
+            awaitService("while " + id + " is stopped");
+        }
+        change.applyTo(this);
+        start(List.of(id));
+        awaitService("after the start of " + id);
     }
 
     void backUp(List<Integer> ids) throws IOException {
@@ -135,9 +195,81 @@ final class Deployment implements AutoCloseable {
         });
     }
 
-    /** Gives all running servers time to serve. */
-    void awaitService() throws Exception {
-        Waiting.within(OPERATOR_TIMEOUT, () -> modes().keySet().equals(running()));
+    /** Runs an action while a client keeps writing. */
+    void whileWriting(Action action) throws Exception {
+        BackgroundWriter started = new BackgroundWriter(application, ensemble.members());
+        writer = Optional.of(started);
+        try {
+            action.applyTo(this);
+        } finally {
+            writer = Optional.empty();
+            started.stop();
+        }
+    }
+
+    /** Gives all running servers time to serve, and records an outage if the client of {@link #whileWriting} then cannot write. */
+    void awaitService(String moment) throws Exception {
+        Waiting.Condition progress = writer.orElseThrow().progress();
+        Duration timeout = isReference() ? OPERATOR_TIMEOUT : OPERATOR_TIMEOUT.multipliedBy(2);
+        awaitUnlessStuck(timeout, () -> progress.holds() && modes().keySet().equals(running()));
+        if (!progress.holds()) {
+            outages.add(moment);
+        }
+    }
+
+    /** Returns the moments without service since the last call. */
+    Set<String> takeOutages() {
+        Set<String> taken = new TreeSet<>(outages);
+        outages.clear();
+        return taken;
+    }
+
+    /** Waits for a condition, but not once the members that do not serve all wait for an operator. */
+    void awaitUnlessStuck(Duration timeout, Waiting.Condition condition) throws Exception {
+        long[] progressNanos = {System.nanoTime()};
+        Waiting.within(timeout, () -> {
+            if (!isStuck()) {
+                progressNanos[0] = System.nanoTime();
+            }
+            return condition.holds() || System.nanoTime() - progressNanos[0] > LASTING_WAIT.toNanos();
+        });
+    }
+
+    private boolean isStuck() {
+        Set<Integer> idle = started();
+        idle.removeAll(modes().keySet());
+        return !idle.isEmpty()
+                && idle.stream()
+                        .map(this::host)
+                        .allMatch(host -> !host.member().lives()
+                                || host.waitReason()
+                                        .filter(reason ->
+                                                reason != WaitReason.ELECTING && reason != WaitReason.SYNCHRONIZING)
+                                        .isPresent());
+    }
+
+    boolean anyWaitsFor(WaitReason... reasons) {
+        return hosts.values().stream()
+                .flatMap(host -> host.waitReason().stream())
+                .anyMatch(List.of(reasons)::contains);
+    }
+
+    /** Returns the first accepted observation, or the last one. */
+    Observation observeUntil(Duration timeout, Set<Integer> required, Predicate<Observation> accepted)
+            throws Exception {
+        Observation[] last = new Observation[1];
+        awaitUnlessStuck(timeout, () -> {
+            last[0] = observe(required);
+            return accepted.test(last[0]);
+        });
+        return last[0];
+    }
+
+    /** Returns the servers that run, or have refused to. */
+    Set<Integer> started() {
+        Set<Integer> ids = running();
+        ensemble.members().stream().filter(Member::exitedByItself).forEach(member -> ids.add(member.id()));
+        return ids;
     }
 
     Set<Integer> running() {
@@ -159,23 +291,39 @@ final class Deployment implements AutoCloseable {
         Map<Integer, String> voters =
                 modes.containsValue("standalone") ? Map.of(leader.id(), "standalone") : voters(leader);
         boolean ready = serving.containsAll(required) && !voters.isEmpty();
+        if (ready
+                && serving.size() > 1
+                && serving.stream()
+                        .anyMatch(id -> !voters(ensemble.member(id)).keySet().equals(voters.keySet()))) {
+            return new Observation(leaders, serving, voters, Observation.VOTERS_DIFFER);
+        }
         return new Observation(
                 leaders, serving, voters, ready ? readAndWrite(serving, leader) : "a server does not serve");
     }
 
     private String readAndWrite(Set<Integer> serving, Member leader) throws Exception {
         try {
+            if (countMissingWrites(leader.id()) == 0) {
+                application.write(leader);
+            }
             for (int id : serving) {
-                Set<String> missing = application.missingOn(ensemble.member(id));
-                if (!missing.isEmpty()) {
-                    return "server " + id + " lacks " + missing.size() + " acknowledged writes";
+                int missing = countMissingWrites(id);
+                if (missing > 0) {
+                    return "server " + id + " lacks " + missing + " acknowledged writes";
                 }
             }
-            application.write(leader);
             return "";
         } catch (KeeperException failure) {
             return "a request failed with " + failure.code();
         }
+    }
+
+    private int countMissingWrites(int id) throws Exception {
+        Set<String> missing = application.missingOn(ensemble.member(id));
+        Set<String> present = new TreeSet<>(application.acknowledged());
+        present.removeAll(missing);
+        host(id).setKnownWrites(present);
+        return missing.size();
     }
 
     private SortedMap<Integer, String> modes() {

@@ -2,16 +2,22 @@ package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Option;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.WaitReason;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
 /** What an operator does to the files and the process of one server. */
 final class Host {
@@ -22,6 +28,13 @@ final class Host {
     private final Path backup;
     private Layout layout;
     private boolean writeProtected;
+    private boolean editedByHand;
+    private List<String> settings = List.of();
+
+    /** The writes that a client has seen in this data. It may have more. */
+    private Set<String> knownWrites = Set.of();
+
+    private Set<String> writesInBackup = Set.of();
 
     Host(Member member, ConfigurationTemplate template, Set<Option> options) throws IOException {
         this.member = member;
@@ -51,15 +64,54 @@ final class Host {
 
     /** Returns the host of each voter in the template. */
     Map<Integer, String> configuredVoters() {
-        return layout.voters().stream()
-                .collect(Collectors.toMap(id -> id, id -> layout.line(id).host()));
+        return layout.voterHosts();
+    }
+
+    /** Adds lines to each generated {@code zoo.cfg}. */
+    void setSettings(String... lines) {
+        settings = List.of(lines);
+    }
+
+    /** Changes {@code zoo.cfg}, and keeps the next starts from generating it again. */
+    void editConfiguration(UnaryOperator<String> edit) throws IOException {
+        Files.writeString(member.configuration(), edit.apply(Files.readString(member.configuration())));
+        editedByHand = true;
+    }
+
+    boolean isConfiguredWith(Layout expected) {
+        return !editedByHand && expected.equals(layout);
+    }
+
+    Set<String> knownWrites() {
+        return knownWrites;
+    }
+
+    void setKnownWrites(Set<String> names) {
+        knownWrites = names;
+    }
+
+    /** Returns a field of a running Zookit member's status. */
+    Optional<String> report(Field field) {
+        return member.kind() == Member.Kind.OURS && member.lives()
+                ? MemberStatus.parse(member.word(MemberStatus.COMMAND)).map(status -> status.text(field))
+                : Optional.empty();
+    }
+
+    Optional<WaitReason> waitReason() {
+        return report(Field.WAIT_REASON).flatMap(WaitReason::parse);
+    }
+
+    ToolRun runTool(String... arguments) throws Exception {
+        return ToolRun.tool(home, Map.of(), arguments);
     }
 
     void generateConfiguration() throws IOException {
         List<String> lines = new ArrayList<>(List.of("dataDir=" + member.data()));
         volumes().stream().skip(1).forEach(log -> lines.add("dataLogDir=" + log));
         lines.addAll(template.lines(member.id(), layout));
+        lines.addAll(settings);
         Files.write(member.configuration(), lines);
+        editedByHand = false;
     }
 
     /** Applies to the next Zookit processes. ZooKeeper is exempt, because with {@code reconfigEnabled} it would elect no leader. */
@@ -68,7 +120,7 @@ final class Host {
     }
 
     void start() throws IOException {
-        if (options.contains(Option.REGENERATED_AT_EACH_START)) {
+        if (options.contains(Option.REGENERATED_AT_EACH_START) && !editedByHand) {
             generateConfiguration();
         }
         member.protectConfiguration(writeProtected && member.kind() == Member.Kind.OURS);
@@ -84,7 +136,7 @@ final class Host {
     }
 
     void stop() throws InterruptedException {
-        if (member.lives()) {
+        if (member.lives() || member.exitedByItself()) {
             member.end();
         }
         member.protectConfiguration(false);
@@ -96,21 +148,49 @@ final class Host {
     }
 
     void wipe() throws IOException {
+        knownWrites = Set.of();
         deleteVolumes();
         createVolumes();
     }
 
+    /** Copies the files one by one, as {@code cp -r} does. The server may be running. */
     void backUp() throws IOException {
+        writesInBackup = knownWrites;
         Distribution.delete(Files.createDirectories(backup));
-        volumes().forEach(volume -> Distribution.copy(volume, backup.resolve(volume.getFileName())));
+        for (Path volume : volumes()) {
+            copyExisting(volume, backup.resolve(volume.getFileName()));
+        }
+    }
+
+    private void copyExisting(Path source, Path target) throws IOException {
+        try {
+            if (Files.isDirectory(source)) {
+                Files.createDirectory(target);
+                for (Path entry : Distribution.list(source)) {
+                    copyExisting(entry, target.resolve(entry.getFileName()));
+                }
+            } else if (Files.isRegularFile(source)) {
+                Files.copy(source, target);
+            }
+        } catch (NoSuchFileException renamed) {
+            if (!member.lives()) {
+                throw renamed;
+            }
+        }
     }
 
     void restore() throws IOException {
-        replaceVolumes(backup);
+        restoreBackupOf(this);
+    }
+
+    void restoreBackupOf(Host other) throws IOException {
+        replaceVolumes(other.backup);
+        knownWrites = other.writesInBackup;
     }
 
     void copyDataOf(Host other) throws IOException {
         replaceVolumes(other.home);
+        knownWrites = other.knownWrites;
     }
 
     private void replaceVolumes(Path source) throws IOException {

@@ -1,5 +1,6 @@
 package io.zookit.assembly.procedures;
 
+import io.zookit.wire.WaitReason;
 import java.util.Set;
 
 /** An intended difference from ZooKeeper. The page "Compatibility" lists each. */
@@ -35,6 +36,21 @@ enum KnownDifference {
                     && !oldVoters.isEmpty()
                     && actual.serving().isEmpty()
                     && deployment.logs().contains("stored-membership --replace");
+        }
+    },
+
+    FORKED_MEMBER_WAITS {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) {
+            return deployment.anyWaitsFor(WaitReason.CONFLICT_WITH_LEADER, WaitReason.CONFLICT_WITHOUT_LEADER);
+        }
+    },
+
+    EMPTY_MEMBER_WAITS_FOR_ALL_VOTERS {
+        @Override
+        boolean explains(Observation reference, Observation actual, Deployment deployment) {
+            return deployment.anyWaitsFor(WaitReason.MISSING_DATA)
+                    && !deployment.lost().isEmpty();
         }
     };
 

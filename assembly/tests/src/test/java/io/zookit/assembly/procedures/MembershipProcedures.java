@@ -1,12 +1,13 @@
 package io.zookit.assembly.procedures;
 
+import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Release;
 import io.zookit.assembly.procedures.Layout.Line;
 import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.assembly.procedures.Procedure.Option;
 import io.zookit.assembly.procedures.Procedure.Step;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -19,24 +20,17 @@ final class MembershipProcedures {
     private static final int SERVERS_MAX = 5;
 
     private final Choices choices;
-    private final List<Step> steps = new ArrayList<>();
-    private final List<Layout> beforeReconfigurations = new ArrayList<>();
-
-    /** The source of each regenerated {@code zoo.cfg}. */
-    private Layout configured;
-
-    /** The servers that run. It differs from {@link #configured} after a reconfiguration that the operator has not recorded there. */
-    private Layout running;
-
-    private List<Integer> backedUp = List.of();
+    private final Plan plan;
     private boolean writeProtected;
-    private boolean followsRollingEdit;
+
+    /** The members that still run the previous release. */
+    private List<Integer> notUpgraded = List.of();
 
     private MembershipProcedures(Choices choices) {
         this.choices = choices;
-        int voters = choices.any(List.of(1, 1, 3, 3, 3, 3, 3, 5));
-        configured = Layout.of(voters, voters == 3 && choices.oneIn(4) ? 1 : 0, !choices.oneIn(4));
-        running = configured;
+        int voters = choices.any(List.of(1, 1, 3, 3, 3, 3, 3, 3, 3, 5));
+        Layout first = Layout.of(voters, voters == 3 && choices.oneIn(4) ? 1 : 0, !choices.oneIn(3));
+        plan = new Plan(choices.oneIn(6) ? first.withGroupsToggled() : first);
     }
 
     static Procedure generate(long seed) {
@@ -46,60 +40,112 @@ final class MembershipProcedures {
     }
 
     private List<Step> steps() {
-        Layout first = configured;
-        add("start " + first, deployment -> {
-            deployment.configure(first.ids(), first);
-            deployment.start(first.ids());
-        });
-        while (steps.size() <= GENERATED_STEPS) {
-            choices.any(possibleSteps()).run();
+        install();
+        while (plan.steps.size() <= GENERATED_STEPS && !plan.ended) {
+            choices.any(notUpgraded.isEmpty() ? possibleSteps() : stepsDuringAnUpgrade())
+                    .run();
         }
-        killMinority();
-        return steps;
+        if (!plan.ended && notUpgraded.isEmpty()) {
+            killMinority();
+        }
+        return plan.steps;
+    }
+
+    private void install() {
+        Layout first = plan.configured;
+        if (first.ids().size() > 1 && choices.oneIn(5)) {
+            List<Integer> written = choices.shuffled(first.voters()).subList(0, choices.any(List.of(0, 0, 1, 2)));
+            plan.addOffline(
+                    "try each server standalone, write on " + written + ", start " + first,
+                    Plan.forkIf(written.size() > 1),
+                    deployment -> {
+                        deployment.runStandalone(first.ids(), written);
+                        deployment.start(first.ids(), first);
+                    });
+            return;
+        }
+        List<Integer> old = choices.oneIn(5)
+                ? choices.shuffled(first.ids()).subList(0, first.ids().size() / 2 + 1)
+                : List.of();
+        notUpgraded = old;
+        plan.add("start " + first + (old.isEmpty() ? "" : ", with the previous release on " + old), deployment -> {
+            for (int id : old) {
+                deployment.host(id).member().runs(Release.previous().distribution());
+            }
+            deployment.start(first.ids(), first);
+        });
+    }
+
+    /** The manual says to finish an upgrade before an edit. */
+    private List<Runnable> stepsDuringAnUpgrade() {
+        List<Runnable> possible =
+                new ArrayList<>(List.of(this::upgrade, this::upgrade, this::restartOne, this::restartAll));
+        if (plan.running.voters().size() > 2) {
+            possible.add(this::wipeOne);
+            if (plan.running.reconfigEnabled()) {
+                possible.add(() -> reconfigure(true));
+            }
+        }
+        return possible;
+    }
+
+    private void upgrade() {
+        List<Integer> all = notUpgraded;
+        List<Integer> order = all.stream().filter(plan.running.ids()::contains).toList();
+        Layout layout = plan.running;
+        notUpgraded = List.of();
+        plan.add("upgrade " + order, deployment -> {
+            all.forEach(id -> deployment.host(id).member().runs(Distribution.built()));
+            for (int id : order) {
+                deployment.restart(id, layout, unchanged -> {});
+            }
+        });
     }
 
     /** A step that is listed more often is more likely. */
     private List<Runnable> possibleSteps() {
         List<Runnable> possible = new ArrayList<>(Collections.nCopies(5, () -> deploy("edit", edited())));
-        possible.add(() -> deploy("toggle reconfigEnabled", running.withReconfigToggled()));
-        possible.add(() -> deploy("regenerate zoo.cfg", configured));
-        possible.addAll(List.of(this::restartOne, this::restartAll, this::toggleWriteProtection));
-        if (running.reconfigEnabled() && running.voters().size() > 1) {
-            possible.addAll(Collections.nCopies(4, this::reconfigure));
+        possible.add(() -> deploy("toggle reconfigEnabled", plan.running.withReconfigToggled()));
+        possible.add(() -> deploy("regenerate zoo.cfg", plan.configured));
+        possible.addAll(List.of(this::restartOne, this::restartAll, this::toggleWriteProtection, this::wipeAll));
+        if (plan.running.reconfigEnabled() && plan.running.voters().size() > 1) {
+            possible.addAll(Collections.nCopies(5, () -> reconfigure(!choices.oneIn(3))));
         }
-        if (running.voters().size() > 2) {
-            possible.addAll(List.of(this::wipeOne, this::copyData));
-            if (!Collections.disjoint(backedUp, running.ids())) {
+        if (plan.running.voters().size() > 2) {
+            possible.addAll(List.of(this::wipeOne, this::copyData, this::copyLiveData, this::editWithMemberDown));
+            possible.addAll(Collections.nCopies(8, new RecoverySteps(choices, plan)::addAny));
+            if (!Collections.disjoint(plan.backedUp, plan.running.ids())) {
                 possible.addAll(Collections.nCopies(2, this::restoreOne));
             }
         }
-        if (!backedUp.isEmpty()) {
+        if (!plan.backedUp.isEmpty()) {
             possible.addAll(Collections.nCopies(2, this::restoreAll));
         }
         return possible;
     }
 
     private Layout edited() {
-        int voters = running.voters().size();
-        int voter = choices.any(running.voters());
+        int voters = plan.running.voters().size();
+        int voter = choices.any(plan.running.voters());
         List<Integer> unused = unusedIds();
-        Layout allMoved = running;
-        for (int id : running.ids()) {
-            allMoved = allMoved.with(id, running.line(id).moved());
+        Layout allMoved = plan.running;
+        for (int id : plan.running.ids()) {
+            allMoved = allMoved.with(id, plan.running.line(id).moved());
         }
         List<Layout> edits = new ArrayList<>(List.of(allMoved));
-        if (running.ids().size() + 2 <= SERVERS_MAX) {
-            Layout grown = running.with(unused.get(0), Line.VOTER).with(unused.get(1), Line.VOTER);
+        if (plan.running.ids().size() + 2 <= SERVERS_MAX) {
+            Layout grown = plan.running.with(unused.get(0), Line.VOTER).with(unused.get(1), Line.VOTER);
             edits.addAll(Collections.nCopies(voters == 1 ? 5 : 2, grown));
         }
         if (voters > 1) {
-            edits.add(running.with(voter, running.line(voter).moved()));
+            edits.add(plan.running.with(voter, plan.running.line(voter).moved()));
             edits.addAll(List.of(changedByOne(), changedByOne()));
         }
         if (voters > 2) {
-            Layout smaller = running.without(voter);
+            edits.add(plan.running.withGroupsToggled());
+            Layout smaller = plan.running.without(voter);
             edits.add(smaller.with(unused.get(0), Line.VOTER));
-            if (voters > 3 || running.observers().isEmpty()) {
+            if (voters > 3 || plan.running.observers().isEmpty()) {
                 edits.addAll(Collections.nCopies(voters - 2, smaller.without(choices.any(smaller.voters()))));
             }
         }
@@ -109,17 +155,17 @@ final class MembershipProcedures {
     /** Adds, removes, promotes or demotes one server. */
     private Layout changedByOne() {
         List<Layout> changes = new ArrayList<>();
-        if (running.ids().size() < SERVERS_MAX) {
+        if (plan.running.ids().size() < SERVERS_MAX) {
             int id = unusedIds().get(0);
-            changes.addAll(List.of(running.with(id, Line.VOTER), running.with(id, Line.OBSERVER)));
+            changes.addAll(List.of(plan.running.with(id, Line.VOTER), plan.running.with(id, Line.OBSERVER)));
         }
-        List<Integer> dispensable = new ArrayList<>(running.observers());
-        if (running.voters().size() > 2) {
-            dispensable.add(choices.any(running.voters()));
+        List<Integer> dispensable = new ArrayList<>(plan.running.observers());
+        if (plan.running.voters().size() > 2) {
+            dispensable.add(choices.any(plan.running.voters()));
         }
         for (int id : dispensable) {
-            changes.add(running.without(id));
-            changes.add(running.with(id, running.line(id).withOtherRole()));
+            changes.add(plan.running.without(id));
+            changes.add(plan.running.with(id, plan.running.line(id).withOtherRole()));
         }
         return choices.any(changes);
     }
@@ -127,32 +173,29 @@ final class MembershipProcedures {
     /** A server that has been removed keeps its data, and returns with it. */
     private List<Integer> unusedIds() {
         return IntStream.rangeClosed(1, Layout.ID_MAX)
-                .filter(id -> !running.ids().contains(id))
+                .filter(id -> !plan.running.ids().contains(id))
                 .boxed()
                 .toList();
     }
 
     private void deploy(String purpose, Layout next) {
-        Layout previous = running;
-        configured = next;
-        running = next;
-        followsRollingEdit = false;
+        Layout previous = plan.running;
+        plan.configured = next;
+        plan.running = next;
+        plan.followsRollingEdit = false;
         if (choices.oneIn(3)) {
             SortedSet<Integer> removed = new TreeSet<>(previous.ids());
             next.ids().forEach(removed::remove);
             List<Integer> order = choices.shuffled(next.ids());
-            add(purpose + ": " + next + ", rolling restart of " + order, deployment -> {
+            plan.add(purpose + ": " + next + ", rolling restart of " + order, deployment -> {
                 for (int id : order) {
-                    deployment.stop(List.of(id));
-                    deployment.configure(List.of(id), next);
-                    deployment.start(List.of(id));
-                    deployment.awaitService();
+                    deployment.restart(id, previous, stopped -> stopped.configure(List.of(id), next));
                 }
                 deployment.stop(removed);
             });
-            followsRollingEdit = next.reconfigEnabled();
+            plan.followsRollingEdit = next.reconfigEnabled();
         } else {
-            backedUp = previous.ids();
+            plan.backedUp = previous.ids();
             whileAllAreStopped(purpose + ": " + next, deployment -> {
                 deployment.backUp(previous.ids());
                 deployment.configure(next.ids(), next);
@@ -160,18 +203,18 @@ final class MembershipProcedures {
         }
     }
 
-    private void reconfigure() {
-        Layout previous = running;
+    /** @param recorded whether the operator also updates the source of {@code zoo.cfg} */
+    private void reconfigure(boolean recorded) {
+        Layout previous = plan.running;
         Layout next = changedByOne();
-        boolean recorded = !choices.oneIn(3);
-        beforeReconfigurations.add(configured);
-        running = next;
-        configured = recorded ? next : configured;
+        plan.beforeReconfigurations.add(plan.configured);
+        plan.running = next;
+        plan.configured = recorded ? next : plan.configured;
         List<Integer> joining = difference(next, previous);
-        add("reconfig to " + next.lines() + (recorded ? "" : ", leaving the old lines"), deployment -> {
+        plan.add("reconfig to " + next.lines() + (recorded ? "" : ", leaving the old lines"), deployment -> {
             deployment.configure(joining, next);
             deployment.start(joining);
-            deployment.awaitService();
+            deployment.awaitService("before the reconfiguration");
             deployment.reconfigure(next);
             deployment.stop(difference(previous, next));
             if (recorded) {
@@ -185,24 +228,24 @@ final class MembershipProcedures {
     }
 
     private void restartOne() {
-        int id = choices.any(running.ids());
-        add("kill and start " + id, deployment -> {
+        int id = choices.any(plan.running.ids());
+        plan.add("kill and start " + id, deployment -> {
             deployment.host(id).kill();
             deployment.start(List.of(id));
         });
     }
 
     private void restartAll() {
-        List<Integer> ids = running.ids();
-        backedUp = ids;
+        List<Integer> ids = plan.running.ids();
+        plan.backedUp = ids;
         whileAllAreStopped("back up", deployment -> deployment.backUp(ids));
     }
 
     private void toggleWriteProtection() {
         writeProtected = !writeProtected;
         boolean readOnly = writeProtected;
-        Layout layout = configured;
-        running = layout;
+        Layout layout = plan.configured;
+        plan.running = layout;
         whileAllAreStopped("regenerate zoo.cfg, " + (readOnly ? "read-only" : "writable"), deployment -> {
             deployment.configure(layout.ids(), layout);
             deployment.protectConfigurations(readOnly);
@@ -210,30 +253,82 @@ final class MembershipProcedures {
     }
 
     private void wipeOne() {
-        int id = choices.any(running.ids());
-        whileStopped(
-                "wipe " + id, List.of(id), deployment -> deployment.host(id).wipe());
+        int id = choices.any(plan.running.ids());
+        whileStopped("wipe " + id, id, deployment -> deployment.host(id).wipe());
     }
 
     private void copyData() {
-        List<Integer> pair = choices.shuffled(running.ids()).subList(0, 2);
+        List<Integer> pair = choices.shuffled(plan.running.ids()).subList(0, 2);
         int from = pair.get(0);
         int to = pair.get(1);
-        whileStopped("copy the data of " + from + " to " + to, pair, deployment -> deployment
-                .host(to)
-                .copyDataOf(deployment.host(from)));
+        plan.addOffline("copy the data of " + from + " to " + to, Set.of(), deployment -> {
+            deployment.stop(pair);
+            deployment.host(to).copyDataOf(deployment.host(from));
+            deployment.start(pair);
+        });
+    }
+
+    private void copyLiveData() {
+        List<Integer> pair = choices.shuffled(plan.running.ids());
+        plan.backedUp = List.of();
+        whileStopped("copy the live data of " + pair.get(0) + " to " + pair.get(1), pair.get(1), deployment -> {
+            deployment.host(pair.get(0)).backUp();
+            deployment.host(pair.get(1)).restoreBackupOf(deployment.host(pair.get(0)));
+        });
+    }
+
+    /** Between two reconfigurations, if possible, because the kept file then has a version above the new zxids. */
+    private void wipeAll() {
+        boolean reconfigures =
+                plan.running.reconfigEnabled() && plan.running.voters().size() > 1;
+        if (reconfigures) {
+            reconfigure(true);
+        }
+        List<Integer> ids = plan.running.ids();
+        plan.backedUp = List.of();
+        plan.addOffline("wipe all, keep zoo.cfg", Set.of(), deployment -> {
+            deployment.stopAll();
+            deployment.wipe(IntStream.rangeClosed(1, Layout.ID_MAX).boxed().toList());
+            deployment.application().expectOnly(Set.of());
+            deployment.start(ids);
+        });
+        if (reconfigures) {
+            reconfigure(true);
+        }
+    }
+
+    private void editWithMemberDown() {
+        Layout next = edited();
+        int down = choices.any(plan.running.voters());
+        List<Integer> others = next.without(down).ids();
+        plan.running = next;
+        plan.configured = next;
+        plan.followsRollingEdit = false;
+        plan.add("kill " + down + ", edit: " + next + ", full restart of " + others, deployment -> {
+            deployment.host(down).kill();
+            deployment.awaitService("after the failure");
+            deployment.stopAll();
+            deployment.configure(next.ids(), next);
+            deployment.start(others);
+        });
+        if (next.ids().contains(down)) {
+            plan.add("start " + down, deployment -> deployment.start(List.of(down)));
+        }
     }
 
     private void restoreOne() {
-        int id = choices.any(backedUp.stream().filter(running.ids()::contains).toList());
-        whileStopped(
-                "restore " + id, List.of(id), deployment -> deployment.host(id).restore());
+        int id = choices.any(
+                plan.backedUp.stream().filter(plan.running.ids()::contains).toList());
+        int from = choices.oneIn(2) ? id : choices.any(plan.backedUp);
+        whileStopped("restore the backup of " + from + " on " + id, id, deployment -> deployment
+                .host(id)
+                .restoreBackupOf(deployment.host(from)));
     }
 
     private void restoreAll() {
-        Layout layout = configured;
-        running = layout;
-        whileAllAreStopped("restore " + backedUp + ", wipe the others, regenerate zoo.cfg", deployment -> {
+        Layout layout = plan.configured;
+        plan.running = layout;
+        whileAllAreStopped("restore " + plan.backedUp + ", wipe the others, regenerate zoo.cfg", deployment -> {
             deployment.restore();
             deployment.configure(layout.ids(), layout);
         });
@@ -241,10 +336,10 @@ final class MembershipProcedures {
 
     /** Shows whether the reported voters really vote. */
     private void killMinority() {
-        List<Integer> voters = choices.shuffled(running.voters());
+        List<Integer> voters = choices.shuffled(plan.running.voters());
         List<Integer> minority = voters.subList(0, (voters.size() - 1) / 2);
         if (!minority.isEmpty()) {
-            add("kill " + minority, deployment -> {
+            plan.add("kill " + minority, deployment -> {
                 for (int id : minority) {
                     deployment.host(id).kill();
                 }
@@ -252,18 +347,15 @@ final class MembershipProcedures {
         }
     }
 
-    private void whileStopped(String description, List<Integer> ids, Action action) {
-        add(description, deployment -> {
-            deployment.stop(ids);
-            action.applyTo(deployment);
-            deployment.start(ids);
-        });
+    private void whileStopped(String description, int id, Action action) {
+        Layout layout = plan.running;
+        plan.add(description, deployment -> deployment.restart(id, layout, action));
     }
 
     private void whileAllAreStopped(String description, Action action) {
-        List<Integer> order = choices.shuffled(running.ids());
+        List<Integer> order = choices.shuffled(plan.running.ids());
         boolean together = choices.oneIn(2);
-        add(description + ", full restart of " + order + (together ? " together" : " in turn"), deployment -> {
+        plan.add(description + ", full restart of " + order + (together ? " together" : " in turn"), deployment -> {
             deployment.stopAll();
             action.applyTo(deployment);
             if (together) {
@@ -274,19 +366,5 @@ final class MembershipProcedures {
                 }
             }
         });
-    }
-
-    private void add(String description, Action action) {
-        Set<KnownDifference> differences = EnumSet.noneOf(KnownDifference.class);
-        if (configured.reconfigEnabled()) {
-            differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
-        }
-        if (followsRollingEdit) {
-            differences.add(KnownDifference.ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART);
-        }
-        if (beforeReconfigurations.contains(configured)) {
-            differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
-        }
-        steps.add(new Step(description, differences, action));
     }
 }

@@ -12,6 +12,8 @@ import java.util.Set;
  * @param fault why the deployment is not healthy, or an empty string
  */
 record Observation(Set<Integer> leaders, Set<Integer> serving, Map<Integer, String> voters, String fault) {
+    static final String VOTERS_DIFFER = "the members count different voters";
+
     /** Returns whether there is one leader that accepts writes, and each serving member has all acknowledged data. */
     boolean healthy() {
         return fault.isEmpty();

@@ -1,6 +1,7 @@
 package io.zookit.assembly.procedures;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A sequence of an operator's steps. The first one starts the servers. */
@@ -24,6 +25,11 @@ record Procedure(String name, Set<Option> options, List<Step> steps) {
      * An operation after which the operator expects a working ensemble.
      *
      * @param differences the documented differences that the step may show
+     * @param goal a result that needs no comparison with ZooKeeper
      */
-    record Step(String description, Set<KnownDifference> differences, Action action) {}
+    record Step(String description, Set<KnownDifference> differences, Optional<Goal> goal, Action action) {
+        Step(String description, Set<KnownDifference> differences, Action action) {
+            this(description, differences, Optional.empty(), action);
+        }
+    }
 }

@@ -1,8 +1,6 @@
 package io.zookit.assembly.procedures;
 
-import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,12 +57,6 @@ class ProceduresIT {
     }
 
     private void compare(Procedure procedure) throws Exception {
-        List<Observation> reference;
-        try (Deployment apache = new Deployment(directory.resolve("apache"), Member.Kind.APACHE, procedure.options())) {
-            reference = Comparison.runReference(procedure, apache);
-        }
-        try (Deployment zookit = new Deployment(directory.resolve("zookit"), Member.Kind.OURS, procedure.options())) {
-            System.out.print(Comparison.compare(procedure, reference, zookit));
-        }
+        System.out.print(Comparison.run(procedure, directory));
     }
 }

@@ -27,7 +27,7 @@ public enum WaitReason {
             "The edited server lines have no quorum of the previous voters, which may have later writes",
             "List a quorum of the previous voters in every zoo.cfg, and restart all members."
                     + " If they are lost for good, stop all members,"
-                    + " run zkTool.sh stored-membership --replace CONFIG on each member with data, and start them;"
+                    + " run zkTool.sh stored-membership --replace CONFIG on each member with data, and start all members;"
                     + " writes that they lack are lost."),
 
     VOTERS_ABSTAIN(

@@ -1,0 +1,56 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.procedures.Procedure.Action;
+import io.zookit.assembly.procedures.Procedure.Step;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The steps of a membership procedure so far, and the state in which they leave the ensemble. */
+final class Plan {
+    final List<Step> steps = new ArrayList<>();
+    final List<Layout> beforeReconfigurations = new ArrayList<>();
+
+    /** The source of each regenerated {@code zoo.cfg}. */
+    Layout configured;
+
+    /** The servers that run. It differs from {@link #configured} after a reconfiguration that the operator has not recorded there. */
+    Layout running;
+
+    List<Integer> backedUp = List.of();
+    boolean followsRollingEdit;
+
+    /** Whether the last step leaves the rest to the {@link Operator}. */
+    boolean ended;
+
+    Plan(Layout first) {
+        configured = first;
+        running = first;
+    }
+
+    void add(String description, Action action) {
+        addOffline(description, Set.of(), deployment -> deployment.whileWriting(action));
+    }
+
+    /** Adds a step without a writing client. It replaces the data of a quorum or splits the ensemble, so writes could be lost. */
+    void addOffline(String description, Set<KnownDifference> ofStep, Action action) {
+        Set<KnownDifference> differences = EnumSet.noneOf(KnownDifference.class);
+        differences.addAll(ofStep);
+        if (configured.reconfigEnabled()) {
+            differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
+        }
+        if (followsRollingEdit) {
+            differences.add(KnownDifference.ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART);
+        }
+        if (beforeReconfigurations.contains(configured)) {
+            differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
+        }
+        steps.add(new Step(description, differences, Optional.of(new Goal(running, false)), action));
+    }
+
+    static Set<KnownDifference> forkIf(boolean forks) {
+        return forks ? Set.of(KnownDifference.FORKED_MEMBER_WAITS) : Set.of();
+    }
+}
