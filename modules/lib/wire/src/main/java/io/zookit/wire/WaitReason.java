@@ -32,11 +32,11 @@ public enum WaitReason {
 
     VOTERS_ABSTAIN(
             "Too few of the running voters take part in the election",
-            "Start the voters that are down. Otherwise follow the advice for the servers that do not vote."),
+            "Start the voters that are down. If another member reports a different reason, follow its remedy."),
 
     CANNOT_JOIN(
             "Enough voters respond, but this server can neither lead nor follow",
-            "Start the voters that are down. Otherwise " + Steps.CONNECT),
+            "If another member reports a different reason, follow its remedy. Otherwise " + Steps.CONNECT),
 
     MISSING_DATA(
             "Not voting in leader elections, because this server's data is missing or incomplete",

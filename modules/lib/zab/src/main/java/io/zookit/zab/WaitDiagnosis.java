@@ -85,12 +85,21 @@ final class WaitDiagnosis {
 
     /** The first reason that applies is the one whose remedy must come first. */
     private Wait diagnose(String failure) {
-        boolean isLongPhase = clock.nowMillis() - phaseStartMillis >= GRACE_MILLIS;
         if (storage.stalls().isStalled()) {
             return WaitReason.STORAGE_STALLED.with("");
         }
-        // An attempt that fails like the one before it ends quickly, or does not get beyond the discovery.
-        if (attemptFailed ? (phase == Phase.SYNCHRONIZATION && isLongPhase) : phase != Phase.ELECTION) {
+        SortedSet<Long> looking = votersThat(vote -> vote.state() == PeerState.LOOKING);
+        looking.add(members.self());
+        // A new member knows no previous voters, so it may follow a candidate that is still waiting for them.
+        SortedSet<Long> settled =
+                votersThat(vote -> vote.state() != PeerState.LOOKING && !looking.contains(vote.leader()));
+        // A remedy for a lost quorum would start a second ensemble beside an unreachable leader.
+        Optional<Wait> missingVotes = settled.isEmpty() ? missingVotes() : Optional.empty();
+        boolean isElectedInVain = phase == Phase.DISCOVERY
+                && missingVotes
+                        .filter(wait -> wait.reason() == WaitReason.NO_PREVIOUS_QUORUM)
+                        .isPresent();
+        if (isSynchronizing() && !isElectedInVain) {
             return WaitReason.SYNCHRONIZING.with("");
         }
         Optional<String> conflict = storage.floor()
@@ -99,15 +108,18 @@ final class WaitDiagnosis {
         if (members.selfIsShadow()) {
             return WaitReason.SHADOW_WITHOUT_LEADER.with(conflict.orElse(failure));
         }
-        SortedSet<Long> settled = votersThat(vote -> vote.state() != PeerState.LOOKING);
         if (conflict.isPresent()) {
             return (isQuorumOfItsOwn(settled) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
                     .with(conflict.get());
         }
-        // A remedy for a lost quorum would start a second ensemble beside a leader that this server merely cannot
-        // reach.
-        return (settled.isEmpty() ? missingVotes() : Optional.<Wait>empty())
-                .orElse(WaitReason.CANNOT_JOIN.with(failure));
+        return missingVotes.orElse(WaitReason.CANNOT_JOIN.with(failure));
+    }
+
+    /** An attempt that fails like the one before it ends quickly, or does not get beyond the discovery. */
+    private boolean isSynchronizing() {
+        return attemptFailed
+                ? (phase == Phase.SYNCHRONIZATION && clock.nowMillis() - phaseStartMillis >= GRACE_MILLIS)
+                : phase != Phase.ELECTION;
     }
 
     /** Uses the membership of those voters, which is smaller than this server's after {@code force-quorum}. */
