@@ -32,8 +32,11 @@ final class Deployment implements AutoCloseable {
     private static final Duration LASTING_WAIT = Duration.ofSeconds(4);
 
     /** Most of a procedure's CPU time goes into starting servers that then do little. */
-    private static final List<String> FAST_STARTUP =
-            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:-UsePerfData", "-XX:CompileThresholdScaling=20");
+    private static final List<String> FAST_STARTUP = List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote",
+            "-XX:-UsePerfData",
+            "-XX:CompileThresholdScaling=20");
 
     private static final Pattern VOTER_LINE = Pattern.compile("(?m)^server\\.(\\d+)=([^:]+):\\d+:\\d+:participant");
 

@@ -17,8 +17,8 @@ class ProceduresIT {
 
     @Test
     @Tag("premerge")
-    void anEnsembleIsReconfiguredAndThenMovedToNewAddresses() throws Exception {
-        compare(MembershipProcedures.generate(21));
+    void anEnsembleIsReconfiguredBeforeAndAfterItIsEmptied() throws Exception {
+        compare(MembershipProcedures.generate(100));
     }
 
     @Test
@@ -39,8 +39,9 @@ class ProceduresIT {
         compare(MigrationProcedures.generate(seed));
     }
 
+    /** Release 1.2.0 fails the seeds from 13 on, and seed 100. */
     static LongStream membershipSeeds() {
-        return selectedSeedsOr(2, 4, 6, 7, 8, 26, 30, 38, 50, 84, 99);
+        return selectedSeedsOr(1, 10, 11, 13, 23, 69, 326);
     }
 
     static LongStream migrationSeeds() {
