@@ -20,6 +20,7 @@ import io.zookit.spi.auth.AuthSchemeProvider;
 import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.Xid;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -251,6 +252,47 @@ class AuthPluginTest {
             });
             assertEquals(Xid.NOTIFICATION, resumed.read().xid());
             assertTrue(resumed.read().zxid() > lastZxid);
+        }
+    }
+
+    @Test
+    void aChangeStreamGetsWholeResponsesAndExactZxidsWhileEventsAreHeld() {
+        authenticate(client, "token", "alice");
+        try (RawClient stream = RawClient.connect(server.clientAddress())) {
+            stream.handshake(ChangesRequest.ABILITY, 0, 30_000, 0, new byte[16]);
+            authenticate(stream, "token", "expired");
+            long hidden = create(client, "/mine", MINE).zxid();
+            stream.send(writer -> {
+                writer.writeInt(1);
+                writer.writeInt(ChangesRequest.NUMBER);
+                writer.writeString("/");
+                writer.writeLong(hidden - 1);
+            });
+            Frame changes = stream.read();
+            assertTrue(changes.reader().readLong() < hidden);
+            assertEquals(hidden, changes.zxid());
+
+            stream.exists("/public", true);
+            assertEquals(client.create("/public", "", 0).zxid(), stream.read().zxid());
+            assertRenewalDeliversOneEvent(stream);
+        }
+    }
+
+    @Test
+    void aConsistentReadHasItsExactZxidWhileEventsAreHeld() {
+        authenticate(client, "token", "alice");
+        try (RawClient reader = RawClient.connect(server.clientAddress())) {
+            reader.handshake(ChangesRequest.ABILITY, 0, 30_000, 0, new byte[16]);
+            authenticate(reader, "token", "expired");
+            reader.exists("/mine", true);
+            long hidden = create(client, "/mine", MINE).zxid();
+            assertTrue(reader.exists("/", false).zxid() < hidden);
+            Frame read = reader.call(OpCode.MULTI_READ, writer -> {
+                writer.writeInt(-1);
+                writer.writeBoolean(true);
+                writer.writeInt(-1);
+            });
+            assertEquals(hidden, read.zxid());
         }
     }
 

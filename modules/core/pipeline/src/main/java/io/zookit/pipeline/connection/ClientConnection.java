@@ -21,6 +21,7 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.Xid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,8 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** The highest zxid of a response. */
     private long reportedZxid;
+
+    private boolean needsExactZxids;
 
     /** The requests that follow a slow login. Null at other times. */
     private @Nullable List<Request> afterLogin;
@@ -281,11 +284,23 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /**
      * Returns the zxid for the header of a response. After a reconnect, a client's watches fire for the changes after the last such zxid. It
-     * therefore does not advance while events are held, or while setWatches may be waiting for a login. The client still never reads an older
-     * state, because the next member applies its reconnect in log order.
+     * therefore does not advance while events are held, or with a ping that may have overtaken setWatches. The client still never reads an
+     * older state, because the next member applies its reconnect in log order.
      */
-    public long reportableZxid(long zxid) {
-        return holdsEvents() || afterLogin != null ? Math.min(zxid, reportedZxid) : zxid;
+    public long reportableZxid(int xid, long zxid) {
+        boolean withheld = xid == Xid.PING ? holdsEvents() || hasSlowLogin() : withholdsZxids();
+        return withheld ? Math.min(zxid, reportedZxid) : zxid;
+    }
+
+    private boolean withholdsZxids() {
+        return holdsEvents() && !needsExactZxids;
+    }
+
+    /** Call before the response to a read. Change streams and consistent reads use zxids as results, so their clients get exact ones. */
+    public void beginRead(@Nullable OpCode code) {
+        // NOTIFICATION represents ChangesRequest.
+        needsExactZxids |= code == OpCode.NOTIFICATION
+                || ((code == OpCode.ADD_WATCH || code == OpCode.MULTI_READ) && isZookitClient());
     }
 
     public void reported(long zxid) {
@@ -379,7 +394,7 @@ public final class ClientConnection implements Caller, CommandClient {
     public void event(WatchEventType type, String path, long zxid) {
         if (!closed) {
             // Some clients also take their position from events; see reportableZxid.
-            replies.event(this, type, path, holdsEvents() ? HeldEvents.MISSED : zxid);
+            replies.event(this, type, path, withholdsZxids() ? HeldEvents.MISSED : zxid);
         }
     }
 

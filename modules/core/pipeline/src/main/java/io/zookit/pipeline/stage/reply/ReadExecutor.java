@@ -69,6 +69,7 @@ public final class ReadExecutor {
     private void respond(ClientConnection connection, ReadRequest<?> request) {
         ReadContext context = context(connection);
         ErrorCode result = checkSize(connection, request, context);
+        connection.beginRead(request.code());
         JuteWriter body = replies.begin(
                 connection, request.xid(), request.responseZxid(state.tree().lastZxid()));
         if (result == ErrorCode.OK) {

@@ -92,7 +92,7 @@ public final class ReplyStage implements ConnectionOutput {
         replying = connection;
         replyFrame = writer.beginFrame();
         replyXid = xid;
-        responseZxid = connection.reportableZxid(zxid);
+        responseZxid = connection.reportableZxid(xid, zxid);
         ReplyHeader.write(writer, xid, responseZxid, ErrorCode.OK);
         return writer;
     }
@@ -101,8 +101,9 @@ public final class ReplyStage implements ConnectionOutput {
     public void end(ClientConnection connection, ErrorCode result) {
         JuteWriter writer = Objects.requireNonNull(connection.output(), "no response has begun");
         replying = null;
-        // Only setWatches starts to hold events during its response, which has no body.
-        long zxid = connection.reportableZxid(responseZxid);
+        // setWatches may have started to hold events during its response, which has no body.
+        boolean hasBody = writer.size() > replyFrame + Integer.BYTES + ReplyHeader.BYTES;
+        long zxid = hasBody ? responseZxid : connection.reportableZxid(replyXid, responseZxid);
         connection.reported(zxid);
         if (result != ErrorCode.OK || zxid != responseZxid) {
             writer.truncate(replyFrame);
