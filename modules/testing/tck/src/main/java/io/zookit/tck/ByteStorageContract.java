@@ -16,6 +16,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.framed.FramedStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -54,11 +55,7 @@ public abstract class ByteStorageContract {
 
     @RegisterExtension
     final TestExecutionExceptionHandler listCalls = (context, failure) -> {
-        throw failure instanceof AssertionError
-                ? new AssertionError(
-                        RecentCalls.reason(failure) + calls.describe("The last calls to the plugin, without reads"),
-                        failure)
-                : failure;
+        throw failure instanceof AssertionError ? explained(context.getRequiredTestMethod(), failure) : failure;
     };
 
     @TempDir
@@ -73,6 +70,17 @@ public abstract class ByteStorageContract {
     /** Returns the plugin's settings by name, without the prefix. Omitted settings have their defaults. */
     protected Map<String, String> settings() {
         return Map.of();
+    }
+
+    /** Adds the last calls to a failure. The remedies of the nested contracts are replaced, because they refer to the server's code. */
+    private AssertionError explained(Method test, Throwable failure) {
+        String reason = RecentCalls.reason(failure);
+        if (StorageContract.class.isAssignableFrom(test.getDeclaringClass())) {
+            reason = reason.replace(FailureText.remedy(test), "") + FailureText.REMEDY
+                    + "The server implements this rule with the calls below. First fix any failure of the tests that are not nested."
+                    + " Then check that these calls are thread-safe, and that their effects survive close() and open().";
+        }
+        return new AssertionError(reason + calls.describe("The last calls to the plugin, without reads"), failure);
     }
 
     private ByteStorage newPlugin() {
@@ -146,6 +154,7 @@ public abstract class ByteStorageContract {
     }
 
     @Test
+    @Remedy("For an unknown name, return 0 from length() and no bytes from read(), and ignore delete().")
     void aMissingBlobIsEmptyAndCanBeDeleted() throws Exception {
         withEachStore(blobs -> {
             assertContent(blobs, NAME);
@@ -154,6 +163,7 @@ public abstract class ByteStorageContract {
     }
 
     @Test
+    @Remedy("Make append() visible at once. In a database, order the rows of a blob by numeric offset.")
     void appendedBytesAreReadUnchanged() throws Exception {
         int[] sizes = {1, 255, 70_000, 3_000_000, 13};
         withEachStore(
@@ -166,6 +176,7 @@ public abstract class ByteStorageContract {
     }
 
     @Test
+    @Remedy("In truncate(), delete from the given offset on, and match the whole name, not a prefix.")
     void truncationAffectsOnlyTheEndOfOneBlob() throws Exception {
         withEachStore(
                 blobs -> {
@@ -183,6 +194,7 @@ public abstract class ByteStorageContract {
     }
 
     @Test
+    @Remedy("Remove all parts of the blob in delete(), and compact the engine's files in reclaimSpace().")
     void theSpaceOfADeletedBlobIsFreedOrReused() throws Exception {
         long first = bytesAfterDeleting(NAME);
         if (first < (long) DELETED_MEGABYTES << 19) {
@@ -229,6 +241,7 @@ public abstract class ByteStorageContract {
     }
 
     @Test
+    @Remedy("In open(), put log() into the log directory, and everything else into the data directory.")
     void theValuesOutliveTheLog() throws Exception {
         byte[] value = {1, 2, 3, 4};
         ByteStorage first = newPlugin();
@@ -251,6 +264,7 @@ public abstract class ByteStorageContract {
 
     /** The engine may hide the damage or pass it on, because the server has checksums. But it must not call it another failure. */
     @Test
+    @Remedy("In isCorruption(), recognize each exception that the engine throws for a damaged file.")
     void damageOfTheEnginesFilesIsReportedAsDamage() throws IOException {
         Path intact = subdirectory("intact");
         try (Storage storage = framed(intact)) {
@@ -315,13 +329,15 @@ public abstract class ByteStorageContract {
         } catch (StorageException failure) {
             if (!failure.isDamage()) {
                 throw new AssertionError(
-                        "isCorruption must return true for damage of " + where + ", or a member cannot repair itself",
+                        "isCorruption must return true for damage of " + where + ", or a member cannot repair itself: "
+                                + failure,
                         failure);
             }
         }
     }
 
     @Test
+    @Remedy("In delete(), remove all parts and the cached length, and match the whole name, not a prefix.")
     void theNameOfADeletedBlobCanBeUsedAgain() throws Exception {
         withEachStore(
                 blobs -> {

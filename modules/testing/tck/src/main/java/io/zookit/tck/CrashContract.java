@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * power loss or a full disk at each file operation in turn. An arbitrary part of the data that was not forced to disk
  * survives. The storage must reopen without manual repair and contain everything that it reported as durable.
  */
+@Remedy("Force files and directories before a call promises durability, and make the recovery in open() repeatable.")
 public abstract class CrashContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -72,11 +73,13 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy("Write and force all files through the given DiskCalls.")
     void thisTestNoticesAFileThatWasNotForced() {
         assertTrue(noticed(SimulatedDisk::lieAboutForces), "no state showed that files were never forced");
     }
 
     @Test
+    @Remedy("Create files and force their directories through the given DiskCalls.")
     void thisTestNoticesADirectoryThatWasNotForced() {
         assertTrue(noticed(SimulatedDisk::lieAboutDirectories), "no state showed that directories were never forced");
     }
@@ -179,6 +182,7 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy("Throw StorageException from the call whose write fails, and keep the old data until the new is durable.")
     void aFullDiskAtAnyCallIsReportedAndLosesNothing() {
         for (long seed = 201; seed <= 203; seed++) {
             int calls = callsOf(seed);

@@ -4,6 +4,8 @@ import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Formats the parts of a contract's failure message, and keeps them short. */
 final class FailureText {
+    static final String REMEDY = "\nRemedy: ";
+
     private static final int ARGUMENT_CHARS_MAX = 80;
     private static final int LINE_CHARS_MAX = 800;
     private static final int MESSAGE_CHARS_MAX = 3_000;
@@ -19,6 +23,13 @@ final class FailureText {
             Pattern.compile("(?i)(un)?expected|array (lengths|contents)|actual array");
 
     private FailureText() {}
+
+    /** Returns a line with the {@link Remedy} of a test, or an empty string if it has none. */
+    static String remedy(Method test) {
+        AnnotatedElement source = test.isAnnotationPresent(Remedy.class) ? test : test.getDeclaringClass();
+        Remedy remedy = source.getAnnotation(Remedy.class);
+        return remedy == null ? "" : REMEDY + remedy.value();
+    }
 
     /** Formats a call, such as {@code matches("bob", "*")}. */
     static String call(String method, String... arguments) {

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link TransactionLog}: synced records survive any failure, in order and unchanged. */
+@Remedy("Make read(), firstZxid() and lastZxid() reflect exactly the synced records, in order, also after open().")
 public abstract class LogStoreContract extends StorageContract {
     private static final long NEXT_EPOCH = 0x2_0000_0000L;
 
@@ -29,6 +30,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("For an empty log, return 0 from firstZxid() and lastZxid(), and accept read() and sync().")
     void aNewLogIsEmpty() {
         assertEquals(0, log().firstZxid());
         assertEquals(0, log().lastZxid());
@@ -40,6 +42,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Return the free bytes of the volumes from freeSpace() and usableBytes(), without side effects.")
     void howMuchRoomIsLeftCanBeAskedAtAnyTime() {
         FreeSpace space = storage().freeSpace();
         assertTrue(space.snapshotBytes() > 0 && space.logBytes() > 0, space::toString);
@@ -64,6 +67,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In append(), copy the given range of the array before you return.")
     void theArrayAroundARecordIsTheCallersAgain() {
         byte[] array = new byte[80_000];
         records.appendPart(log(), 1, 0, array, 0);
@@ -84,6 +88,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In read(), start at the first record with a greater zxid, even if the given one is absent.")
     void readingStartsAfterAnyZxid() {
         records.write(log(), 5, 9, 100);
         log().roll();
@@ -108,6 +113,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In unbrokenFrom(), return a zxid of the log that no gap follows, or 0 if the log is empty.")
     void aLogIsHistoryAsFarBackAsNothingIsMissing() {
         assertEquals(0, log().unbrokenFrom());
         records.write(log(), 5, 9, 50);
@@ -120,6 +126,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In unbrokenFrom(), return a zxid after the last gap, also after open() and truncateAfter().")
     void whatStandsBeforeAGapIsNoHistory() {
         records.write(log(), 1, 3, 50);
         records.append(log(), 4, 50);
@@ -165,6 +172,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In append(), throw before you write anything if the zxid is not above the last one.")
     void aZxidThatIsNotGreaterIsRefused() {
         records.write(log(), 5, 5, 10);
         assertThrows(RuntimeException.class, () -> log().append(5, LogRecords.transaction(5, 1)));
@@ -173,6 +181,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In close(), leave the log so that open() finds all synced records and reports no repairs().")
     void anOrderlyStopKeepsEverythingSynced() {
         records.write(log(), 1, 20, 100);
         fixture().reopen();
@@ -186,6 +195,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In sync(), force the records and the name of their file before you return.")
     void everySyncSurvivesACrash() {
         needs(StorageCapability.CRASH);
         for (int round = 0; round < 30; round++) {
@@ -200,6 +210,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In open(), discard an incomplete record at the end of the log.")
     void whatWasNotSyncedMayGoButHarmsNothing() {
         needs(StorageCapability.CRASH);
         for (int round = 0; round < 30; round++) {
@@ -213,6 +224,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(), erase the later records, so that open() cannot find them behind new ones.")
     void aCutRemovesEverythingAfterItForGood() {
         records.write(log(), 1, 50, 100);
         records.truncateAfter(log(), 30);
@@ -230,6 +242,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(), also split a batch and delete the later files.")
     void aCutIsPossibleWithinOneSyncAndAcrossFiles() {
         for (long zxid = 1; zxid <= 10; zxid++) {
             records.append(log(), zxid, 100);
@@ -251,6 +264,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(), force the file and its directory before you return.")
     void aCutIsDurable() {
         needs(StorageCapability.CRASH);
         records.write(log(), 1, 50, 200);
@@ -263,6 +277,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(0), delete all records, and then accept any zxid.")
     void aCutAfterZeroEmptiesTheLog() {
         records.write(log(), 1, 50, 200);
         records.truncateAfter(log(), 0);
@@ -275,6 +290,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(), keep the record with the given zxid.")
     void aCutAfterTheLastRecordChangesNothing() {
         records.write(log(), 1, 5, 200);
         records.truncateAfter(log(), 5);
@@ -285,6 +301,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In truncateAfter(), throw StorageException before any change if the log lacks the zxid.")
     void aCutAfterAZxidThatIsNotThereIsRefused() {
         records.write(log(), 10, 12, 20);
         records.write(log(), NEXT_EPOCH + 1, NEXT_EPOCH + 2, 20);
@@ -297,6 +314,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In purgeBefore(), keep the record with the given zxid and all later ones.")
     void rollingAndPurgingKeepWhatIsNeeded() {
         for (int part = 0; part < 6; part++) {
             records.write(log(), part * 20 + 1, part * 20 + 20, 500);
@@ -317,6 +335,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Make read() thread-safe: its reader must not be affected by append(), sync() or roll().")
     void aReaderCanRunWhileTheLogIsWritten() throws Exception {
         int count = 3_000;
         AtomicBoolean done = new AtomicBoolean();
@@ -360,6 +379,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Throw StorageException from a failed append() or sync(), and from all later ones.")
     void aFailedWriteIsReportedAndFinal() {
         needs(StorageCapability.FAIL_WRITES);
         records.write(log(), 1, 5, 100);
@@ -377,6 +397,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("If append() or sync() fails, throw StorageException and leave the synced records unchanged.")
     void aFailedWriteLosesNothingSynced() {
         needs(StorageCapability.FAIL_WRITES);
         needs(StorageCapability.CRASH);
@@ -392,6 +413,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Throw StorageException if a write in truncateAfter() fails.")
     void aFailedCutIsReported() {
         needs(StorageCapability.FAIL_WRITES);
         records.write(log(), 1, 50, 100);
@@ -401,6 +423,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     /** A deletion that is reported as failed may have taken effect. A later record would then follow a gap. */
     @Test
+    @Remedy("After a failed truncateAfter(), throw StorageException from append() and sync().")
     void aFailedTruncationIsFinalUnlessTheLogIsIntact() {
         needs(StorageCapability.FAIL_WRITES);
         records.write(log(), 1, 20, 100);
@@ -428,6 +451,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Verify a checksum for each record in open() or read(), and throw CorruptStorageException.")
     void aDamagedRecordIsNeverServedAndNeverCutAway() {
         needs(StorageCapability.DAMAGE);
         // Corrupt a record far from the end, because a store that rewrites its last block would overwrite corruption in
@@ -441,6 +465,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Record the end of the log in close(), so that open() can distinguish corruption from a torn write.")
     void theLastRecordIsNoLessProtectedAfterAnOrderlyStop() {
         needs(StorageCapability.DAMAGE);
         records.write(log(), 1, 20, 100);

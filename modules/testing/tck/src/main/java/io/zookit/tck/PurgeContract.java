@@ -32,6 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>Optional, for storages that keep their log in several files.
  */
+@Remedy(
+        "In a purge or a retirement, remove only files that recovery does not need, oldest first, and stop at a failure.")
 public abstract class PurgeContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -264,6 +266,7 @@ public abstract class PurgeContract {
     }
 
     @Test
+    @Remedy("In inventory(), report the size of each file, and delete only the requested one.")
     void theInventoryMeasuresAndDeletesSingleFiles() {
         try (Storage storage = openOn(new SimulatedDisk())) {
             assumeTrue(storage.inventory().isPresent(), "this storage has no inventory");
@@ -283,6 +286,7 @@ public abstract class PurgeContract {
     }
 
     @Test
+    @Remedy("In a purge, verify each snapshot before you count it as retained.")
     void aDamagedSnapshotIsNotOneOfThoseThatStay() {
         SimulatedDisk disk = new SimulatedDisk();
         try (Storage server = openOn(disk)) {

@@ -5,7 +5,7 @@ import java.util.Deque;
 
 /** The last calls of a test, for its failure message. Thread-safe. */
 final class RecentCalls {
-    private static final int CALLS_MAX = 20;
+    private static final int CALLS_MAX = 8;
 
     private final Deque<String> calls = new ArrayDeque<>();
 

@@ -24,6 +24,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
     protected ServedStorageContract() {}
 
     @Test
+    @Remedy("Commit before sync() returns, recover in open(), and bundle each library that the engine loads.")
     void whatWasAcknowledgedIsThereAfterTheServerWasKilled() throws IOException {
         int written = 0;
         for (int round = 0; round < ROUNDS; round++) {
@@ -73,6 +74,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
     }
 
     @Test
+    @Remedy("In open(), take a DirectoryLock before any other access, and hold it until close().")
     void aSecondServerWithTheSameDataIsRefused() throws IOException {
         try (ServerProcess first = start()) {
             try (ServerProcess second = startedOrNot()) {

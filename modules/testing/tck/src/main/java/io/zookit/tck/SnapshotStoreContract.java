@@ -17,6 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link SnapshotStore}: a snapshot is either complete and unchanged, or absent. */
+@Remedy("In read(), repeat exactly the calls that the writer received, in order and whatever their size.")
 public abstract class SnapshotStoreContract extends StorageContract {
     /** The timestamp resolution of the coarsest file systems. */
     private static final long FILE_TIME_MILLIS = 2_000;
@@ -53,6 +54,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Without snapshots, return an empty zxids() and 0 from retain(), and throw StorageException from read().")
     void aNewStoreHasNoSnapshots() {
         assertEquals(List.of(), snapshots().zxids());
         assertEquals(0, snapshots().retain(3));
@@ -68,6 +70,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Implement the writer's node() even if acceptsBlocks() returns true.")
     void singleZnodesAreAcceptedEvenIfBlocksAre() {
         try (SnapshotWriter writer = snapshots().write(7)) {
             WrittenSnapshot.writeRandom(7, 500, writer);
@@ -97,6 +100,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     /** Checks the completion time of a snapshot. A storage may report -1 instead, as older storage plugins do. */
     @Test
+    @Remedy("In completedMillis(), return the wall-clock time of end(), or -1 if it is unknown.")
     void aSnapshotWasCompletedWhenItWasWrittenIfThatIsSaid() {
         long before = ServerClock.system().wallMillis() - FILE_TIME_MILLIS;
         write(9, 10);
@@ -158,6 +162,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Sort zxids() numerically, in descending order.")
     void snapshotsAreListedNewestFirst() {
         write(0x10, 1);
         write(0x2_0000_0001L, 1);
@@ -169,6 +174,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Publish a snapshot only in end(), and discard it if close() comes first.")
     void aSnapshotIsNotThereBeforeItsEnd() {
         write(1, 10);
         try (SnapshotWriter writer = writer(2)) {
@@ -184,6 +190,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In end(), force the snapshot and its name before you return.")
     void aCompleteSnapshotSurvivesACrash() {
         needs(StorageCapability.CRASH);
         for (long zxid = 1; zxid <= 10; zxid++) {
@@ -194,6 +201,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Publish a snapshot only in end(), and ignore unfinished ones in open().")
     void anIncompleteSnapshotDoesNotSurviveACrash() {
         needs(StorageCapability.CRASH);
         write(1, 10);
@@ -205,6 +213,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In end(), atomically replace an earlier snapshot with the same zxid.")
     void theLaterSnapshotOfOneZxidCounts() {
         try (SnapshotWriter writer = writer(6)) {
             WrittenSnapshot.writeRandom(99, 50, writer);
@@ -216,6 +225,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In retain(), keep the newest snapshots, return the oldest kept zxid, and reject a count of 0.")
     void theNewestAreRetained() {
         for (long zxid = 1; zxid <= 6; zxid++) {
             write(zxid * 10, 20);
@@ -231,6 +241,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In deleteAfter(), return true if no newer snapshot remains, and otherwise change nothing.")
     void deleteAfterRemovesNewerSnapshotsOrChangesNothing() {
         for (long zxid = 10; zxid <= 30; zxid += 10) {
             write(zxid, 20);
@@ -244,6 +255,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Throw StorageException from the writer's failed call, and leave the other snapshots unchanged.")
     void aFailedWriteIsReportedAndLeavesTheOldSnapshot() {
         needs(StorageCapability.FAIL_WRITES);
         needs(StorageCapability.CRASH);
@@ -256,6 +268,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Verify a checksum in read(), and throw CorruptStorageException.")
     void aDamagedSnapshotIsNotServed() {
         needs(StorageCapability.DAMAGE);
         writeMarked(1);
@@ -266,6 +279,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In retain(), verify each snapshot before you count it.")
     void aDamagedSnapshotDoesNotCountAsRetained() {
         needs(StorageCapability.DAMAGE);
         write(1, 10);

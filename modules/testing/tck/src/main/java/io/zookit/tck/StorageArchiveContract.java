@@ -22,6 +22,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for the archive through which history queries read a storage: its own, or the server's default. */
+@Remedy("Make the archive's segments() and read() reflect exactly the synced records that the log has now.")
 public abstract class StorageArchiveContract extends StorageContract {
     private static final int BODY_BYTES = 300;
 
@@ -74,6 +75,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Return a position() from which seek() reaches the current record in any reader of the segment.")
     void aPositionLeadsAnotherReaderToItsRecord() {
         writeThreeFiles();
         for (StorageArchive.Segment segment : archive().segments()) {
@@ -100,6 +102,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Return an empty Optional from the archive's read() if the segment no longer exists.")
     void aPurgedSegmentIsAbsentWithoutAnError() {
         writeThreeFiles();
         StorageArchive.Segment oldest = archive().segments().get(0);
@@ -112,6 +115,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In the archive's snapshots(), list a snapshot only after its end().")
     void onlyCompleteSnapshotsAreShown() {
         try (SnapshotWriter writer = storage().snapshots().write(5)) {
             WrittenSnapshot.writeRandom(5, 100, writer);
@@ -134,6 +138,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In readOnlyView(), read the durable data without locking, repairing or writing anything.")
     void aViewReadsTheDurableDataAndLeavesTheStorageUsable() {
         try (Storage empty = view()) {
             empty.open();
@@ -154,6 +159,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In readOnlyView(), read from the disk and verify the checksums.")
     void aViewFindsCorruptionWhileTheStorageIsOpen() {
         needs(StorageCapability.DAMAGE);
         LogRecords records = new LogRecords();
@@ -168,6 +174,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In the archive's values(), verify only the requested value.")
     void aValueIsReadableBesideACorruptOne() {
         needs(StorageCapability.DAMAGE);
         assumeTrue(archive().values().isPresent(), "this archive has no values");
@@ -180,6 +187,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In precedingZxid(), return at most the last purged zxid, and 0 after truncateAfter(0).")
     void thePrecedingZxidIsNeverTooHigh() {
         long nextEpoch = Zxid.of(1, 1);
         TransactionLog log = storage().log();
@@ -195,6 +203,7 @@ public abstract class StorageArchiveContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Verify each record in the segment reader's next(), and throw CorruptStorageException.")
     void aCorruptRecordIsReported() {
         needs(StorageCapability.DAMAGE);
         writeThreeFiles();

@@ -45,6 +45,7 @@ public abstract class StorageCodecContract {
     }
 
     @Test
+    @Remedy("Return a new array from encode(), with all that decode() and isOutdated() need after a restart.")
     void anotherInstanceDecodesDataOfEverySize() {
         for (int size : new int[] {0, 1, 16, 1_000, 65_536, 3_000_000}) {
             byte[] plain = LogRecords.record(size, size);
@@ -56,6 +57,7 @@ public abstract class StorageCodecContract {
     }
 
     @Test
+    @Remedy("Do not share a cipher, a compressor or a buffer between calls of encode() or decode().")
     void severalThreadsCanShareTheCodec() {
         StorageCodec codec = codec();
         IntStream.range(0, 2_000).parallel().forEach(i -> {
@@ -65,6 +67,7 @@ public abstract class StorageCodecContract {
     }
 
     @Test
+    @Remedy("In encode(), encrypt all bytes with a new random nonce.")
     void encryptionHidesTheContentAndItsRepetition() {
         assumeTrue(encrypts());
         byte[] plain = LogRecords.record(1, 100);
@@ -76,6 +79,7 @@ public abstract class StorageCodecContract {
     }
 
     @Test
+    @Remedy("In decode(), authenticate all bytes and the context, and throw CorruptStorageException if that fails.")
     void encryptionDetectsEveryChange() {
         assumeTrue(encrypts());
         StorageCodec codec = codec();

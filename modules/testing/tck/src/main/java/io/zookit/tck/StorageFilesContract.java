@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #syncsInNativeCode}. That test requires Linux and is skipped elsewhere. Another one kills the process. A storage that writes through
  * {@code io.zookit.disk} can use {@link CrashContract}, which covers every call.
  */
+@Remedy("In open(), take a DirectoryLock before any other access, and hold it until close().")
 public abstract class StorageFilesContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));
@@ -158,6 +159,7 @@ public abstract class StorageFilesContract {
     }
 
     @Test
+    @Remedy("Commit before sync() returns, and make put() and deletions atomic. Recover in open().")
     void everythingPromisedIsThereAfterAKill() throws IOException, InterruptedException {
         for (long seed = 1; seed <= (syncsInNativeCode() ? NATIVE_KILLS : KILLS); seed++) {
             Path place = newPlace("killed-" + seed);
@@ -198,6 +200,7 @@ public abstract class StorageFilesContract {
     }
 
     @Test
+    @Remedy("Force the changed files and directories before sync(), put(), a truncation or a deletion returns.")
     void everythingPromisedIsThereAfterALossOfPower() throws IOException, InterruptedException {
         if (syncsInNativeCode()) {
             String untested =

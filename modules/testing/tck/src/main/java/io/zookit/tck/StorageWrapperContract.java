@@ -25,6 +25,7 @@ public abstract class StorageWrapperContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Implement ForwardingStorage, and include the wrapped storage's result if you override this method.")
     void theOptionalMethodsAreForwarded() {
         assertEquals(wrapped().archive().isPresent(), storage().archive().isPresent(), "archive");
         assertEquals(wrapped().inventory().isPresent(), storage().inventory().isPresent(), "inventory");
@@ -33,6 +34,7 @@ public abstract class StorageWrapperContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Forward every write unchanged. To change the stored bytes, implement StorageCodecProvider.")
     void theDataIsReadableWithoutTheWrapper() {
         LogRecords records = new LogRecords();
         records.write(storage().log(), 1, 10, 100);

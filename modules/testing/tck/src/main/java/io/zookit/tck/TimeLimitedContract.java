@@ -72,7 +72,7 @@ final class TimeLimitedContract implements InvocationInterceptor {
         } catch (TimeoutException late) {
             throw overdue(rule, thread);
         } catch (ExecutionException failure) {
-            throw judged(rule, Objects.requireNonNullElse(failure.getCause(), failure));
+            throw judged(rule, FailureText.remedy(method), Objects.requireNonNullElse(failure.getCause(), failure));
         } finally {
             thread.interrupt();
         }
@@ -104,13 +104,13 @@ final class TimeLimitedContract implements InvocationInterceptor {
     }
 
     /** Returns the failure to report. Skipped tests are passed on. */
-    private static Throwable judged(String rule, Throwable failure) {
+    private static Throwable judged(String rule, String remedy, Throwable failure) {
         if (failure instanceof AssertionError) {
             // A nested contract also has the interceptor of its enclosing one.
             String reason = RecentCalls.reason(failure);
             return reason.startsWith(rule)
                     ? failure
-                    : report(rule + reason + FailureText.failedCheck(failure), failure);
+                    : report(rule + reason + FailureText.failedCheck(failure) + remedy, failure);
         }
         if (failure instanceof IncompleteExecutionException) {
             return failure;
@@ -122,7 +122,7 @@ final class TimeLimitedContract implements InvocationInterceptor {
                         .findFirst()
                         .filter(type -> type.startsWith(TimeLimitedContract.class.getPackageName() + "."))
                         .isPresent();
-        return report(rule + (nullAnswer ? "a result is null. " : "it threw ") + failure, failure);
+        return report(rule + (nullAnswer ? "a result is null. " : "it threw ") + failure + remedy, failure);
     }
 
     private static AssertionError report(String message, Throwable cause) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>Optional, for storages that have such a setting. A storage that always forces its writes fails this test.
  */
+@Remedy("Force a log file through DiskCalls before you start the next, and cut a torn end in open().")
 public abstract class UnforcedLogContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));

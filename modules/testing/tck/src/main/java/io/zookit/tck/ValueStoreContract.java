@@ -10,6 +10,7 @@ import io.zookit.spi.storage.ValueStore;
 import org.junit.jupiter.api.Test;
 
 /** Contract test for a {@link ValueStore}: after any failure, it holds either the old value or the new one. */
+@Remedy("In get(), return the bytes of the last put() with exactly that name, or null if there was none.")
 public abstract class ValueStoreContract extends StorageContract {
     private static final int VALUE_BYTES_MAX = 64 * 1024;
 
@@ -47,6 +48,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Copy the array in put() and in get().")
     void callersShareNoArrayWithTheStore() {
         byte[] value = {1, 2, 3};
         values().put("shared", value);
@@ -60,6 +62,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In put() and get(), throw unless the name consists of ASCII letters.")
     void namesThatAreNotLettersAreRefused() {
         for (String name : new String[] {"", "a/b", "..", "a.b", "a1", "a b", "\u00e4"}) {
             assertThrows(RuntimeException.class, () -> values().put(name, new byte[1]), name);
@@ -68,12 +71,14 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In put(), throw before you write a value above 64 KiB.")
     void aValueThatIsTooLargeIsRefused() {
         assertThrows(RuntimeException.class, () -> values().put("large", new byte[VALUE_BYTES_MAX + 1]));
         assertNull(values().get("large"));
     }
 
     @Test
+    @Remedy("In put(), force the value and its name before you return.")
     void aWrittenValueSurvivesACrash() {
         needs(StorageCapability.CRASH);
         for (int i = 1; i <= 20; i++) {
@@ -85,6 +90,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("In put(), replace the value atomically, and throw StorageException if that fails.")
     void aFailedWriteIsReportedAndLeavesTheOldValue() {
         needs(StorageCapability.FAIL_WRITES);
         needs(StorageCapability.CRASH);
@@ -97,6 +103,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
+    @Remedy("Verify a checksum in get(), and throw CorruptStorageException.")
     void aDamagedValueIsNotServed() {
         needs(StorageCapability.DAMAGE);
         byte[] value = LogRecords.record(1, 100);

@@ -30,7 +30,7 @@ class FailureMessagesTest {
                     .toList();
             assertTrue(lines.get(0).startsWith("seed 1: synced records are lost"), lines::toString);
             assertTrue(lines.stream().anyMatch(line -> line.endsWith("log.sync()")), lines::toString);
-            assertEquals(22, lines.size());
+            assertEquals(10, lines.size());
         }
     }
 
@@ -65,6 +65,30 @@ class FailureMessagesTest {
     }
 
     @Test
+    void everyStorageRuleHasARemedy() {
+        for (Class<?> contract : List.of(
+                ByteStorageContract.class,
+                StorageFilesContract.class,
+                ServedStorageContract.class,
+                StorageCodecContract.class,
+                StorageWrapperContract.class,
+                LogStoreContract.class,
+                SnapshotStoreContract.class,
+                ValueStoreContract.class,
+                StorageArchiveContract.class,
+                CrashContract.class,
+                PurgeContract.class,
+                UnforcedLogContract.class)) {
+            for (Method rule : contract.getDeclaredMethods()) {
+                assertTrue(
+                        !rule.isAnnotationPresent(Test.class)
+                                || !FailureText.remedy(rule).isEmpty(),
+                        rule::toString);
+            }
+        }
+    }
+
+    @Test
     void aNestedContractNamesItsRuleOnce() throws NoSuchMethodException {
         TimeLimitedContract rules = TimeLimitedContract.within(Duration.ofMinutes(1));
         Method rule = ByteStorageContract.class.getDeclaredMethod("theValuesOutliveTheLog");
@@ -77,7 +101,8 @@ class FailureMessagesTest {
                     throw new AssertionError("the failure was swallowed");
                 }));
         assertEquals(
-                "The rule \"the values outlive the log\" of ByteStorageContract is violated: lost",
+                "The rule \"the values outlive the log\" of ByteStorageContract is violated: lost"
+                        + FailureText.remedy(rule),
                 failure.getMessage());
     }
 }

@@ -165,7 +165,9 @@ class TimeLimitedContractTest {
                             return null;
                         }));
         contract.closeStorage();
-        assertTrue(failure.toString().endsWith(": assertNull(values().get(\"acceptedEpoch\"));"), failure::toString);
+        assertTrue(
+                failure.toString().contains(": assertNull(values().get(\"acceptedEpoch\"));\nRemedy: In get()"),
+                failure::toString);
     }
 
     @Test
