@@ -470,6 +470,7 @@
                                         <java classname="io.zookit.server.distribution.PluginConfigMain" classpath="${distribution.directory}/lib/*" fork="true" failonerror="true">
                                             <arg file="${distribution.directory}"/>
                                             <arg file="${project.build.directory}/debian/zoo.cfg"/>
+                                            <arg value="/opt/zookit"/>
                                         </java>
                                     </target>
                                 </configuration>

@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# Usage: zkPluginConfig.sh ZOO_CFG
+# Usage: zkPluginConfig.sh ZOO_CFG [INSTALLATION]
 #
 # Adds the plugin selection and the plugin settings of this distribution to a configuration file, and names the files that its server needs.
 # They come from conf/zoo.cfg, or else from conf/zoo_sample.cfg. A key that ZOO_CFG, SERVER_JVMFLAGS or JVMFLAGS sets keeps its value.
+# INSTALLATION is the directory of this distribution on the server's host, if it differs.
 #
 # Exit codes: 0 success, 1 failure, 2 invalid invocation.
 
 # Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
 if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
 
-if [ $# -ne 1 ] || [ ! -f "$1" ]; then
+if [ $# -gt 2 ] || [ ! -f "${1:-}" ]; then
   sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
   case "${1:-}" in -h | --help) exit 0 ;; *) exit 2 ;; esac
 fi
@@ -43,4 +44,4 @@ unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 find_java
 use_utf8
 exec "$JAVA" -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xlog:disable "${properties[@]}" \
-  -cp "${module_path:?}" io.zookit.server.distribution.PluginConfigMain "$ZOOKEEPER_PREFIX" "$1" "${distribution_properties[@]}"
+  -cp "${module_path:?}" io.zookit.server.distribution.PluginConfigMain "$ZOOKEEPER_PREFIX" "$1" "${2:-$ZOOKEEPER_PREFIX}" "${distribution_properties[@]}"

@@ -288,7 +288,7 @@ ensemble() {
   if [ -n "$in_place" ] && [ -z "$client_ports" ]; then
     printf '%s\n' "" "# The members have different client ports, which the tools find with memb." 4lw.commands.whitelist=srvr,memb >> "$ca/zoo.cfg"
   fi
-  "$bin/zkPluginConfig.sh" "$ca/zoo.cfg"
+  if [ -n "$in_place" ]; then "$bin/zkPluginConfig.sh" "$ca/zoo.cfg"; else "$bin/zkPluginConfig.sh" "$ca/zoo.cfg" /opt/zookit; fi
   for ((id = 1; id <= $#; id++)); do
     lines+="$(server_line "$id" "${!id}")"$'\n'
     servers+="${servers:+,}${!id}:$(port 2281 "$id")"

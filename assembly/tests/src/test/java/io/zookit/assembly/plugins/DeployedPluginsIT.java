@@ -164,6 +164,8 @@ class DeployedPluginsIT {
     @EnumSource
     void secureEnsemble(Assembler assembler) throws Exception {
         unpack(assembler);
+        shell("zkSetup.sh ensemble --dir remote zk1.test zk2.test; cat remote/server-2/conf/zoo.cfg")
+                .expect(0, "authorization.file.location=/opt/zookit/conf/policy");
         shell("zkSetup.sh ensemble --in-place localhost localhost")
                 .expect(0, build + "/keys", build + "/badges", "my-zookit/conf/policy");
         start("exec zkServer.sh --config ensemble/server-1/conf start-foreground");

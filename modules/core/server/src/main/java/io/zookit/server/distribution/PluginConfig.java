@@ -78,13 +78,17 @@ public record PluginConfig(Path source, Map<String, String> entries) {
                         && !LOCAL_KEYS.matcher(entry.key()).matches());
     }
 
-    /** Returns a copy for a server with any working directory: a path such as {@code conf/policy.txt} becomes absolute. */
-    public PluginConfig withAbsolutePaths() {
+    /**
+     * Returns a copy for a server with any working directory: a path such as {@code conf/policy.txt} becomes absolute.
+     *
+     * @param installation the directory of the distribution on that server's host
+     */
+    public PluginConfig withAbsolutePaths(Path installation) {
         Map<String, String> resolved = new LinkedHashMap<>(entries);
         resolved.replaceAll((key, value) -> {
             File file = new File(source.resolveSibling("..").normalize().toFile(), value);
             return value.indexOf('/') > 0 && file.exists()
-                    ? file.toPath().normalize().toString()
+                    ? installation.toAbsolutePath().resolve(value).normalize().toString()
                     : value;
         });
         return new PluginConfig(source, resolved);

@@ -19,17 +19,17 @@ final class PluginConfigMain {
     private PluginConfigMain() {}
 
     /**
-     * The arguments are the distribution, the file to complete, and the {@code -D} options from the distribution's environment
-     * files. The system properties are those of the server that will use the file.
+     * The arguments are the distribution, the file to complete, the distribution's directory on the server's host, and the
+     * {@code -D} options from its environment files. The system properties are those of the server that will use the file.
      */
     public static void main(String[] args) {
         Map<String, String> properties = new HashMap<>();
-        for (String option : List.of(args).subList(2, args.length)) {
+        for (String option : List.of(args).subList(3, args.length)) {
             String[] parts = option.substring("-D".length()).split("=", 2);
             properties.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
         try {
-            complete(Path.of(args[0]), properties, Path.of(args[1]), Config.processProperties())
+            complete(Path.of(args[0]), Path.of(args[2]), properties, Path.of(args[1]), Config.processProperties())
                     .forEach(line -> System.out.println(Escapes.controls(line)));
         } catch (IOException failure) {
             System.err.println("Cannot copy the plugin settings to " + args[1] + ": "
@@ -40,9 +40,13 @@ final class PluginConfigMain {
 
     /** Adds the distribution's entries to a file, and returns the messages for the operator. */
     static List<String> complete(
-            Path home, Map<String, String> homeProperties, Path file, Map<String, String> fileProperties)
+            Path home,
+            Path installation,
+            Map<String, String> homeProperties,
+            Path file,
+            Map<String, String> fileProperties)
             throws IOException {
-        PluginConfig plugins = PluginConfig.of(home, homeProperties).withAbsolutePaths();
+        PluginConfig plugins = PluginConfig.of(home, homeProperties).withAbsolutePaths(installation);
         Config own = PluginConfig.ownConfig(file, fileProperties);
         Map<String, String> added = new LinkedHashMap<>(plugins.missingIn(own).entries());
         if (own.text("DigestAuthenticationProvider.superDigest").isPresent()) {
@@ -67,11 +71,11 @@ final class PluginConfigMain {
             } else if (mayLocateData(key, value, codecs)) {
                 messages.add(
                         "WARNING: " + key + " was copied from " + plugins.source()
-                                + ". If it specifies where data is stored, give each server its own value before you start it.");
+                                + ". If it specifies where data is stored, move the line out of its block, and give each server its own value before you start it.");
             } else if (value.matches("\\.{0,2}/.+")) {
                 // A value that is no existing path may be a secret.
                 messages.add("Each server needs the file that " + key + " names; it is not copied"
-                        + (new File(value).exists() ? ": " + value : "."));
+                        + (new File(value).exists() || value.startsWith(installation + "/") ? ": " + value : "."));
             }
         });
         return messages;

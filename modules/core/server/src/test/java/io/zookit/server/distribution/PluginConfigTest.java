@@ -32,7 +32,7 @@ class PluginConfigTest {
 
     private String copy(String... lines) throws IOException {
         Files.writeString(source, String.join("\n", lines));
-        return String.join("\n", PluginConfigMain.complete(home, Map.of(), target, Map.of()));
+        return String.join("\n", PluginConfigMain.complete(home, home, Map.of(), target, Map.of()));
     }
 
     private Map<Object, Object> copied() throws IOException {
@@ -73,7 +73,7 @@ class PluginConfigTest {
                 source,
                 "  plugin.auth : world,\\\r\n  ldap\r\nauth.ldap.user ACME\\\\J\u00f6rg$1\\n2",
                 StandardCharsets.UTF_16);
-        PluginConfigMain.complete(home, Map.of(), target, Map.of());
+        PluginConfigMain.complete(home, home, Map.of(), target, Map.of());
         assertEquals(Map.of("plugin.auth", "world,ldap", "auth.ldap.user", "ACME\\J\u00f6rg$1\n2"), copied());
     }
 
@@ -82,6 +82,7 @@ class PluginConfigTest {
         Files.writeString(target, "plugin.storage=files");
         assertTrue(copy("plugin.storage=memory", "plugin.session=slow").contains("plugin.storage keeps its own value"));
         PluginConfigMain.complete(
+                home,
                 home,
                 Map.of("zookeeper.plugin.authorization", "file"),
                 target,
@@ -124,6 +125,16 @@ class PluginConfigTest {
     }
 
     @Test
+    void aFileOfTheDistributionGetsItsPathOnTheServersHost() throws IOException {
+        Files.createFile(home.resolve("conf/policy"));
+        Files.writeString(source, "authorization.file.location=./conf/policy");
+        String messages = PluginConfigMain.complete(home, Path.of("/opt/zookit"), Map.of(), target, Map.of())
+                .toString();
+        assertEquals(Map.of("authorization.file.location", "/opt/zookit/conf/policy"), copied());
+        assertTrue(messages.contains("/opt/zookit/conf/policy"), messages);
+    }
+
+    @Test
     void warnsOnlyIfServersMightShareTheirData() throws IOException {
         assertFalse(copy("plugin.storage=sql", "storage.sql.cacheBytes=100").contains("WARNING"));
         assertTrue(copy("plugin.storage=sql", "storage.sql.url=jdbc:h2:zk").contains("WARNING: storage.sql.url"));
@@ -132,7 +143,7 @@ class PluginConfigTest {
     @Test
     void theCopyIsAsPrivateAsItsSource() throws IOException {
         Files.setPosixFilePermissions(Files.createFile(source), PosixFilePermissions.fromString("r--------"));
-        PluginConfigMain.complete(home, Map.of("zookeeper.auth.ldap.password", "x"), target, Map.of());
+        PluginConfigMain.complete(home, home, Map.of("zookeeper.auth.ldap.password", "x"), target, Map.of());
         assertTrue(PosixFilePermissions.toString(Files.getPosixFilePermissions(target))
                 .matches("rw--.--.-"));
     }

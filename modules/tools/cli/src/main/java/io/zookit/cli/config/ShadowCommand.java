@@ -87,7 +87,7 @@ public final class ShadowCommand {
             Map<String, String> plugins = distribution == null
                     ? Map.of()
                     : PluginConfig.of(distribution, Map.of())
-                            .withAbsolutePaths()
+                            .withAbsolutePaths(distribution)
                             .entries();
             boolean hasMapdb = distribution == null
                     || Plugins.list(Config.of(Map.of()), context().pluginSource()).stream()
