@@ -26,7 +26,6 @@ final class ConfigurationTemplate {
         common.addAll(List.of(
                 "4lw.commands.whitelist=*",
                 "admin.enableServer=false",
-                "plugin.metrics=",
                 "skipACL=yes",
                 "extendedTypesEnabled=true",
                 "preAllocSize=64"));

@@ -31,13 +31,6 @@ final class Deployment implements AutoCloseable {
     /** How long a reason must persist before the operator acts. Members that have just started may still end the wait. */
     private static final Duration LASTING_WAIT = Duration.ofSeconds(4);
 
-    /** Most of a procedure's CPU time goes into starting servers that then do little. */
-    private static final List<String> FAST_STARTUP = List.of(
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-XX:-UsePerfData",
-            "-XX:CompileThresholdScaling=20");
-
     private static final Pattern VOTER_LINE = Pattern.compile("(?m)^server\\.(\\d+)=([^:]+):\\d+:\\d+:participant");
 
     private final Member.Kind kind;
@@ -61,7 +54,6 @@ final class Deployment implements AutoCloseable {
         template = new ConfigurationTemplate(ensemble, options, directory.resolve("keys"));
         for (Member member : ensemble.members()) {
             member.becomes(kind);
-            member.startsWith(FAST_STARTUP);
             hosts.put(member.id(), new Host(member, template, options));
         }
     }

@@ -165,7 +165,7 @@ final class Host {
     private void copyExisting(Path source, Path target) throws IOException {
         try {
             if (Files.isDirectory(source)) {
-                Files.createDirectory(target);
+                Files.createDirectories(target);
                 for (Path entry : Distribution.list(source)) {
                     copyExisting(entry, target.resolve(entry.getFileName()));
                 }

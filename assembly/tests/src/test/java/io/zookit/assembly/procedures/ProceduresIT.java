@@ -39,7 +39,7 @@ class ProceduresIT {
         compare(MigrationProcedures.generate(seed));
     }
 
-    /** Release 1.2.0 fails the seeds from 13 on, and seed 100. */
+    /** Release 1.2.0 fails the seeds from 13 on. */
     static LongStream membershipSeeds() {
         return selectedSeedsOr(1, 10, 11, 13, 23, 69, 326);
     }
