@@ -130,6 +130,7 @@ class SlowLoginTest {
         ping();
         ping();
         sendLogin("bob");
+        ping();
         verdicts.release();
         assertResponse(Xid.AUTH, ErrorCode.OK);
         assertResponse(create, ErrorCode.OK);
@@ -143,9 +144,28 @@ class SlowLoginTest {
     }
 
     @Test
+    void aLaterLoginAlsoPrecedesItsRequests() {
+        start(false);
+        sendLogin("alice");
+        ping();
+        verdicts.release();
+        assertResponse(Xid.AUTH, ErrorCode.OK);
+        sendLogin("bob");
+        sendLogin("bob");
+        int create = sendCreate(Acl.CREATOR_ALL);
+        for (int login = 0; login < 2; login++) {
+            ping();
+            verdicts.release();
+            assertResponse(Xid.AUTH, ErrorCode.OK);
+        }
+        assertResponse(create, ErrorCode.OK);
+    }
+
+    @Test
     void aDenialDiscardsTheWaitingRequests() {
         start(false);
         sendLogin("unknown");
+        sendLogin("alice");
         sendCreate(Acl.OPEN_UNSAFE);
         ping();
         verdicts.release();

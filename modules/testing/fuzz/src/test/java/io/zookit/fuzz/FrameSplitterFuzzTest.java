@@ -167,6 +167,7 @@ class FrameSplitterFuzzTest {
                         Request request = event.request();
                         events.add(request.xid() + (request.body() == null ? " malformed " : " ") + request.code());
                     }
+                    case LOGIN -> throw new AssertionError("no login is slow here");
                     case AUTHENTICATED -> {
                         // A verdict comes from another thread, whenever it comes; some earlier conversation's, most
                         // likely.

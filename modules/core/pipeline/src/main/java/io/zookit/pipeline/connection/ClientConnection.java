@@ -23,7 +23,6 @@ import io.zookit.wire.ControlRequest;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +63,8 @@ public final class ClientConnection implements Caller, CommandClient {
 
     private boolean needsExactZxids;
 
-    /** The requests that follow a slow login. Null at other times. */
-    private @Nullable List<Request> afterLogin;
+    /** Enqueues the requests and logins that follow a slow login. Null at other times. */
+    private @Nullable ArrayDeque<Runnable> afterLogin;
 
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
@@ -130,20 +129,34 @@ public final class ClientConnection implements Caller, CommandClient {
             transport.resumeReading();
             return;
         }
-        afterLogin.forEach(queue::add);
+        ArrayDeque<Runnable> rest = afterLogin;
         afterLogin = null;
-        if (input.endSlowLogin()) {
-            transport.resumeReading();
+        while (!hasSlowLogin() && !rest.isEmpty()) {
+            rest.remove().run();
+        }
+        if (hasSlowLogin()) {
+            afterLogin = rest;
         }
     }
 
     /** Resumes reading while credentials are being verified, so that pings get responses. Other requests wait for {@link #acceptRequests}. */
     public void beginSlowLogin() {
-        if (!closed) {
-            input.beginSlowLogin();
+        if (!closed && afterLogin == null) {
+            input.queueLogins();
             acceptRequests();
-            afterLogin = new ArrayList<>();
+            afterLogin = new ArrayDeque<>();
         }
+    }
+
+    /** Starts a login after the pending ones. The action also runs for an abandoned connection, so that it can release its memory. */
+    public void enqueueLogin(Runnable start) {
+        if (afterLogin != null) {
+            afterLogin.add(() -> enqueueLogin(start));
+            return;
+        }
+        abandoned |= closed;
+        afterLogin = abandoned ? null : new ArrayDeque<>();
+        start.run();
     }
 
     public boolean hasSlowLogin() {
@@ -154,8 +167,7 @@ public final class ClientConnection implements Caller, CommandClient {
     public void abandonSlowLogin() {
         if (afterLogin != null) {
             abandon();
-            afterLogin.forEach(queue::add);
-            afterLogin = null;
+            acceptRequests();
         }
     }
 
@@ -230,7 +242,7 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Adds a received request to the queue. */
     public void enqueue(Request request) {
         if (afterLogin != null && request.code() != OpCode.PING) {
-            afterLogin.add(request);
+            afterLogin.add(() -> queue.add(request));
         } else if (mayOvertake(request)) {
             queue().addFirst(request);
         } else {

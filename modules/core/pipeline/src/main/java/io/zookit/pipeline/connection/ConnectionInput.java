@@ -28,27 +28,17 @@ public final class ConnectionInput {
     /** Set by the state thread before it announces the extension, and thus before the client uses it. */
     private volatile boolean extendedMultiRead;
 
-    // Guarded by this.
-    private boolean readsDuringLogin;
-    private boolean awaitsLogin;
+    private volatile boolean queuesLogins;
 
     ConnectionInput() {}
 
-    /** Returns whether further credentials must wait for a slow login, in which case its end resumes reading. */
-    public synchronized boolean pauseForLogin() {
-        awaitsLogin = readsDuringLogin;
-        return awaitsLogin;
+    /** Returns whether a login has been slow. Later credentials then go to the state thread, and reading does not pause for them. */
+    public boolean queuesLogins() {
+        return queuesLogins;
     }
 
-    synchronized void beginSlowLogin() {
-        readsDuringLogin = true;
-        awaitsLogin = false;
-    }
-
-    /** Returns whether reading must be resumed. */
-    synchronized boolean endSlowLogin() {
-        readsDuringLogin = false;
-        return awaitsLogin;
+    void queueLogins() {
+        queuesLogins = true;
     }
 
     public Admission admission() {

@@ -74,12 +74,16 @@ public final class RequestIntake {
 
     private void enqueue(RequestEvent event) {
         ClientConnection connection = event.connection();
-        countReceived(connection);
+        // A login is counted with its result.
+        if (event.kind() != RequestEvent.Kind.LOGIN) {
+            countReceived(connection);
+        }
         sessions.markActive(connection);
         RequestQueue queue = connection.queue();
         switch (event.kind()) {
             case REQUEST -> connection.enqueue(event.request());
             case CONNECT -> queue.add(event.connectRequest());
+            case LOGIN -> connection.enqueueLogin(event.login());
             case AUTHENTICATED ->
                 queue.add(new Authentication(
                         event.xid(),

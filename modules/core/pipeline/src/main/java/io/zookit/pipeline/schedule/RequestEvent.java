@@ -14,6 +14,8 @@ public final class RequestEvent {
         CONNECT,
         /** A request, including one that is malformed or has an unknown operation code. */
         REQUEST,
+        /** Credentials that follow a slow login. */
+        LOGIN,
         /** The result of an authentication step. */
         AUTHENTICATED
     }
@@ -25,6 +27,7 @@ public final class RequestEvent {
     private @Nullable Request request;
     private @Nullable ConnectRequest connectRequest;
     private @Nullable AuthVerdict verdict;
+    private @Nullable Runnable login;
 
     /** Creates an empty slot. */
     public RequestEvent() {}
@@ -39,6 +42,16 @@ public final class RequestEvent {
         connection = from;
         kind = Kind.REQUEST;
         request = decoded;
+    }
+
+    public void login(ClientConnection from, Runnable start) {
+        connection = from;
+        kind = Kind.LOGIN;
+        login = start;
+    }
+
+    public Runnable login() {
+        return present(login);
     }
 
     /**
@@ -61,6 +74,7 @@ public final class RequestEvent {
         request = null;
         connectRequest = null;
         verdict = null;
+        login = null;
     }
 
     public ClientConnection connection() {

@@ -146,11 +146,6 @@ public final class DecodeStage {
             if (!hasMemory(connection, length) || (needsReservation && !passesGate(connection, bytes, length))) {
                 return false;
             }
-            if (length >= HEADER_BYTES
-                    && isLogin(opcode(bytes))
-                    && connection.input().pauseForLogin()) {
-                return false;
-            }
             int end = bytes.position() + LENGTH_BYTES + length;
             if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
                 limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
@@ -339,8 +334,7 @@ public final class DecodeStage {
         int xid = payload.getInt();
         int code = payload.getInt();
         if (isLogin(code)) {
-            authenticate(connection, xid, code, payload);
-            return true;
+            return authenticate(connection, xid, code, payload);
         }
         Operation<?> operation = operation(connection, code, payload.limit());
         // A request keeps its bytes if another server may have to execute it.
@@ -382,8 +376,8 @@ public final class DecodeStage {
         return true;
     }
 
-    /** Passes credentials to the AUTHENTICATE stage and pauses reading until they have been verified. */
-    private void authenticate(ClientConnection connection, int xid, int code, ByteBuffer payload) {
+    /** Passes credentials to the AUTHENTICATE stage and pauses reading until they have been verified. Returns false if the ring is full. */
+    private boolean authenticate(ClientConnection connection, int xid, int code, ByteBuffer payload) {
         JuteReader body = new JuteReader(payload);
         AuthenticateStage.Packet packet;
         try {
@@ -392,10 +386,29 @@ public final class DecodeStage {
                     : AuthenticateStage.Packet.readSasl(xid, body);
         } catch (WireFormatException malformed) {
             refuse(connection, malformed.getMessage() + " in an auth packet");
-            return;
+            return true;
+        }
+        if (connection.input().queuesLogins()) {
+            return publishLogin(connection, packet, REQUEST_BYTES + (long) Character.BYTES * payload.limit());
         }
         connection.input().phase(Phase.CONNECTING);
         authenticate.begin(connection, packet, memory);
+        return true;
+    }
+
+    /** A pause would block the pings again. Apache's client sends credentials twice if it gets them before it has connected. */
+    private boolean publishLogin(ClientConnection connection, AuthenticateStage.Packet packet, long heapBytes) {
+        return publish(event -> {
+            memory.chargeRequest(connection.memory(), heapBytes);
+            event.login(connection, () -> {
+                memory.releaseRequest(connection.memory(), heapBytes);
+                if (connection.isAbandoned()) {
+                    connection.releaseIdentitiesIfUnused(memory);
+                } else {
+                    authenticate.begin(connection, packet, memory);
+                }
+            });
+        });
     }
 
     private boolean publish(Filling filling) {
