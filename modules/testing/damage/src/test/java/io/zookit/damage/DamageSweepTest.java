@@ -43,7 +43,7 @@ class DamageSweepTest {
 
     static List<Layout> layouts() {
         return Boolean.getBoolean("zookit.sweep.all")
-                ? List.of(Layout.RECORDS, Layout.BLOCKS, Layout.FILES, Layout.ENCRYPTED)
+                ? List.of(Layout.RECORDS, Layout.BLOCKS, Layout.TABLE, Layout.FILES, Layout.ENCRYPTED)
                 : List.of(Layout.RECORDS, Layout.FILES);
     }
 

@@ -1,10 +1,11 @@
 package io.zookit.damage;
 
-/** The storages, of which three keep their log in a directory of its own. */
+/** The storages, of which four keep their log in a directory of its own. */
 enum Layout {
     RECORDS("mapdb", "records", ""),
     BLOCKS("mapdb", "blocks", "txn"),
-    FILES("files", "records", "txn"),
+    TABLE("mapdb", "table", "txn"),
+FILES("files", "records", "txn"),
     ENCRYPTED("encrypted+mapdb", "records", ""),
     ENGINE(FileEngine.ID, "records", "txn");
 

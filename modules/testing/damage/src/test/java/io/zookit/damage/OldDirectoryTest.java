@@ -53,7 +53,7 @@ class OldDirectoryTest {
     private int files;
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "FILES", "ENGINE"})
+    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
     void thousandFiles(Layout layout) throws IOException {
         run(layout, 1_000);
     }
@@ -61,10 +61,10 @@ class OldDirectoryTest {
     @Tag("full")
     @ParameterizedTest
     @EnumSource
-    void everySize(Layout layout) throws IOException {
-        for (int count : new int[] {100, 1_000, 10_000}) {
-            run(layout, count);
-        }
+    void hundredFiles(Layout layout) throws IOException { run(layout, 100); }
+
+@Tag("full") @ParameterizedTest @EnumSource
+void tenThousandFiles(Layout layout) throws IOException { run(layout, 10_000);
     }
 
     /** The owner is that of a TTL znode of ZooKeeper 3.5.3. */
@@ -94,7 +94,7 @@ class OldDirectoryTest {
 
     private void run(Layout layout, int count) throws IOException {
         files = count;
-        try (Ensemble ensemble = new Ensemble(directory.resolve("files" + count), layout, 3)) {
+        try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             Server old = ensemble.server(3).on(disk);
             age(old, layout, 0);
             age(ensemble.server(2).on(new CountingDisk()), layout, files / 2 - 3);
