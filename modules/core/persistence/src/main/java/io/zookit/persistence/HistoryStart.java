@@ -1,6 +1,7 @@
 package io.zookit.persistence;
 
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
@@ -16,6 +17,9 @@ import java.util.TreeSet;
  */
 final class HistoryStart {
     static final long UNKNOWN = -1;
+
+    /** The archive opens every log file to list it. With more files than this, the open log is read instead. */
+    private static final int ARCHIVE_FILES_MAX = 100;
 
     private final Storage storage;
     private long timedZxid;
@@ -40,7 +44,7 @@ final class HistoryStart {
         boolean fromEmptyTree =
                 before == null && (snapshots.isEmpty() || first <= Zxid.of(1, 1)) && Zxid.counter(first) == 1;
         if (fromEmptyTree) {
-            return timeOfFirstRecord(first);
+            return timeOfFirstRecord(first, logFiles);
         }
         Long base = before != null && Zxid.follows(first, before) ? before : snapshots.ceiling(first);
         if (base == null) {
@@ -52,16 +56,21 @@ final class HistoryStart {
         long next = logFiles.stream()
                 .filter(zxid -> zxid > base)
                 .findFirst()
-                .map(this::timeOfFirstRecord)
+                .map(zxid -> timeOfFirstRecord(zxid, logFiles))
                 .orElse(UNKNOWN);
         return next == UNKNOWN ? completed : Math.min(completed, next);
     }
 
-    private long timeOfFirstRecord(long zxid) {
+    private long timeOfFirstRecord(long zxid, List<Long> logFiles) {
         if (zxid != timedZxid || timedMillis == UNKNOWN) {
-            timedMillis = storage.archive()
-                    .map(archive -> timeOfFirstRecord(archive, zxid))
-                    .orElse(UNKNOWN);
+            long firstLive = storage.log().firstZxid();
+            boolean usesLog =
+                    firstLive != 0 && firstLive <= zxid && logFiles.size() - logFiles.indexOf(zxid) > ARCHIVE_FILES_MAX;
+            timedMillis = usesLog
+                    ? timeInLog(zxid)
+                    : storage.archive()
+                            .map(archive -> timeOfFirstRecord(archive, zxid))
+                            .orElse(UNKNOWN);
             timedZxid = zxid;
         }
         return timedMillis;
@@ -80,7 +89,16 @@ final class HistoryStart {
         }
     }
 
-    private static long timeOf(StorageArchive.SegmentReader reader) {
+    private long timeInLog(long zxid) {
+        try (LogReader reader = storage.log().read(zxid - 1)) {
+            return reader.next() ? timeOf(reader) : UNKNOWN;
+        } catch (StorageException unreadable) {
+            // As for the archive, other readers report the reason.
+            return UNKNOWN;
+        }
+    }
+
+    private static long timeOf(LogReader reader) {
         return TxnCodec.read(JuteReader.skippingData(reader.record())).header().timeMillis();
     }
 }

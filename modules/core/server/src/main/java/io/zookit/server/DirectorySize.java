@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +21,19 @@ import org.jspecify.annotations.Nullable;
 final class DirectorySize extends SimpleFileVisitor<Path> {
     private final Set<Object> counted = new HashSet<>();
     private long bytes;
+    private int files;
 
     private DirectorySize() {}
 
     /** Returns the size in bytes. Follows symbolic links, which often point data directories to other disks. */
     static long of(Path directory) throws IOException {
+        return measure(directory).bytes;
+    }
+
+    private static DirectorySize measure(Path directory) throws IOException {
         DirectorySize size = new DirectorySize();
         Files.walkFileTree(directory, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, size);
-        return size.bytes;
+        return size;
     }
 
     @Override
@@ -33,6 +41,7 @@ final class DirectorySize extends SimpleFileVisitor<Path> {
         // The storage mapdb gives some log files a second name.
         boolean isNew = facts.fileKey() == null || counted.add(facts.fileKey());
         bytes += (facts.isRegularFile() && isNew) ? facts.size() : 0;
+        files++;
         return FileVisitResult.CONTINUE;
     }
 
@@ -44,5 +53,33 @@ final class DirectorySize extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException unreadable) {
         return FileVisitResult.CONTINUE;
+    }
+
+    /** Reuses the size of a large directory for a time that grows with its files, because monitoring requests it every few seconds. Thread-safe. */
+    static final class Cache {
+        private static final int FILES_MIN = 200;
+        private static final long MILLIS_PER_FILE = 20;
+
+        private final LongSupplier monotonicMillis;
+        private final Map<Path, Entry> entries = new ConcurrentHashMap<>();
+
+        private record Entry(long bytes, long expiryMillis) {}
+
+        Cache(LongSupplier monotonicMillis) {
+            this.monotonicMillis = monotonicMillis;
+        }
+
+        long bytes(Path directory) throws IOException {
+            Entry entry = entries.get(directory);
+            if (entry != null && monotonicMillis.getAsLong() < entry.expiryMillis) {
+                return entry.bytes;
+            }
+            DirectorySize size = measure(directory);
+            if (size.files >= FILES_MIN) {
+                entries.put(
+                        directory, new Entry(size.bytes, monotonicMillis.getAsLong() + MILLIS_PER_FILE * size.files));
+            }
+            return size.bytes;
+        }
     }
 }

@@ -264,7 +264,7 @@ final class RunningServer implements AutoCloseable {
                         server.surroundings().clock()))
                 .orElse(HistoryJobs.OMITTED);
         SessionSecret secret = new SessionSecret(config, repair.storage().values());
-        ServerMachine machine = machine(inEffect::get, server.identity(), plugins);
+        ServerMachine machine = machine(server.surroundings().clock(), inEffect::get, server.identity(), plugins);
         Node node = new Node(
                 parts(server, repair, transport, secret),
                 new OperatorParts(ServerVersion.text(), PipelineSettings.words(config), this::reload, history),
@@ -311,9 +311,11 @@ final class RunningServer implements AutoCloseable {
                 audit);
     }
 
-    private ServerMachine machine(Supplier<Config> config, ServerIdentity identity, Plugins plugins) {
+    private ServerMachine machine(
+            ServerClock clock, Supplier<Config> config, ServerIdentity identity, Plugins plugins) {
         HostName host = HostName.ofMachine(new NamedThreads(name, "host-name"));
         return new ServerMachine(
+                clock,
                 config,
                 identity,
                 host,

@@ -6,6 +6,7 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.monitoring.Machine;
 import io.zookit.spi.MemoryBudget;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -58,6 +59,7 @@ final class ServerMachine implements Machine {
     private final FullCollections collections =
             new FullCollections(MemoryBudget.ofThisJvm().heapBytes() / 100 * NEARLY_FULL_PERCENT);
     private final Config config;
+    private final DirectorySize.Cache sizes;
     private final Supplier<Config> running;
     private final ServerIdentity identity;
     private final HostName host;
@@ -79,6 +81,7 @@ final class ServerMachine implements Machine {
      * @param plugins supplies the metric values that plugins have registered
      */
     ServerMachine(
+            ServerClock clock,
             Supplier<Config> running,
             ServerIdentity identity,
             HostName host,
@@ -92,6 +95,7 @@ final class ServerMachine implements Machine {
             Supplier<List<String>> pluginWarnings) {
         this.config = running.get();
         this.running = running;
+        this.sizes = new DirectorySize.Cache(clock::monotonicMillis);
         this.identity = identity;
         this.host = host;
         this.systemProperties = systemProperties;
@@ -202,9 +206,9 @@ final class ServerMachine implements Machine {
         }
     }
 
-    private static long bytesBelow(Path directory) {
+    private long bytesBelow(Path directory) {
         try {
-            return DirectorySize.of(directory);
+            return sizes.bytes(directory);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(directory + " cannot be measured", unreadable);
         }

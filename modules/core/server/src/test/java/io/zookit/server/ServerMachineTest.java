@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,5 +68,17 @@ class ServerMachineTest {
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }
+    }
+
+    @Test
+    void onlyALargeDirectoryIsMeasuredLessOften(@TempDir Path data) throws IOException {
+        AtomicLong millis = new AtomicLong();
+        DirectorySize.Cache sizes = new DirectorySize.Cache(millis::get);
+        for (int files = 1; files <= 201; files++) {
+            Files.write(data.resolve("log." + files), new byte[1]);
+            assertEquals(Math.min(files, 200), sizes.bytes(data));
+        }
+        millis.set(4_000);
+        assertEquals(201, sizes.bytes(data));
     }
 }

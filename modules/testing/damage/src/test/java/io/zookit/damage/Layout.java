@@ -5,7 +5,7 @@ enum Layout {
     RECORDS("mapdb", "records", ""),
     BLOCKS("mapdb", "blocks", "txn"),
     TABLE("mapdb", "table", "txn"),
-FILES("files", "records", "txn"),
+    FILES("files", "records", "txn"),
     ENCRYPTED("encrypted+mapdb", "records", ""),
     ENGINE(FileEngine.ID, "records", "txn");
 

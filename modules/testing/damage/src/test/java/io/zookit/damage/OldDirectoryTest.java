@@ -61,10 +61,15 @@ class OldDirectoryTest {
     @Tag("full")
     @ParameterizedTest
     @EnumSource
-    void hundredFiles(Layout layout) throws IOException { run(layout, 100); }
+    void hundredFiles(Layout layout) throws IOException {
+        run(layout, 100);
+    }
 
-@Tag("full") @ParameterizedTest @EnumSource
-void tenThousandFiles(Layout layout) throws IOException { run(layout, 10_000);
+    @Tag("full")
+    @ParameterizedTest
+    @EnumSource
+    void tenThousandFiles(Layout layout) throws IOException {
+        run(layout, 10_000);
     }
 
     /** The owner is that of a TTL znode of ZooKeeper 3.5.3. */
