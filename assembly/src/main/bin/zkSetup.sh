@@ -150,13 +150,16 @@ require_ca() {
   [ -z "$obstacle" ] || fail 1 "$obstacle"
 }
 
-# The members' own trust stores can differ from the copies here. An ensemble that cannot be reached is no obstacle.
+# Connects with the certificate in $work, because the members' trust stores can differ from the copies here. Unreachable members are ignored.
 require_acceptance() (
   # shellcheck source=/dev/null
   . "$directory/operator/env.sh"
   report="$(ZK_CERT="$work" "$bin/zkTool.sh" status --timeout 10 2>&1)" || true
-  ! grep -E "TLS failed: .*(alert: (bad_certificate|certificate_|unknown_ca)|PKIX path building)" <<< "$report" >&2 ||
-    fail 1 "The running ensemble does not use the CA in $ca. $own_ca_advice"
+  refusal='alert: (bad_certificate|certificate_required|unknown_ca)'
+  # A single member with a wrong certificate must not prevent its renewal.
+  [[ "$report" == *" serving "* ]] || refusal+='|PKIX path building failed'
+  ! grep -E "$refusal" <<< "$report" >&2 ||
+    fail 1 "The running ensemble does not use the CA in $ca. If that CA is new, install ca.crt on every member first. $own_ca_advice"
 )
 
 # Copies the key and certificate from $work to the directory of a member or client.
@@ -403,6 +406,8 @@ renew_certificate() {
 renew() {
   local name file names=("$@")
   require_ca
+  issue_client operator
+  require_acceptance
   for file in "$directory"/*/{conf/tls/,}tls.crt; do
     name="${file#"$directory"/}"
     [ $# -gt 0 ] || is_withdrawn "$file" || names+=("${name%%/*}")
@@ -462,10 +467,11 @@ withdraw() {
   write_revocation_lists
   echo "To issue a new key, run: zkSetup.sh renew NAME --dir $directory"
   echo "Next, copy each member's conf/tls/ca.crl to its host. Members load it without a restart."
+  echo "A gateway that accepts TLS clients needs it too, beside its trust store."
 }
 
 name_form='[A-Za-z0-9][A-Za-z0-9._-]{0,63}'
-own_ca_advice='Request the certificate from your CA; see "Use your own CA" in docs/operate/secure-setup.md.'
+own_ca_advice='If you use another CA, request the certificate there; see "Use your own CA" in docs/operate/secure-setup.md.'
 own_list_advice="Install that CA's revocation list as ca.crl on each member, or remove the CA from ca.crt."
 directory=ensemble in_place="" output="" changed="" exit_code=0 words=()
 while [ $# -gt 0 ]; do

@@ -14,6 +14,7 @@ import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,6 +116,7 @@ class SetupScriptIT {
                                     documented("cat new.crt"),
                                     "cp new.key ensemble/ca/ca.key; cp new.crt ensemble/ca/ca.crt; zkSetup.sh application billing"))
                     .expect(1, "The running ensemble does not use the CA");
+            ensemble.shell("zkSetup.sh renew --dir copy/ensemble").expect(1, "install ca.crt on every member");
             assertFalse(Files.exists(directory.resolve("copy/ensemble/billing")));
         }
     }
@@ -197,6 +199,7 @@ class SetupScriptIT {
         // Release 1.2.0 wrote neither records nor lists.
         shell("zkSetup.sh ensemble localhost; rm -r ensemble/ca/{issued,index*,crl*,ca.crl} ensemble/*/conf/tls/ca.crl")
                 .expect(0);
+        shell("echo ZK_SERVER=localhost:" + Ports.free() + " >> ensemble/operator/env.sh").expect(0);
         shell("cp -R ensemble/operator first; zkSetup.sh renew; cmp {first,ensemble/operator}/tls.key")
                 .expect(0);
         verify("first").expect(0);
