@@ -10,7 +10,7 @@ packages=()
 command -v chromium chromium-browser google-chrome > /dev/null || packages+=(chromium)
 echo '#include <stdio.h>' | cc -E - > /dev/null 2>&1 || packages+=(gcc libc6-dev)
 [ -e /usr/share/i18n/charmaps/GBK.gz ] || packages+=(locales)
-for program_and_package in ip:iproute2 lsof:lsof npx:npm openssl:openssl ps:procps \
+for program_and_package in faketime:faketime ip:iproute2 lsof:lsof npx:npm openssl:openssl ps:procps \
   rclone:rclone rsync:rsync script:bsdutils setpriv:util-linux shellcheck:shellcheck strace:strace; do
   command -v "${program_and_package%:*}" > /dev/null || packages+=("${program_and_package#*:}")
 done
