@@ -199,7 +199,8 @@ class SetupScriptIT {
         // Release 1.2.0 wrote neither records nor lists.
         shell("zkSetup.sh ensemble localhost; rm -r ensemble/ca/{issued,index*,crl*,ca.crl} ensemble/*/conf/tls/ca.crl")
                 .expect(0);
-        shell("echo ZK_SERVER=localhost:" + Ports.free() + " >> ensemble/operator/env.sh").expect(0);
+        shell("echo ZK_SERVER=localhost:" + Ports.free() + " >> ensemble/operator/env.sh")
+                .expect(0);
         shell("cp -R ensemble/operator first; zkSetup.sh renew; cmp {first,ensemble/operator}/tls.key")
                 .expect(0);
         verify("first").expect(0);
