@@ -3,6 +3,7 @@ package io.zookit.tck;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.BlobStore;
@@ -43,6 +44,7 @@ public abstract class ByteStorageContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(5));
 
+    private static final System.Logger LOG = System.getLogger(ByteStorageContract.class.getName());
     private static final String NAME = "log.1.0";
 
     /** Its name has that of the other blob as a prefix, which a range scan in a database can confuse. */
@@ -70,6 +72,14 @@ public abstract class ByteStorageContract {
     /** Returns the plugin's settings by name, without the prefix. Omitted settings have their defaults. */
     protected Map<String, String> settings() {
         return Map.of();
+    }
+
+    /**
+     * Returns whether the engine can crash the JVM if its files are damaged, as LMDB does. The test with such files is then reported as
+     * skipped.
+     */
+    protected boolean crashesOnDamage() {
+        return false;
     }
 
     /** Adds the last calls to a failure. The remedies of the nested contracts are replaced, because they refer to the server's code. */
@@ -209,12 +219,11 @@ public abstract class ByteStorageContract {
                 "the files have grown by " + growth
                         + " bytes, although delete() and reclaimSpace() followed each new blob,"
                         + " so the disk would fill up. Implement reclaimSpace() to compact the engine's files");
-        System.getLogger(ByteStorageContract.class.getName())
-                .log(
-                        System.Logger.Level.WARNING,
-                        "The storage " + provider().id()
-                                + " reuses the space of deleted blobs, but does not shrink its files."
-                                + " A purge therefore cannot end a shortage of disk space. Implement reclaimSpace() if the engine can shrink them");
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The storage " + provider().id()
+                        + " reuses the space of deleted blobs, but does not shrink its files."
+                        + " A purge therefore cannot end a shortage of disk space. Implement reclaimSpace() if the engine can shrink them");
     }
 
     /** Writes and deletes a large blob in each store, and returns the size of all files. */
@@ -266,6 +275,17 @@ public abstract class ByteStorageContract {
     @Test
     @Remedy("In isCorruption(), recognize each exception that the engine throws for a damaged file.")
     void damageOfTheEnginesFilesIsReportedAsDamage() throws IOException {
+        if (crashesOnDamage()) {
+            String untested = "NOT TESTED: damaged files of the storage "
+                    + provider().id() + ". A member that crashes on them cannot repair itself";
+            LOG.log(System.Logger.Level.WARNING, untested);
+            abort(untested);
+        }
+        // After a crash in native code, nothing can be reported.
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Calling open() and read() on damaged files. If the JVM crashes now, enable the engine's checksums,"
+                        + " or override crashesOnDamage() in this test");
         Path intact = subdirectory("intact");
         try (Storage storage = framed(intact)) {
             storage.open();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 class FailureMessagesTest {
     @Test
@@ -62,6 +63,19 @@ class FailureMessagesTest {
         BlobStore blobs = new FaultyByteStorage(plugin, List.of(), new RecentCalls()).snapshots();
         String message = assertThrows(AssertionError.class, blobs::reclaimSpace).toString();
         assertTrue(message.contains("has replaced " + file), message);
+    }
+
+    @Test
+    void anEngineThatCrashesOnDamageIsReportedAsUntested() {
+        ByteStorageContract contract = new FramedStorageContractTest() {
+            @Override
+            protected boolean crashesOnDamage() {
+                return true;
+            }
+        };
+        String message = assertThrows(TestAbortedException.class, contract::damageOfTheEnginesFilesIsReportedAsDamage)
+                .toString();
+        assertTrue(message.contains("NOT TESTED: damaged files"), message);
     }
 
     @Test
