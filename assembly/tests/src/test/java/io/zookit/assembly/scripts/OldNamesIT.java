@@ -189,7 +189,7 @@ class OldNamesIT {
             // As of a member without a leader, which does not answer on its port.
             Files.writeString(directory.resolve("silent.cfg"), "dataDir=data\nclientPort=1\n");
             refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", "silent.cfg");
-            assertTrue(refused.contains("uses data: stop it first"), refused);
+            assertTrue(refused.contains("is in use by another server"), refused);
             assertTrue(Server.word(server.port(), "srvr").contains("Mode: standalone"));
         }
     }

@@ -319,8 +319,9 @@ class PluginsTest {
         Plugins.load(config, source(), new Surroundings("s1", clock, 42));
         PluginContext context = disk.context;
         assertSame(clock, context.clock());
-        assertEquals(Path.of("/data"), context.dataDirectory());
-        assertEquals(Path.of("/log"), context.logDirectory());
+        // This stub has the id mapdb, whose folder is inside version-2.
+        assertEquals(Path.of("/data/version-2"), context.dataDirectory());
+        assertEquals(Path.of("/log/version-2"), context.logDirectory());
         ThreadFactory threads = context.threads("log");
         Thread first = threads.newThread(() -> {});
         assertEquals("zookit-s1-log", first.getName());

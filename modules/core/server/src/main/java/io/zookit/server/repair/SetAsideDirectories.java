@@ -182,6 +182,11 @@ public final class SetAsideDirectories {
                 .forEach(paths::add);
         List<Path> moved = new ArrayList<>();
         for (Path path : paths) {
+            Path kept = path.resolveSibling(name).resolve(StoredData.APACHE_FOLDER);
+            if (Files.isDirectory(kept) && Directories.list(kept).isEmpty()) {
+                // An operator has moved mapdb-1 back, but only on this volume.
+                Files.delete(kept);
+            }
             // After its move, a path belongs to the new storage.
             if (FolderMoves.keptIn(path, name).isEmpty()) {
                 moved.add(FolderMoves.setAside(path, name));
