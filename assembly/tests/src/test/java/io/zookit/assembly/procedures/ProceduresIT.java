@@ -39,9 +39,9 @@ class ProceduresIT {
         compare(MigrationProcedures.generate(seed));
     }
 
-    /** Release 1.2.0 fails the seeds from 13 on. */
+    /** Release 1.2.0 fails each of the first five seeds for a different reason. */
     static LongStream membershipSeeds() {
-        return selectedSeedsOr(1, 10, 11, 13, 23, 69, 326);
+        return selectedSeedsOr(7, 13, 23, 69, 326, 11);
     }
 
     static LongStream migrationSeeds() {
