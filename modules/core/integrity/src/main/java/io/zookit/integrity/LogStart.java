@@ -30,7 +30,8 @@ final class LogStart {
                         && (logged.txn() instanceof Txn.CreateSession || logged.txn() instanceof Txn.Rejected)) {
                     return digest.value() == LoggedTxn.Digest.OF_EMPTY_TREE;
                 }
-                Optional<Boolean> fits = fitsEmptyTree(logged.txn());
+                Optional<Boolean> fits =
+                        fitsEmptyTree(logged.txn(), logged.header().sessionId() == 0);
                 if (fits.isPresent()) {
                     return fits.get();
                 }
@@ -43,19 +44,23 @@ final class LogStart {
         return StoredValues.ifIntact(storage.values(), StoredValue.ACCEPTED_EPOCH.key()) != null;
     }
 
-    /** Returns empty if the transaction fits every tree. The first znode of a client is the first child that the root counts. */
-    private static Optional<Boolean> fitsEmptyTree(Txn txn) {
+    /**
+     * Returns empty if the transaction fits every tree. The first znode of a client is the first child that the root counts. The server
+     * itself creates znodes when it restores a snapshot, and then gives the root the counter in that snapshot.
+     */
+    private static Optional<Boolean> fitsEmptyTree(Txn txn, boolean byServer) {
         if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
             return multi.parts().stream()
-                    .flatMap(part -> fitsEmptyTree(part).stream())
+                    .flatMap(part -> fitsEmptyTree(part, byServer).stream())
                     .findFirst();
         }
         String path = changedPath(txn);
         if (path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodePath.ZOOKEEPER + "/")) {
             return Optional.empty();
         }
-        return Optional.of(
-                txn instanceof Txn.Create create && path.lastIndexOf('/') == 0 && create.parentCversion() <= 1);
+        return Optional.of(txn instanceof Txn.Create create
+                && path.lastIndexOf('/') == 0
+                && (byServer || create.parentCversion() <= 1));
     }
 
     /** Returns the root if the transaction changes no znode. */

@@ -80,11 +80,15 @@ class StateReaderTest {
 
     /** Replaces the log with one that starts in epoch 3. */
     private void log(Long digest, Txn... txns) {
+        logOfSession(1, digest, txns);
+    }
+
+    private void logOfSession(long sessionId, Long digest, Txn... txns) {
         storage.records.clear();
         for (Txn txn : txns) {
             long zxid = Zxid.of(3, storage.records.size() + 1);
             JuteWriter writer = new JuteWriter(64);
-            TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), txn, digest);
+            TxnCodec.write(writer, new TxnHeader(sessionId, 1, zxid, 0), txn, digest);
             storage.records.add(zxid);
             storage.contents.put(zxid, writer.toByteArray());
         }
@@ -125,6 +129,16 @@ class StateReaderTest {
             assertMissing(NO_SNAPSHOT);
             assertEquals(List.of(), replayed);
         }
+    }
+
+    @Test
+    void aLogMayBeginWithTheRestoreOfASnapshotIntoTheEmptyTree() {
+        logOfSession(0, 7L, create("/a", 40), create("/a/b", 3));
+        assertEquals(Zxid.of(3, 2), recover());
+        logOfSession(0, 7L, create("/a/b", 3));
+        assertMissing(NO_SNAPSHOT);
+        logOfSession(0, 7L, new Txn.Delete(OpCode.DELETE, "/a"));
+        assertMissing(NO_SNAPSHOT);
     }
 
     @Test
