@@ -26,13 +26,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Renews the modification times of the files that a restart needs, so that a job which deletes old files spares them. Apache ZooKeeper
  * survives such a job if it has recently taken a snapshot: at startup, in a new epoch, or after at least half of {@code snapCount}. The
- * times are renewed on the same occasions, and whenever one is half an hour old. Not thread-safe.
+ * times are renewed on the same occasions, and before one is a day old. Not thread-safe.
+ *
+ * <p>Renewals must be rare: each makes a concurrent {@code tar} report a changed file, makes {@code rsync} read the files again, and
+ * outdates their history indexes.
  */
 final class NeededFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NeededFiles.class);
 
-    /** Each renewal makes {@code rsync} read the files again, and outdates their history indexes. */
-    private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
+    /** Below the age for {@code find -mtime +0}, and out of step with hourly and daily backups. */
+    private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(23 * 60 + 17);
+
+    /** A busy server reaches {@code snapCount} every few seconds. Only {@code files} replaces its snapshot about as often. */
+    private static final long MAPDB_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
     /** File systems use a coarse clock, and a file that is written after a renewal must not appear older. */
     private static final long CLOCK_LAG_MILLIS = 20;
@@ -48,6 +54,7 @@ final class NeededFiles {
     /** The files that the last renewal could not change, because another user owns them. */
     private final Set<File> unchangeable = new HashSet<>();
 
+    private List<File> previous = List.of();
     private long renewedZxid = -1;
     private long listedMillis;
     private int listedFiles;
@@ -69,17 +76,27 @@ final class NeededFiles {
         try {
             List<File> files =
                     list().stream().map(Path::toFile).filter(File::exists).toList();
+            boolean hasAdvanced = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2;
+            long ageMax = hasAdvanced ? MAPDB_AGE_MILLIS_MIN : AGE_MILLIS_MAX;
+            // A snapshot that was being synced during a renewal appears older than its predecessor.
+            boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files);
+            previous = files;
             if (renewedZxid < 0
-                    || Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2
+                    || isOutOfOrder
+                    || (hasAdvanced && format.equals(StoredData.FILES))
                     || files.stream()
-                            .anyMatch(file -> file.lastModified() <= wallMillis - AGE_MILLIS_MAX
-                                    && !unchangeable.contains(file))) {
+                            .anyMatch(file ->
+                                    file.lastModified() <= wallMillis - ageMax && !unchangeable.contains(file))) {
                 renewedZxid = lastZxid;
                 renew(files, wallMillis);
             }
         } catch (IOException | UncheckedIOException failure) {
             warn(failure.toString());
         }
+    }
+
+    private static long timeOfLast(List<File> files) {
+        return files.isEmpty() ? 0 : files.get(files.size() - 1).lastModified();
     }
 
     private void renew(List<File> files, long wallMillis) {

@@ -73,9 +73,26 @@ class NeededFilesTest {
     }
 
     @Test
-    void anIdleServerRenewsThemEveryHalfHour() throws IOException {
+    void aBusyMapdbServerRenewsThemEveryTenMinutes() throws IOException {
+        NeededFiles files = start("mapdb", "version-2/mapdb-1");
+        assertEquals(
+                List.of(false, true, false),
+                List.of(renews(files, 500, 9), renews(files, 500, 10), renews(files, 549, 30)));
+    }
+
+    @Test
+    void aSnapshotThatWasWrittenBeforeARenewalBecomesTheNewestFile() throws IOException {
+        NeededFiles files = start("files", "version-2");
+        Files.setLastModifiedTime(Files.createFile(folder.resolve("snapshot.21")), FileTime.fromMillis(START - MINUTE));
+        files.renewIfDue(0, START + MINUTE);
+        assertTrue(time("snapshot.21") > time("snapshot.10"));
+    }
+
+    @Test
+    void anIdleServerRenewsThemOnceADay() throws IOException {
         NeededFiles files = start("files", "version-2");
         assertEquals(
-                List.of(false, true, false), List.of(renews(files, 0, 29), renews(files, 0, 30), renews(files, 0, 31)));
+                List.of(false, true, false),
+                List.of(renews(files, 0, 23 * 60), renews(files, 0, 24 * 60 - 1), renews(files, 0, 25 * 60)));
     }
 }
