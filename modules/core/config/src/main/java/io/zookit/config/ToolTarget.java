@@ -1,6 +1,8 @@
 package io.zookit.config;
 
 import io.zookit.wire.Endpoint;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -120,12 +122,20 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
                 .toList();
     }
 
-    /** If the quorum ports count up with the server ids, as after {@code zkSetup.sh ensemble --in-place}, the TLS ports are assumed to do so too. */
+    /** Members at one address cannot share a TLS port. Theirs are assumed to count up like their quorum ports, as {@code zkSetup.sh} assigns them. */
     private static int portOffset(Config config, long id, Ensemble.Member other) {
         Ensemble.Member own = config.ensemble().members().getOrDefault(id, other);
         int offset =
                 other.addresses().get(0).quorumPort() - own.addresses().get(0).quorumPort();
-        return offset == other.id() - id ? offset : 0;
+        try {
+            return offset != 0 && offset == other.id() - id && resolve(own).equals(resolve(other)) ? offset : 0;
+        } catch (UnknownHostException reportedWhenConnecting) {
+            return 0;
+        }
+    }
+
+    private static InetAddress resolve(Ensemble.Member member) throws UnknownHostException {
+        return InetAddress.getByName(member.addresses().get(0).host());
     }
 
     private static Map<String, String> withTls(Config config, Map<String, String> properties) {

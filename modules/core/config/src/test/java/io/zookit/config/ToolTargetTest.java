@@ -31,7 +31,8 @@ class ToolTargetTest {
                 "secureClientPort=3 server.1=a:1:2;3 server.2=b:1:2;4 | false | a:3 | a:3,b:4",
                 "secureClientPort=5 server.1=a:1:2;3 server.2=b:1:2;3 | true | a:5 | a:5,b:5",
                 "secureClientPort=5 server.1=a:1:3 server.2=b:1:3 | false | a:5 | a:5,b:5",
-                "secureClientPort=5 server.1=a:1:3 server.2=b:2:4 | false | a:5 | a:5,b:6",
+                "secureClientPort=5 server.1=127.0.0.1:1:3 server.2=127.0.0.2:2:4 | false | 127.0.0.1:5 | 127.0.0.1:5,127.0.0.2:5",
+                "secureClientPort=5 server.1=127.0.0.1:1:3 server.2=127.0.0.1:2:4 | false | 127.0.0.1:5 | 127.0.0.1:5,127.0.0.1:6",
                 "server.1=a:1:2;;5 server.2=b:1:2;;6 | false | a:5 | a:5,b:6"
             })
     void theFileGivesTheAddresses(String lines, boolean tls, String server, String all) throws IOException {
