@@ -124,7 +124,7 @@ public final class WorkQueue {
      * Waits for a limited time for the oldest unclaimed item and claims it. Also waits while a quota leaves no capacity
      * for the claim, and logs the first such wait.
      *
-     * @return empty after the timeout
+     * @return empty if no item is free at the timeout. While other consumers keep winning the free items, the call can take longer
      * @throws ClientException with {@code QUOTA_EXCEEDED} if a quota still prevents the claim at the timeout, and
      *     no older item was claimed
      */
