@@ -9,12 +9,15 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import io.zookit.http.PluginPort.Place;
 import io.zookit.spi.Setting;
+import io.zookit.tck.TestClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +144,21 @@ class TlsPortTest {
         }
         KeyManager[] keys = issue("client").toKeyManagerFactory().getKeyManagers();
         assertTrue(byTls(port, keys).endsWith("1 certificates"));
+    }
+
+    /** The JDK validates with the system clock, so the handshake succeeds, as a resumed one would. */
+    @Test
+    void aCertificateThatHasExpiredSinceItsValidationIsForbidden() throws Exception {
+        TestClock clock = new TestClock(Instant.now());
+        context.use(clock);
+        given.put("ssl.needClientAuth", "true");
+        PluginPort port = open(Encryption.ALWAYS);
+        KeyManager[] keys = issue("client").toKeyManagerFactory().getKeyManagers();
+        assertTrue(byTls(port, keys).startsWith("HTTP/1.1 200 "));
+
+        clock.forward(Duration.ofDays(2));
+        String response = byTls(port, keys);
+        assertTrue(response.startsWith("HTTP/1.1 403 ") && response.contains("no longer valid"), response);
     }
 
     @Test

@@ -47,7 +47,7 @@ class OcspTest {
         }
         SSLException unknown = assertThrows(SSLException.class, () -> connect(server, authority, silent));
         assertEquals(
-                "cannot determine whether the client's certificate was revoked",
+                "cannot determine whether the client's certificate was revoked; see docs/operate/tls.md#revocation",
                 HandshakeFailure.reason(unknown).replaceFirst(" \\(.*", ""));
     }
 
