@@ -30,13 +30,13 @@ final class MigrationProcedures {
     private MigrationProcedures(Choices choices) {
         this.choices = choices;
         // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
-        layout = Layout.of(choices.oneIn(8) ? 3 : 1, 0, choices.oneIn(2));
+        layout = Layout.of(choices.oneIn(4) ? 3 : 1, 0, choices.oneIn(2));
     }
 
     static Procedure generate(long seed) {
         Choices choices = new Choices(seed);
         Set<Option> options = choices.options();
-        options.removeAll(Set.of(Option.STANDALONE_DISABLED, Option.QUORUM_TLS));
+        options.remove(Option.STANDALONE_DISABLED);
         return new Procedure("migration " + seed, options, new MigrationProcedures(choices).steps(seed));
     }
 
