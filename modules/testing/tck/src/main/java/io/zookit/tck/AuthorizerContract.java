@@ -35,6 +35,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for an {@link Authorizer}: it decides the samples as expected, gives the same result in every instance
  * and thread, and accepts any valid path and any identity.
  */
+@Remedy(
+        "Make allows() depend only on the policy, the request, and the scheme and id of each identity. Correct a wrong sample.")
 public abstract class AuthorizerContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -90,6 +92,7 @@ public abstract class AuthorizerContract {
     }
 
     @Test
+    @Remedy("List the provider in META-INF/services, and do not override kind().")
     void theProviderIsRegistered() {
         assertEquals(PluginKind.AUTHORIZATION, provider().kind());
         assertTrue(
@@ -157,6 +160,7 @@ public abstract class AuthorizerContract {
 
     /** A snapshot or the history would otherwise give a client what the policy denies it. */
     @Test
+    @Remedy("Return false from allowsFullAccess() if allows() can deny those identities anything.")
     void fullAccessImpliesEveryPermissionOnEveryPath() throws Exception {
         Authorizer authorizer = newAuthorizer();
         for (Access access : variations()) {
@@ -168,6 +172,7 @@ public abstract class AuthorizerContract {
 
     /** The check runs on the thread that serves all clients. Copying each ancestor of such a path takes minutes. */
     @Test
+    @Remedy("In allows(), match the path in linear time, without recursion.")
     void theDeepestPathNeitherStallsNorThrows() throws Exception {
         Authorizer authorizer = newAuthorizer();
         for (Access sample : samples()) {
@@ -179,6 +184,7 @@ public abstract class AuthorizerContract {
     }
 
     @Test
+    @Remedy("In prepareReload(), read the whole policy, and return a task that replaces the old one.")
     void reloadingAnUnchangedPolicyChangesNoResult() throws Exception {
         Authorizer authorizer = newAuthorizer();
         authorizer.prepareReload().ifPresent(Runnable::run);
@@ -187,6 +193,7 @@ public abstract class AuthorizerContract {
 
     /** A server may close an authorizer that it has never started. */
     @Test
+    @Remedy("Start threads in start(), and stop and join them in close().")
     void threadsRunOnlyBetweenStartAndClose() throws Exception {
         ContractContext context = new ContractContext(provider(), settings(), ServerClock.system());
         Authorizer authorizer = provider().create(context);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>An optional addition to {@link TransportContract}, for transports that can signal this with a connection reset.
  */
+@Remedy("Reset a connection that is closed with unsent bytes, so that the client sees an error.")
 public abstract class CutOffContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for an {@link IdentityGrant}: it grants identities only to the intended clients. The result must not
  * depend on which unrelated identities a client has, or on their order.
  */
+@Remedy("In grant(), return identities only for favoured(), wherever they are in the list. Correct a wrong sample.")
 public abstract class IdentityGrantContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -55,6 +56,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
+    @Remedy("List the provider in META-INF/services, and do not override kind().")
     void theProviderIsFoundAndIsChosenAmongTheSchemes() {
         assertEquals(PluginKind.AUTH, provider().kind());
         assertTrue(
@@ -77,6 +79,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
+    @Remedy("Return false from reloadable(), or do not implement Lifecycle.")
     void aReloadableGrantHasNoLifecycle() {
         assertFalse(provider().reloadable() && newGrant() instanceof Lifecycle, "a replaced grant is not closed");
     }

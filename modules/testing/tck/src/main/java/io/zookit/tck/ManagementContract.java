@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Contract test for a {@link ManagementPlugin}: it responds while the server is recovering or busy, and does not take a
  * snapshot or restore one for a client that the server has not authorized.
  */
+@Remedy("Query the WatchedServer for each request, and keep running if it fails or is not ready.")
 public abstract class ManagementContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -82,6 +83,7 @@ public abstract class ManagementContract {
     }
 
     @Test
+    @Remedy("List the provider in META-INF/services, and do not override kind().")
     void providerIsRegisteredAsManagement() {
         assertEquals(PluginKind.MANAGEMENT, provider().kind());
         assertTrue(
@@ -109,6 +111,7 @@ public abstract class ManagementContract {
     }
 
     @Test
+    @Remedy("Authenticate the client before you read or change data for it.")
     void doesNotAccessDataForAnUnauthorizedClient() throws Exception {
         ManagementPlugin plugin = start();
         respond(plugin);
@@ -118,6 +121,7 @@ public abstract class ManagementContract {
 
     /** Checks requests for unknown pages, which a client can send at any point in the plugin's lifecycle. */
     @Test
+    @Remedy("Let pages() reject an unknown path without using the server.")
     void pagesRejectAnUnknownPathBeforeStartAndAfterClose() {
         ManagementPlugin plugin = create();
         plugin.pages().ifPresent(pages -> {
@@ -145,6 +149,7 @@ public abstract class ManagementContract {
     }
 
     @Test
+    @Remedy("Keep no static state, and let a second close() do nothing.")
     void closeIsIdempotentAndDoesNotAffectOtherInstances() throws Exception {
         ManagementPlugin one = start();
         ManagementPlugin other = start();

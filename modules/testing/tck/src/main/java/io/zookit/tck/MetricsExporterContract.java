@@ -36,6 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * Contract test for a {@link MetricsExporter}: it exports every metric, and tolerates a server that has no metrics yet.
  */
+@Remedy("Export every metric of the WatchedServer, and query it again after a failure or an empty result.")
 public abstract class MetricsExporterContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -150,6 +151,7 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
+    @Remedy("List the provider in META-INF/services, and do not override kind().")
     void theProviderIsFoundByItsKind() {
         assertEquals(PluginKind.METRICS, provider().kind());
         assertTrue(
@@ -185,6 +187,7 @@ public abstract class MetricsExporterContract {
      * in the plugin's lifecycle.
      */
     @Test
+    @Remedy("Let pages() respond to any request without throwing, also before start().")
     void thePagesItHasAnswerAlwaysAndWhateverIsAsked() {
         MetricsExporter exporter = PluginUnderTest.create(provider(), settings());
         exporters.add(exporter);
@@ -211,6 +214,7 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
+    @Remedy("Keep no static state, and stop exporting in close().")
     void severalServersAreWatchedSideBySideAndAClosedOneStaysClosed() throws Exception {
         MetricsExporter one = start(() -> METRICS);
         MetricsExporter other = start(() -> METRICS);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The directory exists only after the package phase, so run this as an integration test.
  */
+@Remedy("Correct each listed problem in pom.xml, module-info.java or META-INF/services, and run mvn verify.")
 public abstract class PluginPackagingContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * <p>The sample requests run against a tree with the znodes {@code /sample}, {@code /sample/child} and {@code /sample/child/leaf}.
  */
+@Remedy("Derive each response only from the request and the results that the server passes in.")
 public abstract class ProtocolExtensionContract {
 
     @RegisterExtension
@@ -64,6 +65,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("List the provider in META-INF/services, and do not override kind().")
     void theProviderIsFound() {
         assertEquals(PluginKind.PROTOCOL, provider().kind());
         assertTrue(
@@ -73,6 +75,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Correct name() or announcements() as their Javadoc specifies.")
     void theNameAndTheAnnouncementsAreValid() {
         ProtocolExtension extension = extension();
         assertTrue(extension.name().matches("[a-z0-9-]{1,32}"), extension.name());
@@ -81,6 +84,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Use opcodes from OPCODE_MIN to OPCODE_MAX in reads() and writes(), and add a sample for each.")
     void everyOpcodeIsInRangeAndHasASample() {
         Set<Integer> opcodes = new TreeSet<>(extension().reads().keySet());
         opcodes.addAll(extension().writes().keySet());
@@ -93,6 +97,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Do not catch the exceptions of RequestReader.")
     void aDecoderPassesOnTheFailureOfATruncatedRequest() {
         for (SampleRequest sample : samples()) {
             for (var decoders : List.of(extension().reads(), extension().writes())) {
@@ -115,6 +120,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Return no data or children of a znode that the client may not read.")
     void aReadRevealsNothingWithoutReadPermission() {
         forEach(extension().reads(), (sample, read) -> {
             for (Visibility visibility : List.of(Visibility.UNREADABLE, Visibility.ONLY_TOP_READABLE)) {
@@ -129,6 +135,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Return no data or children of a znode that the client may not read.")
     void aWriteRevealsNothingWithoutReadPermission() {
         forEach(extension().writes(), (sample, write) -> {
             for (Visibility visibility : List.of(Visibility.UNREADABLE, Visibility.ONLY_TOP_READABLE)) {
@@ -162,6 +169,7 @@ public abstract class ProtocolExtensionContract {
     }
 
     @Test
+    @Remedy("Let the ExtendedWrite declare each kind of change that it makes.")
     void aWriteDeclaresWhatItMayDo() {
         forEach(extension().writes(), (sample, write) -> {
             SampleTree tree = new SampleTree(Visibility.OPEN, 1);

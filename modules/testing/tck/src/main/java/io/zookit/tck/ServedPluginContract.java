@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code io.zookit:zookit-junit}, which supplies the server, as a test dependency. Storage plugins should extend
  * {@link ServedStorageContract} instead.
  */
+@Remedy("Return the plugin's required settings from configuration(), and correct the error in the server's output.")
 public abstract class ServedPluginContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(30));

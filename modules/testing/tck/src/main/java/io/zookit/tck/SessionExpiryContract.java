@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Contract test for a {@link SessionExpiry}: every idle session expires exactly once, and never early. */
+@Remedy(
+        "In expired(), report and forget each session whose last touch() has timed out, unless remove() has followed it.")
 public abstract class SessionExpiryContract {
     @RegisterExtension
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
@@ -114,6 +116,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("Return the lowest deadlineMillis() from nextDeadlineMillis().")
     void theNextDeadlineIsTheEarliestOfAll() {
         SessionExpiry expiry = create();
         expiry.touch(1, 4_000, START);
@@ -128,6 +131,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In touch(), accept any id, including 0 and negative ones.")
     void allIdsAreSessions() {
         SessionExpiry expiry = create();
         List<Long> ids = List.of(Long.MIN_VALUE, -1L, 0L, 1L, 1L << 56, Long.MAX_VALUE);
@@ -138,6 +142,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
+    @Remedy("In expired(), allow the consumer to call touch() and remove().")
     void theConsumerMayTouchAndRemove() {
         SessionExpiry expiry = create();
         for (long id = 1; id <= 10; id++) {

@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests for closing connections and transports. Every test also checks that closed() is called exactly once. */
+@Remedy(
+        "In close(), write the pending bytes for a limited time. Call closed() once, and confine a failure to its connection.")
 interface TransportClosing extends TransportRules {
     @Test
     default void noticesThatTheClientCloses() throws Exception {

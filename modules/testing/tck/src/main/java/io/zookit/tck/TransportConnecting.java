@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** Tests for outbound connections. They are skipped for a transport that has none. */
+@Remedy("In connect(), pass either the connection or the failure to its callback.")
 interface TransportConnecting extends TransportRules {
     @Test
     default void exchangesBytesOnAnOutboundConnection() throws Exception {

@@ -16,6 +16,7 @@ import org.opentest4j.TestAbortedException;
  * Tests for rebinding a running transport to another address. A transport that cannot rebind must report that and keep
  * serving.
  */
+@Remedy("In listenAt(), keep the open connections, and keep the old address if the new one fails.")
 interface TransportMoving extends TransportRules {
     @Test
     default void listensElsewhereAndKeepsItsConnections() throws Exception {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * Tests for receiving: no bytes are lost, added or reordered; unconsumed bytes are kept; the transport signals the end
  * of each batch of input.
  */
+@Remedy("Pass the unconsumed bytes to received() before newer ones, and call batchEnded() before you wait.")
 interface TransportReceiving extends TransportRules {
     /** Echoes complete frames, each consisting of a four-byte length and a body. */
     ServedConnection.Script ECHO_FRAMES = (served, bytes) -> {

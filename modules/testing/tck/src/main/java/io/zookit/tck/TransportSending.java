@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests for sending: data is copied immediately and sent in order, from any thread, without waiting for a later event.
  */
+@Remedy("Make send() thread-safe. Copy the bytes without changing the buffer, and write them in order.")
 interface TransportSending extends TransportRules {
     @Test
     default void copiesWhatIsSentAndMovesNothing() throws Exception {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * Tests for sending buffers whose content never changes. A transport may send such a buffer without copying it, or copy
  * it like any other data.
  */
+@Remedy("Queue the bytes of sendUnchanging() in order with those of send(), with a position for each connection.")
 interface TransportSharing extends TransportRules {
     @Test
     default void whatNeverChangesLeavesInOrderWithWhatWasCopied() throws Exception {

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests for binding, accepting connections and running tasks. */
+@Remedy(
+        "In start(), return the bound address, or throw a TransportException that names it. Run the tasks of execute() in order.")
 interface TransportStarting extends TransportRules {
     @Test
     default void isATransportWithAnId() {

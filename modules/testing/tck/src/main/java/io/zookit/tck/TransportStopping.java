@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Tests for backpressure: reading pauses at the pipeline's request, or when the peer does not read its responses. */
+@Remedy(
+        "Stop reading when received() returns false or output accumulates. After resumeReading(), deliver the rest again.")
 interface TransportStopping extends TransportRules {
     /** More than the socket buffers of both sides can hold. */
     int MORE_THAN_SOCKETS_HOLD = 24 << 20;

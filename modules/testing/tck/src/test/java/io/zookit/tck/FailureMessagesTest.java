@@ -79,7 +79,8 @@ class FailureMessagesTest {
     }
 
     @Test
-    void everyStorageRuleHasARemedy() {
+    void everyRuleHasARemedy() {
+        // The messages of AuthSchemeContract contain theirs.
         for (Class<?> contract : List.of(
                 ByteStorageContract.class,
                 StorageFilesContract.class,
@@ -92,7 +93,24 @@ class FailureMessagesTest {
                 StorageArchiveContract.class,
                 CrashContract.class,
                 PurgeContract.class,
-                UnforcedLogContract.class)) {
+                UnforcedLogContract.class,
+                AuthorizerContract.class,
+                CutOffContract.class,
+                IdentityGrantContract.class,
+                ManagementContract.class,
+                MetricsExporterContract.class,
+                PluginPackagingContract.class,
+                ProtocolExtensionContract.class,
+                ServedPluginContract.class,
+                SessionExpiryContract.class,
+                TransportClosing.class,
+                TransportConnecting.class,
+                TransportMoving.class,
+                TransportReceiving.class,
+                TransportSending.class,
+                TransportSharing.class,
+                TransportStarting.class,
+                TransportStopping.class)) {
             for (Method rule : contract.getDeclaredMethods()) {
                 assertTrue(
                         !rule.isAnnotationPresent(Test.class)
