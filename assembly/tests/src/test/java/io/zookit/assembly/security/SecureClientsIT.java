@@ -111,6 +111,17 @@ class SecureClientsIT {
         }
     }
 
+    @Test
+    void aCertificateWithoutASubjectIsLoggedAsTheCauseOfARejection() throws Exception {
+        String[] lines = with(
+                keys.linesForStores(keys.issue("server")), "enforce.auth.enabled=true", "enforce.auth.schemes=x509");
+        try (Server server = Server.startForTls(distribution, directory.resolve("server"), lines);
+                Client client = Client.begin(server.connectString(), keys.client(keys.issueWithoutSubject()))) {
+            assertThrows(KeeperException.class, () -> client.zk().exists("/", false));
+            server.process().awaitLine("must authenticate .* Its certificate has no subject");
+        }
+    }
+
     private static void assertRefused(Server server, ZKClientConfig settings, String reason) throws Exception {
         try (Client client = Client.begin(server.connectString(), settings)) {
             server.process().awaitLine("No TLS with .*" + reason);
