@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Renews the modification times of the files that a restart needs, so that a job which deletes old files spares them. Apache ZooKeeper
  * survives such a job if it has recently taken a snapshot: at startup, in a new epoch, or after at least half of {@code snapCount}. The
- * times are renewed on the same occasions, and before one is a day old. Not thread-safe.
+ * times are renewed on the same occasions, and periodically. Not thread-safe.
  *
  * <p>Renewals must be rare: each makes a concurrent {@code tar} report a changed file, makes {@code rsync} read the files again, and
  * outdates their history indexes.
@@ -35,7 +35,10 @@ final class NeededFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NeededFiles.class);
 
     /** Below the age for {@code find -mtime +0}, and out of step with hourly and daily backups. */
-    private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(23 * 60 + 17);
+    private static final long IDLE_AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(23 * 60 + 17);
+
+    /** Any write keeps ZooKeeper's single log file recent, so it survives a job with a short age in {@code dataLogDir}. */
+    private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
 
     /** A busy server reaches {@code snapCount} every few seconds. Only {@code files} replaces its snapshot about as often. */
     private static final long MAPDB_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
@@ -77,7 +80,8 @@ final class NeededFiles {
             List<File> files =
                     list().stream().map(Path::toFile).filter(File::exists).toList();
             boolean hasAdvanced = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2;
-            long ageMax = hasAdvanced ? MAPDB_AGE_MILLIS_MIN : AGE_MILLIS_MAX;
+            long usualAge = lastZxid == renewedZxid ? IDLE_AGE_MILLIS_MAX : AGE_MILLIS_MAX;
+            long ageMax = hasAdvanced ? MAPDB_AGE_MILLIS_MIN : usualAge;
             // A snapshot that was being synced during a renewal appears older than its predecessor.
             boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files);
             previous = files;

@@ -89,6 +89,12 @@ class NeededFilesTest {
     }
 
     @Test
+    void aServerWithFewWritesRenewsThemEveryHalfHour() throws IOException {
+        NeededFiles files = start("mapdb", "version-2/mapdb-1");
+        assertEquals(List.of(false, true), List.of(renews(files, 1, 29), renews(files, 1, 30)));
+    }
+
+    @Test
     void anIdleServerRenewsThemOnceADay() throws IOException {
         NeededFiles files = start("files", "version-2");
         assertEquals(
