@@ -15,14 +15,12 @@ import java.util.Arrays;
  * <p>The header may record how far the file was synced (see {@link LogFormat}). If that offset lies beyond the last
  * valid entry, the file is corrupt. The exception is a file that ends exactly after that entry, which only a deliberate
  * truncation produces. Files written by Apache ZooKeeper have no synced offset, and are corrupt if another valid entry
- * follows the invalid data. Where the synced offset may lag, the same applies unless the invalid data has an unwritten sector. Any
- * other trailing data is a torn write.
+ * follows the invalid data. Any other trailing data is a torn write.
  *
  * @param firstStray the offset of the first non-zero byte after the last valid entry, or -1 if there is none
  */
 record LogEnd(long firstStray) {
     private static final int CHUNK_BYTES = 1 << 18;
-    private static final int SECTOR_BYTES = 512;
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
     /**
@@ -48,16 +46,6 @@ record LogEnd(long firstStray) {
             }
             Search search = new Search(file, end, length, cursor.zxid());
             long entry = search.run(synced == 0);
-            long lagEnd = synced + LogFormat.SYNCED_LAG_BYTES;
-            // An entry starts with four zeros.
-            boolean wasLonger = end > synced || search.firstStray >= end + Integer.BYTES;
-            if (synced != 0 && wasLonger && length < lagEnd) {
-                // The writer keeps at least that much room after the synced entries.
-                throw damaged(path, end, problem + ", and the file was truncated to " + length + " bytes");
-            }
-            if (synced != 0 && end < lagEnd) {
-                entry = entryAfterWrittenSectors(file, cursor, Math.min(length, lagEnd));
-            }
             if (entry >= 0) {
                 throw damaged(path, end, problem + ", but a valid entry follows at offset " + entry);
             }
@@ -65,23 +53,6 @@ record LogEnd(long firstStray) {
         } catch (IOException e) {
             throw DiskFailure.ofRead("read", path, e);
         }
-    }
-
-    /**
-     * Returns the offset of the next valid entry before a limit, or -1 if there is none or a torn write explains the data before it.
-     * A sector that such a write has not reached has only zeros after the last valid entry.
-     */
-    private static long entryAfterWrittenSectors(DiskFile file, LogCursor cursor, long limit) throws IOException {
-        long entry = new Search(file, cursor.offset(), limit, cursor.zxid()).run(true);
-        for (long at = cursor.offset(); at < entry; ) {
-            byte[] rest = new byte[SECTOR_BYTES - (int) (at % SECTOR_BYTES)];
-            file.read(ByteBuffer.wrap(rest), at);
-            if (Arrays.equals(rest, 0, rest.length, ZEROS, 0, rest.length)) {
-                return -1;
-            }
-            at += rest.length;
-        }
-        return entry;
     }
 
     /**

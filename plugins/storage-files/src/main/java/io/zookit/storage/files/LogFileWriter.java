@@ -23,7 +23,6 @@ final class LogFileWriter implements AutoCloseable {
     private final LogOptions options;
     private final ServerClock clock;
     private long end = LogFormat.HEADER_BYTES;
-    private long syncedOffset;
 
     /** The file's length. Since Linux 6.13, querying it makes the next write change the inode, which an fsync may have to write too. */
     private long capacity = LogFormat.HEADER_BYTES;
@@ -31,7 +30,6 @@ final class LogFileWriter implements AutoCloseable {
     private LogFileWriter(DiskFile file, LogFile entry, LogOptions options, ServerClock clock) {
         this.file = file;
         this.entry = entry;
-        this.syncedOffset = entry.end();
         this.options = options;
         this.clock = clock;
     }
@@ -74,11 +72,10 @@ final class LogFileWriter implements AutoCloseable {
      * @param lastZxid the zxid of the last entry
      */
     void add(List<ByteBuffer> entries, long lastZxid) throws IOException {
-        if (options.force() && end + length(entries) - syncedOffset > LogFormat.SYNCED_LAG_BYTES) {
+        if (options.force()) {
             // Record in the header that all earlier data is synced. The next fsync makes both this field and the new
             // entries durable.
             file.write(LogRecovery.syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
-            syncedOffset = end;
         }
         write(entries);
         if (options.force()) {

@@ -11,16 +11,13 @@ import java.util.zip.Adler32;
  * <p>The last eight bytes of the header are the database ID, which Apache ZooKeeper always sets to 0 and ignores. This
  * storage uses them for the <em>synced offset</em>: the offset up to which the file was durable when the field was
  * written, or 0 if unknown. The field distinguishes a torn write from corruption. It becomes durable with the next
- * fsync and needs no additional one. That fsync has to write a second page, so the field may lag by {@link #SYNCED_LAG_BYTES}.
+ * fsync and needs no additional one.
  */
 final class LogFormat {
     static final int HEADER_BYTES = 16;
     static final int SYNCED_OFFSET_AT = 8;
     static final int ENTRY_HEADER_BYTES = Long.BYTES + Integer.BYTES;
     static final byte ENTRY_END = 0x42;
-
-    /** How far the entries may extend beyond the synced offset, unless it is the start of the last batch. */
-    static final int SYNCED_LAG_BYTES = 4096;
 
     /** Size of the transaction header: session ID, cxid, zxid, time and type. */
     static final int RECORD_BYTES_MIN = 32;

@@ -173,11 +173,7 @@ final class LogRecovery {
         try {
             file.force();
             if (end.isTorn() || (isOurs && length != cursor.offset())) {
-                // A torn write must be gone before the synced offset advances, or it could look like a truncated file.
-                cut(file, cursor.offset(), false);
-                if (isOurs) {
-                    markSynced(file, cursor.offset());
-                }
+                cut(file, cursor.offset(), isOurs);
             }
         } catch (IOException e) {
             throw DiskFailure.of("write", path, e);
@@ -195,14 +191,10 @@ final class LogRecovery {
      */
     static void cut(DiskFile file, long end, boolean updateSyncedOffset) throws IOException {
         if (updateSyncedOffset) {
-            markSynced(file, end);
+            file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
+            file.force();
         }
         file.truncate(end);
-        file.force();
-    }
-
-    private static void markSynced(DiskFile file, long end) throws IOException {
-        file.write(syncedOffset(end), LogFormat.SYNCED_OFFSET_AT);
         file.force();
     }
 

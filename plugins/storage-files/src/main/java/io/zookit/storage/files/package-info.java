@@ -16,7 +16,6 @@
  *
  * <ul>
  *   <li>Damage to the last batch before a crash, or to the last transaction of a file that ZooKeeper wrote.
- *   <li>Zeroed sectors in the last 4 KB of entries before a crash, or damage there that no valid entry follows.
  *   <li>A deleted snapshot or value, or an older copy of a value.
  *   <li>A newest log file that was deleted, replaced by an older copy, or truncated between two entries, as ZooKeeper
  *       does on purpose.

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Syncs of single small records, most of which do not update the synced offset. */
+/** Syncs of single small records. */
 class SmallSyncTest {
     private static final int RECORDS = 100;
     private static final int RECORD_BYTES = 150;
@@ -45,11 +45,11 @@ class SmallSyncTest {
     }
 
     @Test
-    void aSyncIsUsuallyOneWriteAndOneForce() {
+    void aSyncIsTwoWritesAndOneForce() {
         syncEach(1, 1);
         int before = disk.calls();
         syncEach(2, RECORDS + 1);
-        assertEquals(2, (disk.calls() - before) / (double) RECORDS, 0.1);
+        assertEquals(3, (disk.calls() - before) / (double) RECORDS, 0.1);
     }
 
     @Test
@@ -71,7 +71,7 @@ class SmallSyncTest {
         for (int zxid = 4; zxid < 20; zxid++) {
             append(zxid);
         }
-        disk.cutPowerAt(2);
+        disk.cutPowerAt(3);
         assertThrows(StorageException.class, log::sync);
         for (int seed = 0; seed < 200; seed++) {
             try (Storage storage = Storages.openOn(disk.afterPowerLoss(0.6, new Random(seed)))) {
