@@ -38,9 +38,11 @@ class EmptyHistoryRuleTest {
 
     @Test
     void aReplacementThatWasTriedStandaloneDoesNotElectAMemberThatMayLag() {
-        triedStandalone("write - empty AMONG_EMPTY")
-                .then("vote 1 LOOKING 1 1/9 round 2 epoch 1 origin 4 write 1/5 committed", "truncated 0/0")
-                .assertEffect("reloaded", "vote to 1: LOOKING - -");
+        for (String emptyVote : List.of("AMONG_EMPTY", "NEVER")) {
+            triedStandalone("write - empty " + emptyVote)
+                    .then("vote 1 LOOKING 1 1/9 round 2 epoch 1 origin 4 write 1/5 committed", "truncated 0/0")
+                    .assertEffect("reloaded", "vote to 1: LOOKING - -");
+        }
     }
 
     private static NodeHistory triedStandalone(String options) {

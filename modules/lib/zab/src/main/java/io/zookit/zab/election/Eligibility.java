@@ -42,6 +42,9 @@ public final class Eligibility {
     /** Whether the operator leaves it to this server to decide if it votes without data. */
     private final boolean decidesWhenEmpty;
 
+    /** Whether the operator has confirmed that this server has lost no data. */
+    private final boolean isConfirmed;
+
     /** The candidate that this server votes for under {@code mayHelp}, or {@link Membership#NO_SERVER}. */
     private long helped = Membership.NO_SERVER;
 
@@ -66,6 +69,7 @@ public final class Eligibility {
         this.abstains =
                 isDamaged() || (yields && (stored.unsynced() == Unsynced.YES || stored.emptyVote() == EmptyVote.NEVER));
         this.decidesWhenEmpty = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
+        this.isConfirmed = stored.emptyVote() == EmptyVote.ALWAYS;
         // EmptyVote.NEVER concerns empty directories, not a member that is being repaired.
         this.mayHelp = decidesWhenEmpty || isDamaged() || stored.unsynced() == Unsynced.YES;
     }
@@ -123,7 +127,7 @@ public final class Eligibility {
      * voter that has acknowledged the writes of that history, like any empty server.
      */
     public void historyDiscardedFor(long serverId) {
-        yields |= decidesWhenEmpty && storage.epochs().current() == 0 && !peers.hasNoWrites(serverId);
+        yields |= !isConfirmed && storage.epochs().current() == 0 && !peers.hasNoWrites(serverId);
     }
 
     /** Durably withdraws the right to vote, because this server cannot trust its data. */
