@@ -114,7 +114,7 @@ final class Operator {
                         > 1;
             case "If they are running" -> deployment.running().containsAll(intended.voters());
             case "If they are lost for good" -> hasLostHosts && startable().isEmpty();
-            case "Otherwise", "If no other member with data can start", "If no majority with intact data can start" ->
+            case "Otherwise", "If no further voter can start", "If no majority with intact data can start" ->
                 startable().isEmpty();
             default -> throw new AssertionError("Unknown condition: " + condition);
         };
@@ -166,7 +166,7 @@ final class Operator {
             case "start all members" -> deployment.start(zxids.keySet());
             case "choose the member whose data to keep" ->
                 kept = Collections.max(
-                        intended.voters(),
+                        select(intended.voters(), zxids::containsKey),
                         Comparator.comparing(
                                 id -> deployment.host(id).knownWrites().size()));
             case "move their data away except myid", "move its data away except myid" -> deployment.wipe(subjects);
@@ -192,6 +192,7 @@ final class Operator {
         assertTrue(command.matches(), "Unknown instruction: " + instruction);
         subjects = switch (Objects.toString(command.group(2), "this server")) {
             case "this server" -> List.of(server);
+            case "that member" -> List.of(kept);
             case "the member with the highest zxid" ->
                 List.of(Collections.max(zxids.keySet(), Comparator.comparing(zxids::get)));
             case "each member with data" -> select(zxids.keySet(), id -> zxids.get(id) > 0);

@@ -40,7 +40,7 @@ public enum WaitReason {
 
     MISSING_DATA(
             "Not voting in leader elections, because this server's data is missing or incomplete",
-            "Start the voters that are down. If no other member with data can start, stop this server,"
+            "Start the voters that are down. If no further voter can start, stop this server,"
                     + " create the file initialize in its dataDir, and start it; writes that the running members lack are lost."),
 
     STORAGE_STALLED(
@@ -54,7 +54,9 @@ public enum WaitReason {
     CONFLICT_WITHOUT_LEADER(
             "Conflicting data in the ensemble, which has no leader",
             "Start the voters that are down. If they are running, choose the member whose data to keep, "
-                    + Steps.EMPTY_OTHERS + " If they are lost for good, " + Steps.FORCE),
+                    + Steps.EMPTY_OTHERS
+                    + " If they are lost for good, choose the member whose data to keep, stop all members,"
+                    + " run zkTool.sh force-quorum CONFIG on that member, and start it; writes that it lacks are lost."),
 
     REPAIR_NEEDS_LEADER(
             "The repair of this server's data needs a leader",
