@@ -115,11 +115,20 @@ class LeaderStartTest {
     }
 
     @Test
-    void theEpochExceedsTheVersionOfAMembershipThatIsAheadOfTheData() {
-        String introduction = "from 5 FOLLOWERINFO accepted 1 server 1";
-        NodeHistory.electedLeader("reconfig on version 6/200").assertEffect(introduction, "save epochs 7 1");
-        NodeHistory.electedLeader("reconfig on version 6/0").assertEffect(introduction, "save epochs 6 1");
-        NodeHistory.electedLeader("reconfig on version 2000000000/1").assertEffect(introduction, "save epochs 2 1");
-        NodeHistory.electedLeader("version 6/200").assertEffect(introduction, "save epochs 2 1");
+    void aDynamicFileDoesNotMakeOlderDataLookNewer() {
+        electedLeader("reconfig on version 6/200")
+                .assertEffect("from 5 FOLLOWERINFO accepted 1 server 1", "save epochs 2 1");
+    }
+
+    @Test
+    void aReconfigurationNeedsAZxidAboveTheVersionOfTheMembership() {
+        String removal = "reconfigure 2/1 1 3";
+        NodeHistory behind = NodeHistory.servingLeader("reconfig on version 6/200");
+        behind.assertEffect(removal, "save epochs 6 2");
+        behind.assertEffect(removal, "role LOOKING");
+        behind.assertEffect(removal, "refused");
+        NodeHistory.servingLeader("reconfig on version 2/1").assertEffect(removal, "role LOOKING");
+        NodeHistory.servingLeader("reconfig on version 2/0").assertEffect(removal, "append 2/1");
+        NodeHistory.servingLeader("reconfig on version 2000000000/1").assertEffect(removal, "append 2/1");
     }
 }

@@ -125,10 +125,7 @@ final class Broadcast implements BroadcastState {
             return false;
         }
         if (begun && !full && Zxid.epoch(zxid) > epoch) {
-            // The caller requests a later epoch, because restored data requires one. Record that epoch as this server's
-            // accepted epoch, which forces the next leader that this server joins to choose an even higher epoch.
-            storage.epochs().accept(Zxid.epoch(zxid));
-            transitions.startElection("restored data requires an epoch after " + Zxid.epoch(zxid));
+            requireEpochAfter(zxid, "restored data");
             return false;
         }
         if (!begun || full || Zxid.epoch(zxid) != epoch) {
@@ -140,6 +137,10 @@ final class Broadcast implements BroadcastState {
         Membership next = Reconfiguration.in(zxid, record);
         if (next != null) {
             Check.state(reconfigurationZxid == 0, "a membership is proposed while another one is under way");
+            if (precedesMembership(zxid)) {
+                requireEpochAfter(members.active().version(), "the version of the dynamic file");
+                return false;
+            }
             reconfigurationZxid = zxid;
         }
         storage.log().append(zxid, record);
@@ -157,6 +158,23 @@ final class Broadcast implements BroadcastState {
         }
         learners.requestConfirmations(lastProposed);
         return true;
+    }
+
+    /**
+     * Returns whether a reconfiguration would be ignored, because the dynamic file is ahead of emptied or restored data. A version near the
+     * end of the range is no zxid, and must not use up the epochs.
+     */
+    private boolean precedesMembership(long zxid) {
+        long version = members.active().version();
+        return zxid <= version && Zxid.epoch(version) < Discovery.EPOCH_MAX / 2;
+    }
+
+    /** Accepts the epoch of a zxid and steps down, which forces the next leader that this server joins to choose a higher one. */
+    private void requireEpochAfter(long zxid, String cause) {
+        if (Zxid.epoch(zxid) > epoch) {
+            storage.epochs().accept(Zxid.epoch(zxid));
+        }
+        transitions.startElection(cause + " requires an epoch after " + Zxid.epoch(zxid));
     }
 
     /** Handles a learner's acknowledgement that its log is durable up to a zxid. */

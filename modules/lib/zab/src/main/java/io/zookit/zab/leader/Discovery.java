@@ -7,7 +7,6 @@ import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.election.Election;
-import io.zookit.zab.membership.Membership;
 import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
@@ -25,7 +24,7 @@ import java.util.function.LongPredicate;
  */
 final class Discovery {
     /** The highest epoch that fits in a zxid. */
-    private static final long EPOCH_MAX = Integer.MAX_VALUE;
+    static final long EPOCH_MAX = Integer.MAX_VALUE;
 
     private final ZabSettings settings;
     private final NodeClock clock;
@@ -71,21 +70,11 @@ final class Discovery {
         this.learners = learners;
         this.publisher = publisher;
         this.acceptance = new EpochAcceptance(storage, members, storage.log().lastZxid());
-        this.epoch = Math.max(storage.epochs().accepted() + 1, firstEpochAfterMembership(members));
+        this.epoch = storage.epochs().accepted() + 1;
         this.deadlineMillis = clock.nowMillis() + clock.initMillis();
         if (settings.supervises()) {
             probeMillis = clock.nowMillis() + settings.timing().resendMin();
         }
-    }
-
-    /**
-     * Returns the first epoch whose reconfigurations are newer than the membership. A dynamic file can be ahead of the data, if that was
-     * emptied or restored. A version near the end of the range is no zxid, and must not use up the epochs.
-     */
-    private static long firstEpochAfterMembership(MembershipTracker members) {
-        Membership active = members.active();
-        long first = Zxid.epoch(active.version()) + (active.isLogged() ? 1 : 0);
-        return members.reconfigEnabled() && first < EPOCH_MAX / 2 ? first : 0;
     }
 
     long epoch() {

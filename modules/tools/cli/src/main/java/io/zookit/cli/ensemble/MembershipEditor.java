@@ -238,10 +238,11 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             throw refusal("Refusing the change: the healthy, undrained members would not form a quorum of the voters "
                     + next.voters() + ". " + EnsembleCommand.describe(before) + " Use --force to skip this check.");
         }
-        boolean confirmed;
-        try (Client client = ensemble.connect(entryPoints(before))) {
-            confirmed = EnsembleAccess.confirmed(
-                    client.reconfigure(null, null, String.join(",", next.lines()), config.version()));
+        boolean confirmed = request(before, next);
+        if (!confirmed && precedesMembership(before)) {
+            ensemble.await(
+                    timeout, now -> !precedesMembership(now) && now.serving().containsAll(before.serving()));
+            confirmed = request(before, next);
         }
         if (confirmed) {
             out.println(done);
@@ -267,6 +268,24 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                     + EnsembleCommand.describe(after));
         }
         return after;
+    }
+
+    /** Sends the reconfiguration, and returns false if the connection was lost before the response. */
+    private boolean request(EnsembleStatus before, EnsembleConfig next) throws InterruptedException {
+        try (Client client = ensemble.connect(entryPoints(before))) {
+            return EnsembleAccess.confirmed(client.reconfigure(
+                    null, null, String.join(",", next.lines()), config(before).version()));
+        }
+    }
+
+    /** Returns whether emptied or restored data is behind the dynamic file. A reconfiguration then only starts a later epoch. */
+    private static boolean precedesMembership(EnsembleStatus status) {
+        EnsembleConfig config = status.config();
+        return config != null
+                && status.leader()
+                        .map(leader -> leader.report().number(Field.ZXID))
+                        .filter(zxid -> zxid < config.version())
+                        .isPresent();
     }
 
     private static boolean isNewer(EnsembleStatus status, EnsembleConfig old) {
