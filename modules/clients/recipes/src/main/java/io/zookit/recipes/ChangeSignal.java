@@ -67,14 +67,11 @@ final class ChangeSignal implements Consumer<WatchEvent>, AutoCloseable {
     /** Like {@link #await()}, but also returns true after an interval without a signal. */
     boolean await(long intervalNanos) throws InterruptedException {
         long remaining = deadline.remainingNanos();
-        return remaining > 0 && (awaitSignal(intervalNanos) || intervalNanos < remaining);
-    }
-
-    /** Returns whether a signal has arrived since the last call, or arrives within an interval and before the deadline. */
-    boolean awaitSignal(long intervalNanos) throws InterruptedException {
-        long nanos = Math.min(deadline.remainingNanos(), intervalNanos);
-        if (!signalled.isDone() && (nanos <= 0 || !client.environment().await(signalled, nanos))) {
+        if (remaining <= 0) {
             return false;
+        }
+        if (!client.environment().await(signalled, Math.min(remaining, intervalNanos))) {
+            return intervalNanos < remaining;
         }
         // A signal just before this assignment is dropped. That is harmless, because the caller reads the state next.
         signalled = new CompletableFuture<>();

@@ -3,37 +3,43 @@ package io.zookit.recipes;
 import io.zookit.client.ClientEnvironment;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Randomized exponential backoff for a thread that competes with other clients. A pause is a multiple of the failed attempt's duration, so it
- * adapts to the latency and the load of the servers. Not thread-safe.
+ * Randomized exponential backoff for clients that compete. A pause is a multiple of an attempt's duration, so it adapts to the latency and the
+ * load of the servers. Thread-safe.
  */
 final class ContentionBackoff {
-    static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-
+    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
     private static final long ATTEMPT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final int GROWTH = 4;
+    private static final int FACTOR_MAX = 256;
 
     private final ClientEnvironment environment;
-    private final int factorMax;
-    private int factor = 1;
+    private final AtomicInteger factor = new AtomicInteger(1);
 
-    ContentionBackoff(ClientEnvironment environment, int factorMax) {
+    ContentionBackoff(ClientEnvironment environment) {
         this.environment = environment;
-        this.factorMax = factorMax;
     }
 
-    /** Pauses after a failed attempt of the given duration, for at most {@code limitNanos}. */
+    /** Pauses before an attempt of the given duration, for at most {@code limitNanos}. */
     void pause(long attemptNanos, long limitNanos) throws InterruptedException {
-        long window = Math.min(Math.max(attemptNanos, ATTEMPT_NANOS_MIN) * factor, PAUSE_NANOS_MAX);
-        factor = Math.min(factor * GROWTH, factorMax);
-        long nanos = window - Math.floorMod(environment.randomUuid().getLeastSignificantBits(), window / 2);
-        if (limitNanos > 0) {
-            environment.await(new CompletableFuture<>(), Math.min(nanos, limitNanos));
+        long window = Math.min(Math.max(attemptNanos, ATTEMPT_NANOS_MIN) * factor.get(), PAUSE_NANOS_MAX);
+        long nanos = Math.min(Math.floorMod(environment.randomUuid().getLeastSignificantBits(), window), limitNanos);
+        if (nanos > 0) {
+            environment.await(new CompletableFuture<>(), nanos);
         }
     }
 
-    void reset() {
-        factor = 1;
+    boolean hasLost() {
+        return factor.get() > 1;
+    }
+
+    void lost() {
+        factor.updateAndGet(old -> Math.min(old * 4, FACTOR_MAX));
+    }
+
+    /** Five calls reverse one {@link #lost}, so the pauses settle where most attempts succeed. */
+    void won() {
+        factor.updateAndGet(old -> Math.max(old * 3 / 4, 1));
     }
 }

@@ -5,7 +5,6 @@ import io.zookit.client.ClientException;
 import io.zookit.client.Data;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
-import io.zookit.client.WatchType;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.nio.charset.StandardCharsets;
@@ -119,15 +118,8 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
                 });
     }
 
-    /**
-     * Fails on ZooKeeper 3.6 to 3.8, where any other watch of the session on the same path would silently replace the
-     * recursive one. Those versions reject the watch type in {@code checkWatches}.
-     */
     private CompletableFuture<String> setPersistentWatches(Consumer<WatchEvent> watcher) {
-        return client.checkWatches(path, WatchType.PERSISTENT_RECURSIVE)
-                .exceptionallyCompose(failure -> Backoff.hasCode(failure, ErrorCode.NO_WATCHER)
-                        ? CompletableFuture.completedFuture(path)
-                        : CompletableFuture.failedFuture(failure))
+        return Requests.checkRecursiveWatches(client, path)
                 .thenCompose(supported -> client.watch(path, WatchMode.PERSISTENT, watcher))
                 .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher));
     }

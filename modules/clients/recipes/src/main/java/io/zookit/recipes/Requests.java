@@ -3,6 +3,7 @@ package io.zookit.recipes;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
+import io.zookit.client.WatchType;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
 import io.zookit.model.ErrorCode;
@@ -58,6 +59,17 @@ final class Requests {
             Thread.interrupted();
             throw interrupt;
         }
+    }
+
+    /**
+     * Fails before ZooKeeper 3.9. In 3.6 to 3.8, any other watch of the session on the same path would silently replace a
+     * recursive one. Those versions reject the watch type in {@code checkWatches}.
+     */
+    static CompletableFuture<String> checkRecursiveWatches(Client client, String path) {
+        return client.checkWatches(path, WatchType.PERSISTENT_RECURSIVE)
+                .exceptionallyCompose(failure -> Backoff.hasCode(failure, ErrorCode.NO_WATCHER)
+                        ? CompletableFuture.completedFuture(path)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** Sets the ACL of all znodes that the call creates; null derives each from its parent. */

@@ -36,11 +36,10 @@ public final class WorkQueue {
     /** No watch reports that a quota has capacity again. */
     private static final long QUOTA_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long CLAIM_WATCH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private final Client client;
     private final String path;
     private final @Nullable List<Acl> acl;
+    private final ContentionBackoff wakeUps;
     private final AtomicBoolean quotaReported = new AtomicBoolean();
     private final AtomicReference<ItemListing> listing = new AtomicReference<>(ItemListing.empty());
 
@@ -60,6 +59,7 @@ public final class WorkQueue {
         this.acl = acl == null ? null : List.copyOf(acl);
         this.client = client.direct();
         this.path = path;
+        this.wakeUps = new ContentionBackoff(client.environment());
     }
 
     /**
@@ -130,8 +130,9 @@ public final class WorkQueue {
      */
     public Optional<Item> take(Duration patience) throws InterruptedException {
         Requests requests = Requests.waiting(client, patience).withAcl(acl);
-        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline())) {
-            return new Take(signal, requests).run();
+        try (ChangeSignal signal = new ChangeSignal(client, requests.deadline());
+                QueueWatch watch = new QueueWatch(client, path, signal)) {
+            return new Take(signal, watch, requests).run();
         } catch (ClientException failure) {
             Requests.throwIfInterrupt(failure);
             throw failure;
@@ -145,21 +146,36 @@ public final class WorkQueue {
         private final ChangeSignal signal;
         private final Requests requests;
         private final ItemSearch search;
-        private final ContentionBackoff afterLostClaims = new ContentionBackoff(client.environment(), 128);
-        private final ContentionBackoff afterEmptySearch = new ContentionBackoff(client.environment(), 1024);
+        private final QueueWatch watch;
+        private final ContentionBackoff races = new ContentionBackoff(client.environment());
         private boolean sawOtherClaim;
+        private boolean hasWaited;
+        /** Whether the last attempt was for an item that the recursive watch has reported. */
+        private boolean wasWoken;
 
-        Take(ChangeSignal signal, Requests requests) {
+        Take(ChangeSignal signal, QueueWatch watch, Requests requests) {
+            this.watch = watch;
             this.signal = signal;
             this.requests = requests;
             this.search = new ItemSearch(client, path, listing, signal, requests);
         }
 
         Optional<Item> run() throws InterruptedException {
+            if (wakeUps.hasLost() && requests.deadline().remainingNanos() > 0) {
+                // This take will probably wait too, and then need not search twice.
+                watch.start(requests);
+            }
             while (true) {
                 try {
                     long start = client.environment().nanoTime();
+                    watch.clear();
                     Optional<Item> item = search.attempt();
+                    if (item.isPresent()) {
+                        wakeUps.won();
+                    } else if (wasWoken) {
+                        wakeUps.lost();
+                    }
+                    wasWoken = false;
                     if (item.isPresent()
                             || !awaitNextAttempt(client.environment().nanoTime() - start)) {
                         return item;
@@ -178,22 +194,34 @@ public final class WorkQueue {
         /** Returns false at the timeout, which does not end a take while items may be free. */
         private boolean awaitNextAttempt(long attemptNanos) throws InterruptedException {
             if (search.isContended()) {
-                afterLostClaims.pause(attemptNanos, Long.MAX_VALUE);
+                races.lost();
+                races.pause(attemptNanos, Long.MAX_VALUE);
                 return true;
             }
             if (requests.deadline().remainingNanos() <= 0) {
                 return false;
             }
-            afterEmptySearch.pause(attemptNanos, requests.deadline().remainingNanos());
-            // On a busy queue, the next attempt finds a released item, which is cheaper than a watch on each claim.
-            if (!signal.awaitSignal(CLAIM_WATCH_DELAY_NANOS) && watchClaims()) {
-                if (!signal.awaitSignal(ContentionBackoff.PAUSE_NANOS_MAX)) {
-                    afterEmptySearch.reset();
-                    afterLostClaims.reset();
-                    return signal.await();
-                }
+            if (watch.isActive()) {
+                wasWoken = awaitFreeItem(attemptNanos);
+                return wasWoken;
             }
-            return true;
+            // One-time watches need fewer requests as long as there is no sign of other consumers.
+            boolean competes = hasWaited || !search.claimedItems().isEmpty();
+            hasWaited = true;
+            return (competes && watch.start(requests)) || !watchClaims() || signal.await();
+        }
+
+        /** Waits for an item that no other consumer claims during a random pause. Returns false at the timeout. */
+        private boolean awaitFreeItem(long attemptNanos) throws InterruptedException {
+            do {
+                if (watch.needsSearch()) {
+                    wakeUps.pause(attemptNanos, requests.deadline().remainingNanos());
+                    if (watch.needsSearch()) {
+                        return true;
+                    }
+                }
+            } while (signal.await());
+            return false;
         }
 
         /** Watches the claims of other consumers. Returns false if one has already ended. */

@@ -151,6 +151,36 @@ class WorkQueueTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWaitingConsumerFindsNewAndReleasedItems(boolean hasRecursiveWatches) throws Exception {
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        queue.put(new byte[] {0});
+        WorkQueue.Item held = queue.take();
+        try (FaultyLink link = new FaultyLink(server.port())) {
+            if (!hasRecursiveWatches) {
+                link.refuse(OpCode.CHECK_WATCHES, ErrorCode.BAD_ARGUMENTS);
+            }
+            WorkQueue other = new WorkQueue(link.client(), "/queue");
+            assertEquals(1, takeAfter(other, () -> queue.put(new byte[] {1})));
+            assertEquals(0, takeAfter(other, held::close));
+        }
+    }
+
+    private static int takeAfter(WorkQueue queue, Runnable change) throws Exception {
+        FutureTask<WorkQueue.Item> take = new FutureTask<>(queue::take);
+        Thread consumer = new Thread(take);
+        consumer.start();
+        while (!take.isDone()
+                && Stream.of(consumer.getStackTrace())
+                        .noneMatch(frame -> frame.getClassName().equals(ChangeSignal.class.getName())
+                                && frame.getMethodName().equals("await"))) {
+            Thread.yield();
+        }
+        change.run();
+        return take.get().data()[0];
+    }
+
     @Test
     void anUnreadableItemDoesNotHideOlderOnes() throws Exception {
         WorkQueue queue = filled();
