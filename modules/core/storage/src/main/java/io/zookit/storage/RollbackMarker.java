@@ -28,10 +28,14 @@ public final class RollbackMarker {
     /** ZooKeeper skips a snapshot unless it ends with the serialized path of the root. */
     private static final String SNAPSHOT_END = "\0\0\0\1/";
 
-    private static final String GUARD_CONTENT = "The data of this server is in ../mapdb-1, in a format of Zookit.\n"
-            + "This directory keeps other servers from starting without it. To return to Apache ZooKeeper, run:\n\n"
-            + "    zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg\n\n"
-            + "To return to Zookit 1.2.0 or earlier, see \"Downgrade\" in docs/reference/upgrade-steps.md of the later release.\n";
+    private static final String GUARD_CONTENT = """
+            The data of this server is in ../mapdb-1, in a format of Zookit.
+            This directory keeps other servers from starting without it. To return to Apache ZooKeeper, run:
+
+                zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg
+
+            To return to Zookit 1.2.0 or earlier, see "Downgrade" in docs/reference/upgrade-steps.md of the later release.
+            """;
 
     private static final String CONTENT =
             "The data of this server is in a format of Zookit, which ../storage-owner names.\n"

@@ -9,7 +9,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.Adler32;
 
@@ -29,7 +28,7 @@ final class OldDirectory {
         Instant start = Instant.now().minus(Duration.ofHours(hours));
         long epoch = 0;
         for (int hour = 0; hour < hours; hour++) {
-            epoch = 1 + hour / HOURS_PER_EPOCH;
+            epoch = 1L + hour / HOURS_PER_EPOCH;
             long zxid = (epoch << Integer.SIZE) + 1 + hour % HOURS_PER_EPOCH;
             FileTime time = FileTime.from(start.plus(Duration.ofHours(hour)));
             store(directory.resolve("log." + Long.toHexString(zxid)), log(zxid, hour + 1, time.toMillis()), time);
@@ -41,11 +40,9 @@ final class OldDirectory {
 
     /** Syncs each file, so that a measurement does not wait for these writes. */
     private static void store(Path file, ByteBuffer content, FileTime time) throws IOException {
-        Files.write(
-                file,
-                Arrays.copyOf(content.array(), content.position()),
-                StandardOpenOption.CREATE_NEW,
-                StandardOpenOption.SYNC);
+        byte[] bytes = new byte[content.position()];
+        content.get(0, bytes);
+        Files.write(file, bytes, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
         Files.setLastModifiedTime(file, time);
     }
 
@@ -99,7 +96,7 @@ final class OldDirectory {
 
     private static long checksum(ByteBuffer written) {
         Adler32 adler = new Adler32();
-        adler.update(written.array(), 0, written.position());
+        adler.update(written.duplicate().flip());
         return adler.getValue();
     }
 }

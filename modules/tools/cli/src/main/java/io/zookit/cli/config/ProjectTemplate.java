@@ -72,11 +72,11 @@ final class ProjectTemplate {
         rename("(?<=plugin\\." + kind + "=[a-z,]{0,60})" + word + "\\b", id);
         rename("(?<=Example plugin: |Template plugin: )" + word, id);
         rename("(Example|Template) plugin: ", "");
-        rename(
-                "(?m)^    requires io\\.zookit\\.spi;",
-                "    // Add a line for each library that you import. Its module name may differ from its package; this prints it:\n"
-                        + "    //   mvn dependency:list -DincludeScope=runtime\n"
-                        + "    requires io.zookit.spi;");
+        rename("(?m)^    requires io\\.zookit\\.spi;", """
+                    // Add a line for each library that you import. Its module name may differ from its package; this prints it:
+                    //   mvn dependency:list -DincludeScope=runtime
+                    requires io.zookit.spi;\
+                """);
         // Remove the format check. The new names can make lines too long, which would fail the check in a freshly
         // generated project.
         rename("(?s)\\R *<!-- Keeps the code in one format.*?</profiles>\\R", "");
