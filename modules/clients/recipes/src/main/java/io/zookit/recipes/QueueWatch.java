@@ -5,6 +5,7 @@ import io.zookit.client.ClientException;
 import io.zookit.client.SessionState;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,7 +64,10 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
                     "Cannot set a recursive watch on {}: {}. Searching the queue after each change",
                     path,
                     failure.getMessage());
-            if (!Backoff.isTransient(failure) && !Thread.currentThread().isInterrupted()) {
+            if (support.available == null
+                    && failure.code() != ErrorCode.QUOTA_EXCEEDED
+                    && !Backoff.isTransient(failure)
+                    && !Thread.currentThread().isInterrupted()) {
                 support.available = false;
             }
             active = false;
@@ -109,7 +113,8 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
     }
 
     private void update(String item, boolean isFree) {
-        if (isFree) {
+        // Another queue may be below this one.
+        if (isFree && ZnodePath.child(path, ZnodePath.name(item)).equals(item)) {
             freeItems.add(item);
             signal.signal();
         } else {

@@ -35,6 +35,8 @@ public final class WorkQueue {
     private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
     /** No watch reports that a quota has capacity again. */
     private static final long QUOTA_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** No event reports the end of a claim whose ACL hides it from this client. */
+    private static final Duration CLAIM_RECHECK = Duration.ofSeconds(30);
 
     private final Client client;
     private final String path;
@@ -202,8 +204,7 @@ public final class WorkQueue {
                 return false;
             }
             if (watch.isActive()) {
-                wasWoken = awaitFreeItem(attemptNanos);
-                return wasWoken;
+                return awaitFreeItem(attemptNanos);
             }
             // One-time watches need fewer requests as long as there is no sign of other consumers.
             boolean competes = hasWaited || !search.claimedItems().isEmpty();
@@ -213,14 +214,17 @@ public final class WorkQueue {
 
         /** Waits for an item that no other consumer claims during a random pause. Returns false at the timeout. */
         private boolean awaitFreeItem(long attemptNanos) throws InterruptedException {
+            Deadline recheck = new Deadline(
+                    client.environment(), search.claimedItems().isEmpty() ? Deadline.NO_LIMIT : CLAIM_RECHECK);
             do {
                 if (watch.needsSearch()) {
                     wakeUps.pause(attemptNanos, requests.deadline().remainingNanos());
-                    if (watch.needsSearch()) {
-                        return true;
-                    }
+                    wasWoken = watch.needsSearch();
                 }
-            } while (signal.await());
+                if (wasWoken || recheck.remainingNanos() <= 0) {
+                    return true;
+                }
+            } while (signal.await(recheck.remainingNanos()));
             return false;
         }
 
