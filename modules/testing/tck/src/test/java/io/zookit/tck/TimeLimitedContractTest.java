@@ -26,6 +26,8 @@ class TimeLimitedContractTest {
     private static final String RULE = "aServerThatDoesNotAnswerEndsNothing";
     private static final String NAMED =
             "The rule \"a server that does not answer ends nothing\" of MetricsExporterContract is violated: ";
+    private static final String REMEDY = "\nRemedy: "
+            + MetricsExporterContract.class.getAnnotation(Remedy.class).value();
 
     /** Says nothing to anyone. */
     private static final class Silent implements MetricsExporter {
@@ -113,7 +115,7 @@ class TimeLimitedContractTest {
                 () -> keep(USUAL, () -> {
                     throw new LinkageError("a class is missing");
                 }));
-        assertEquals(NAMED + "it threw java.lang.LinkageError: a class is missing", failure.getMessage());
+        assertEquals(NAMED + "it threw java.lang.LinkageError: a class is missing" + REMEDY, failure.getMessage());
     }
 
     @Test
@@ -124,7 +126,7 @@ class TimeLimitedContractTest {
                 () -> keep(USUAL, () -> {
                     throw thrown;
                 }));
-        assertEquals(NAMED + "said", failure.getMessage());
+        assertEquals(NAMED + "said" + REMEDY, failure.getMessage());
         assertSame(thrown, failure.getCause());
         TestAbortedException skipped = new TestAbortedException("skipped");
         assertSame(
