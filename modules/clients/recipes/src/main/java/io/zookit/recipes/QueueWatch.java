@@ -30,7 +30,7 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
     private final String path;
     private final ChangeSignal signal;
     private final Set<String> freeItems = ConcurrentHashMap.newKeySet();
-    private final Consumer<SessionState> listener = state -> lose();
+    private final Consumer<SessionState> listener;
     private volatile boolean active;
     private boolean requested;
 
@@ -38,6 +38,7 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
         this.client = client;
         this.path = path;
         this.signal = signal;
+        this.listener = state -> lose();
     }
 
     /** Sets the watch, and returns false if the servers refuse it. It does not report items that are already free. */
