@@ -43,6 +43,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
      */
     private static final long FORCE_BYTES_AHEAD_OF_LOG = 8L << 20;
 
+    /** The number of blocks, about 8 MB, from which a thread for each sync pays off. */
+    private static final int LARGE_TABLE_BLOCKS = 256;
+
     private final DiskCalls disk;
     private final Path directory;
     private final Path target;
@@ -324,7 +327,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
         boolean isAheadOfLog = hasTreeBlocks && zxid > loggedZxid.getAsLong();
         if (unforcedBytes >= (isAheadOfLog ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
             unforcedBytes = 0;
-            if (isAheadOfLog) {
+            // MapDB copies each value several times. In a large table, that work overlaps with the previous sync.
+            boolean overlaps = hasTreeBlocks && table != null && sequence >= LARGE_TABLE_BLOCKS;
+            if (isAheadOfLog || overlaps) {
                 background.start();
             } else {
                 volume.sync();
