@@ -109,7 +109,11 @@ class MonitoringIT {
         int port = Ports.free();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)) {
             ensemble.start(1, metricsOn(port));
-            awaitReadiness(ensemble, port, 503, "\"reason\" : \"there is no leader");
+            awaitReadiness(
+                    ensemble,
+                    port,
+                    503,
+                    "\"reason\" : \"there is no leader. No quorum: no vote arrives from [2, 3] of the voters [1, 2, 3]. Remedy: ");
             assertAlive(port);
             ensemble.start(2);
             awaitReadiness(ensemble, port, 200, "\"ready\" : true");

@@ -342,9 +342,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     }
 
     @Override
-    public void waiting(String reason, String detail) {
-        member.waitReport.update(
-                WaitReason.parse(reason).orElse(WaitReason.ELECTING).with(detail));
+    public void waiting(String reason, String detail, String logDetail) {
+        member.waitReport.update(WaitReason.parse(reason)
+                .orElse(WaitReason.ELECTING)
+                .with(detail)
+                .withLogDetail(logDetail));
     }
 
     @Override

@@ -84,7 +84,8 @@ final class EffectDispatcher implements ZabEffects {
     void reportWait(ZabNode waiting) {
         Optional<Wait> wait = waiting.pollWait(electionCause);
         if (wait.isPresent()) {
-            replica.waiting(wait.get().reason().code(), wait.get().detail());
+            replica.waiting(
+                    wait.get().reason().code(), wait.get().detail(), wait.get().logDetail());
         }
     }
 

@@ -25,7 +25,8 @@ public enum WaitReason {
 
     NO_PREVIOUS_QUORUM(
             "The edited server lines have no quorum of the previous voters, which may have later writes",
-            "List a quorum of the previous voters in every zoo.cfg, and restart all members."
+            "Start the voters that are down."
+                    + " Otherwise list a quorum of the previous voters in every zoo.cfg, and restart all members."
                     + " If they are lost for good, stop all members,"
                     + " run zkTool.sh stored-membership --replace CONFIG on each member with data, and start all members;"
                     + " writes that they lack are lost."),
@@ -121,6 +122,6 @@ public enum WaitReason {
 
     /** Returns a wait for this reason, with a phrase that names the servers or values concerned. */
     public Wait with(String detail) {
-        return new Wait(this, detail);
+        return new Wait(this, detail, "");
     }
 }

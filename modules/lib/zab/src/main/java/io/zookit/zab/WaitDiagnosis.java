@@ -3,12 +3,14 @@ package io.zookit.zab;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.ServerLine;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.Phase;
 import io.zookit.zab.election.Election;
 import io.zookit.zab.membership.VotedMembership;
+import io.zookit.zab.role.RetryPolicy;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Determines the {@link WaitReason} of a server that does not serve. It only observes, and has no influence on the protocol. */
 final class WaitDiagnosis {
@@ -34,6 +37,7 @@ final class WaitDiagnosis {
     private final LocalStorage storage;
     private final MembershipTracker members;
     private final Election election;
+    private final RetryPolicy retries;
     private final Map<Long, LastVote> lastVotes = new TreeMap<>();
     private Phase phase = Phase.BROADCAST;
     private long phaseStartMillis;
@@ -45,11 +49,13 @@ final class WaitDiagnosis {
 
     private boolean attemptFailed;
 
-    WaitDiagnosis(NodeClock clock, LocalStorage storage, MembershipTracker members, Election election) {
+    WaitDiagnosis(
+            NodeClock clock, LocalStorage storage, MembershipTracker members, Election election, RetryPolicy retries) {
         this.clock = clock;
         this.storage = storage;
         this.members = members;
         this.election = election;
+        this.retries = retries;
     }
 
     /** Records a vote, even one that is not counted. It shows that its sender is running. */
@@ -112,6 +118,9 @@ final class WaitDiagnosis {
             return (isQuorumOfItsOwn(settled) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
                     .with(conflict.get());
         }
+        if (missingVotes.isEmpty() && members.selfObserves() && retries.isElectionDelayed()) {
+            return WaitReason.ELECTING.with("observer.election.DelayMs delays this server");
+        }
         return missingVotes.orElse(WaitReason.CANNOT_JOIN.with(failure));
     }
 
@@ -136,19 +145,29 @@ final class WaitDiagnosis {
         KnownMemberships previous = members.reconfigEnabled() ? members.known() : KnownMemberships.NONE;
         SortedSet<Long> responding = votersThat(vote -> true);
         responding.add(members.self());
+        SortedSet<Long> silent = members.voters();
+        silent.removeAll(responding);
         return MembershipRules.missingQuorum(members.voters(), previous)
-                .or(() -> silence(responding))
+                .or(() -> silence(responding, silent))
                 .or(() -> MembershipRules.missingQuorum(responding, previous))
-                .or(this::abstention);
+                .or(this::abstention)
+                .map(wait -> silent.isEmpty()
+                        ? wait
+                        : wait.withLogDetail(silent.stream()
+                                .map(this::describe)
+                                .collect(Collectors.joining(", ", "No vote arrives from ", ""))));
     }
 
-    private Optional<Wait> silence(SortedSet<Long> responding) {
+    private String describe(long voter) {
+        ServerLine line = (members.active().member(voter) == null ? members.newest() : members.active()).member(voter);
+        return "server " + voter + (line == null ? "" : " (" + line.electionAddress() + ")");
+    }
+
+    private Optional<Wait> silence(SortedSet<Long> responding, SortedSet<Long> silent) {
         if (members.activeQuorum().contains(responding)
                 && members.newestQuorum().contains(responding)) {
             return Optional.empty();
         }
-        SortedSet<Long> silent = members.voters();
-        silent.removeAll(responding);
         return Optional.of(
                 WaitReason.NO_QUORUM.with("no vote arrives from " + silent + " of the voters " + members.voters()));
     }
@@ -158,7 +177,9 @@ final class WaitDiagnosis {
         // A damaged, stalled or conflicting voter may have the data that this server lacks.
         SortedSet<Long> withData = votersThat(abstains.and(vote -> !vote.reportsNoHistory()));
         if (withData.isEmpty() && !election.eligibility().state().mayLead() && members.isVoter(members.self())) {
-            return Optional.of(WaitReason.MISSING_DATA.with(""));
+            SortedSet<Long> candidates = votersThat(ReceivedVote::hasTransactions);
+            return Optional.of(WaitReason.MISSING_DATA.with(
+                    candidates.isEmpty() ? "" : "the servers " + candidates + " report data"));
         }
         return Optional.of(withData.isEmpty() ? votersThat(abstains) : withData)
                 .filter(ids -> !ids.isEmpty())

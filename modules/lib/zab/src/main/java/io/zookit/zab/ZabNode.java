@@ -91,7 +91,7 @@ public final class ZabNode {
         RetryPolicy retries = new RetryPolicy(settings, clock, seed);
         roles = new Roles(settings, clock, effects, storage, members, election, directory, retries, earlyLearners);
         votes = new VoteRouter(storage, members, election, roles);
-        diagnosis = new WaitDiagnosis(clock, storage, members, election);
+        diagnosis = new WaitDiagnosis(clock, storage, members, election, retries);
     }
 
     // ---- time

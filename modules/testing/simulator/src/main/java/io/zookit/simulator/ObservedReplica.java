@@ -277,8 +277,8 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
-    public void waiting(String reason, String detail) {
-        shipped.waiting(reason, detail);
+    public void waiting(String reason, String detail, String logDetail) {
+        shipped.waiting(reason, detail, logDetail);
     }
 
     @Override

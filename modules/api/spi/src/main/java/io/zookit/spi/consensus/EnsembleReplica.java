@@ -245,8 +245,9 @@ public interface EnsembleReplica extends Replica {
      *
      * @param reason a reason from "Why a member waits" in the runbook, such as {@code no_quorum}. Any other counts as {@code electing}
      * @param detail the servers or values concerned, or an empty string. Unauthenticated clients can read it
+     * @param logDetail a sentence that only the log shows, such as the addresses of those servers, or an empty string
      */
-    default void waiting(String reason, String detail) {}
+    default void waiting(String reason, String detail, String logDetail) {}
 
     /**
      * Reports that a leader with a quorum has accepted this server as a learner. The synchronization ends with

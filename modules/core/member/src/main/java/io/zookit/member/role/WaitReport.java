@@ -39,13 +39,13 @@ public final class WaitReport {
         }
         nextLogMillis.put(wait.reason(), now + REPEAT_MILLIS);
         switch (wait.reason()) {
-            case ELECTING, SYNCHRONIZING -> LOG.info("{}", wait.text());
+            case ELECTING, SYNCHRONIZING -> LOG.info("{}", wait.logText());
             case CONFLICT_WITH_LEADER,
                     CONFLICT_WITHOUT_LEADER,
                     REPAIR_NOT_AUTOMATIC,
                     REPAIR_BLOCKED,
-                    REPAIR_WOULD_LOSE_DATA -> LOG.error("{}", wait.text());
-            default -> LOG.warn("{}", wait.text());
+                    REPAIR_WOULD_LOSE_DATA -> LOG.error("{}", wait.logText());
+            default -> LOG.warn("{}", wait.logText());
         }
     }
 

@@ -52,6 +52,10 @@ public final class RetryPolicy {
                 clock.nowMillis() + randomMillis(settings.observerLimits().electionDelayMillis());
     }
 
+    public boolean isElectionDelayed() {
+        return clock.nowMillis() < earliestElectionMillis;
+    }
+
     /** Lets the other voters elect a leader without this server, which has paused and may do so again. */
     public void yieldElection() {
         yieldEndMillis = clock.nowMillis() + settings.timing().heartbeat() / 2;
