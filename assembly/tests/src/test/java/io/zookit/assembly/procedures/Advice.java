@@ -18,6 +18,10 @@ record Advice(int server, String condition, List<String> instructions, String lo
             Pattern.compile("Server (\\d+) .* Remedy: (.*)\\. See \\w+ in docs/runbook.md");
     private static final Pattern SENTENCE = Pattern.compile("(?:(If [^,]*|To [^,]*|Otherwise),? )?([^;]*)(?:; (.*))?");
 
+    private static final Pattern REFUSAL =
+            Pattern.compile("write this server's id to the file \\S*myid|correct the server lines"
+                    + "|(zkTool\\.sh \\S+) (continues with the readable data)");
+
     /** Returns the alternatives for each member in the output of {@code status}. */
     static List<List<Advice>> in(String status) {
         return FINDING.matcher(status)
@@ -25,6 +29,21 @@ record Advice(int server, String condition, List<String> instructions, String lo
                 .map(finding -> Stream.of(finding.group(2).split("\\. "))
                         .map(sentence -> parse(Integer.parseInt(finding.group(1)), sentence))
                         .toList())
+                .toList();
+    }
+
+    /** Returns the alternatives in the output of a server that has refused to start, or none if it has printed no known instruction. */
+    static List<Advice> inRefusal(int server, String output) {
+        return REFUSAL.matcher(output)
+                .results()
+                .map(found -> found.group(1) == null
+                        ? new Advice(server, "", List.of("stop this server", found.group(), "start it"), "")
+                        : new Advice(
+                                server,
+                                "",
+                                List.of("stop this server", "run " + found.group(1) + " CONFIG", "start it"),
+                                found.group(2)))
+                .distinct()
                 .toList();
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
 
 /**
  * A client that keeps writing to any server. Like an application with a session, it does not use a server that lacks its last
@@ -55,6 +56,12 @@ final class BackgroundWriter {
     private void writeUntilDisconnected(Member member) throws IOException, InterruptedException {
         try {
             Application.inSession(member, session -> {
+                // The client would spend seconds on reconnecting to this one server, also to close its session.
+                session.register(event -> {
+                    if (event.getState() == KeeperState.Disconnected) {
+                        session.getTestable().injectSessionExpiration();
+                    }
+                });
                 if (application.findsLastWrite(session)) {
                     do {
                         application.writeOne(session);

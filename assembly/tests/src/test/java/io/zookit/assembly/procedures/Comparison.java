@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 
 /**
  * Runs a procedure on Zookit. A step that misses its goal or interrupts the service must be as good as on ZooKeeper. If it leaves
- * a member waiting, the {@link Operator} must be able to end that wait.
+ * a member that waits or refuses to start, the {@link Operator} must be able to correct that.
  */
 final class Comparison {
     private final Procedure procedure;
@@ -27,7 +27,7 @@ final class Comparison {
         this.reference = reference;
     }
 
-    /** Runs the steps up to the first difference or wait, and returns a report. */
+    /** Runs the steps as long as the later ones apply, and returns a report. */
     static String run(Procedure procedure, Path directory) throws Exception {
         try (Deployment apache = new Deployment(directory.resolve("apache"), Member.Kind.APACHE, procedure.options());
                 Deployment zookit =
@@ -60,18 +60,22 @@ final class Comparison {
         report.add("    Zookit:    " + describe(actual, outages));
         assertNotEquals(Observation.VOTERS_DIFFER, actual.fault());
         boolean reached = step.goal().filter(goal -> goal.isReachedIn(actual)).isPresent();
-        assertTrue(reached || step.goal().filter(Goal::promised).isEmpty(), "The manual promises another result");
+        assertTrue(reached || !hasGoal(step, Goal.Kind.PROMISED), "The manual promises another result");
         if (!outages.isEmpty()) {
             reference.after(index).ifPresent(expected -> compareOutages(outages, expected));
         }
-        boolean continues = reached || matchesReference(step, actual, reference.after(index));
-        if (!actual.serving().containsAll(deployment.started()) && step.goal().isPresent()) {
-            followAdvice(index);
-            return false;
+        boolean isAsGood = reached || matchesReference(step, actual, reference.after(index));
+        if (step.goal().isEmpty()) {
+            deployment.stepEnded(actual);
+            return isAsGood;
         }
-        deployment.stepEnded(actual);
-        // The later steps of a generator assume that this goal was reached.
-        return continues && (reached || step.goal().isEmpty());
+        Observation result = actual.healthy() ? actual : followAdvice(index);
+        deployment.stepEnded(result);
+        return step.goal().get().isReachedIn(result) || (actual.healthy() && hasGoal(step, Goal.Kind.ATTEMPTED));
+    }
+
+    private static boolean hasGoal(Step step, Goal.Kind kind) {
+        return step.goal().filter(goal -> goal.kind() == kind).isPresent();
     }
 
     private void compareOutages(Set<String> outages, ReferenceRun.Result expected) {
@@ -107,9 +111,13 @@ final class Comparison {
         return false;
     }
 
-    private void followAdvice(int index) throws Exception {
-        Operator operator = new Operator(deployment, layoutAfter(Math.max(0, index - 1)), layoutAfter(index), report);
-        operator.recover(procedure.name().hashCode());
+    private Observation followAdvice(int index) throws Exception {
+        int previous = Math.max(0, index - 1);
+        if (hasGoal(procedure.steps().get(previous), Goal.Kind.ATTEMPTED)) {
+            previous--;
+        }
+        Operator operator = new Operator(deployment, layoutAfter(previous), layoutAfter(index), report);
+        return operator.recover(procedure.name().hashCode());
     }
 
     private Layout layoutAfter(int index) {

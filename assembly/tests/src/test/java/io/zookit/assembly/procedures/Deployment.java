@@ -20,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 
 /** The servers on which a procedure runs, and their application. */
@@ -31,7 +30,8 @@ final class Deployment implements AutoCloseable {
     /** How long a reason must persist before the operator acts. Members that have just started may still end the wait. */
     private static final Duration LASTING_WAIT = Duration.ofSeconds(4);
 
-    private static final Pattern VOTER_LINE = Pattern.compile("(?m)^server\\.(\\d+)=([^:]+):\\d+:\\d+:participant");
+    /** Each check queries every server, which slows down those that are starting. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(150);
 
     private final Member.Kind kind;
     private final Ensemble ensemble;
@@ -45,8 +45,8 @@ final class Deployment implements AutoCloseable {
     private Optional<BackgroundWriter> writer = Optional.empty();
     private List<Integer> backedUp = List.of();
     private Set<String> writesInBackup = Set.of();
-    private Map<Integer, String> previousVoters = Map.of();
-    private Map<Integer, String> votersInBackup = Map.of();
+    private Map<Integer, Voter> previousVoters = Map.of();
+    private Map<Integer, Voter> votersInBackup = Map.of();
 
     Deployment(Path directory, Member.Kind kind, Set<Option> options) throws Exception {
         this.kind = kind;
@@ -135,6 +135,12 @@ final class Deployment implements AutoCloseable {
         stop(hosts.keySet());
     }
 
+    /** Stops the voters of an edit last. Otherwise the servers that it removes could acknowledge writes without them. */
+    void stopAllFor(Layout next) throws InterruptedException {
+        stop(hosts.keySet().stream().filter(id -> !next.voters().contains(id)).toList());
+        stopAll();
+    }
+
     /** Changes a stopped member. Clients must be able to write afterwards, and meanwhile if the layout tolerates a failure. */
     void restart(int id, Layout layout, Action change) throws Exception {
         stop(List.of(id));
@@ -173,7 +179,7 @@ final class Deployment implements AutoCloseable {
     }
 
     /** Returns the voters under which the data was written before the current step. */
-    Map<Integer, String> previousVoters() {
+    Map<Integer, Voter> previousVoters() {
         return previousVoters;
     }
 
@@ -222,7 +228,7 @@ final class Deployment implements AutoCloseable {
     /** Waits for a condition, but not once the members that do not serve all wait for an operator. */
     void awaitUnlessStuck(Duration timeout, Waiting.Condition condition) throws Exception {
         long[] progressNanos = {System.nanoTime()};
-        Waiting.within(timeout, () -> {
+        Waiting.within(timeout, CHECK_INTERVAL, () -> {
             if (!isStuck()) {
                 progressNanos[0] = System.nanoTime();
             }
@@ -283,8 +289,8 @@ final class Deployment implements AutoCloseable {
             return new Observation(leaders, serving, Map.of(), "no single leader");
         }
         Member leader = ensemble.member(leaders.first());
-        Map<Integer, String> voters =
-                modes.containsValue("standalone") ? Map.of(leader.id(), "standalone") : voters(leader);
+        Map<Integer, Voter> voters =
+                modes.containsValue("standalone") ? Map.of(leader.id(), Voter.STANDALONE) : voters(leader);
         boolean ready = serving.containsAll(required) && !voters.isEmpty();
         if (ready
                 && serving.size() > 1
@@ -328,13 +334,8 @@ final class Deployment implements AutoCloseable {
         return modes;
     }
 
-    private static Map<Integer, String> voters(Member leader) {
-        Map<Integer, String> voters = new TreeMap<>();
-        VOTER_LINE
-                .matcher(leader.word("conf"))
-                .results()
-                .forEach(line -> voters.put(Integer.valueOf(line.group(1)), line.group(2)));
-        return voters;
+    private static Map<Integer, Voter> voters(Member member) {
+        return Voter.in(member.word("conf"));
     }
 
     String logs() {

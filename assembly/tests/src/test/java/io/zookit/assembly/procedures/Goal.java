@@ -4,13 +4,21 @@ package io.zookit.assembly.procedures;
  * What the operator expects of a step.
  *
  * @param layout the servers that run, and their roles
- * @param promised whether the manual promises this result, even if ZooKeeper has another
  */
-record Goal(Layout layout, boolean promised) {
+record Goal(Layout layout, Kind kind) {
+    enum Kind {
+        /** The manual promises this result, even if ZooKeeper has another. */
+        PROMISED,
+        /** The later steps assume this result. */
+        ASSUMED,
+        /** The next step reaches this result if this one does not. */
+        ATTEMPTED
+    }
+
     boolean isReachedIn(Observation seen) {
         return seen.healthy()
-                && (seen.voters().containsValue("standalone")
-                        ? seen.voters().keySet().equals(layout.voterHosts().keySet())
-                        : seen.voters().equals(layout.voterHosts()));
+                && (seen.voters().containsValue(Voter.STANDALONE)
+                        ? seen.voters().keySet().equals(Voter.of(layout).keySet())
+                        : seen.voters().equals(Voter.of(layout)));
     }
 }

@@ -62,11 +62,6 @@ final class Host {
         layout = next;
     }
 
-    /** Returns the host of each voter in the template. */
-    Map<Integer, String> configuredVoters() {
-        return layout.voterHosts();
-    }
-
     /** Adds lines to each generated {@code zoo.cfg}. */
     void setSettings(String... lines) {
         settings = List.of(lines);
@@ -151,6 +146,11 @@ final class Host {
         knownWrites = Set.of();
         deleteVolumes();
         createVolumes();
+    }
+
+    void wipeWithId() throws IOException {
+        wipe();
+        Files.delete(member.data().resolve("myid"));
     }
 
     /** Copies the files one by one, as {@code cp -r} does. The server may be running. */

@@ -14,28 +14,15 @@ enum KnownDifference {
         }
     },
 
-    ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART {
-        @Override
-        boolean explains(Observation reference, Observation actual, Deployment deployment) {
-            return actual.healthy()
-                    && reference.voters().equals(deployment.previousVoters())
-                    && !actual.voters().equals(reference.voters())
-                    && actual.leaders().stream()
-                            .allMatch(
-                                    id -> deployment.host(id).configuredVoters().equals(actual.voters()));
-        }
-    },
-
     EDIT_NEEDS_THE_OLD_QUORUM {
         @Override
         boolean explains(Observation reference, Observation actual, Deployment deployment) {
-            Set<Integer> oldVoters = deployment.previousVoters().keySet();
-            long remaining =
-                    oldVoters.stream().filter(reference.voters()::containsKey).count();
-            return 2 * remaining <= oldVoters.size()
-                    && !oldVoters.isEmpty()
+            Set<Integer> remaining = deployment.running();
+            remaining.retainAll(reference.voters().keySet());
+            return !deployment.previousVoters().isEmpty()
+                    && !Voter.isQuorum(remaining, deployment.previousVoters())
                     && actual.serving().isEmpty()
-                    && deployment.logs().contains("stored-membership --replace");
+                    && deployment.anyWaitsFor(WaitReason.NO_PREVIOUS_QUORUM);
         }
     },
 
@@ -50,7 +37,7 @@ enum KnownDifference {
         @Override
         boolean explains(Observation reference, Observation actual, Deployment deployment) {
             return deployment.anyWaitsFor(WaitReason.MISSING_DATA)
-                    && !deployment.lost().isEmpty();
+                    && !deployment.running().containsAll(reference.voters().keySet());
         }
     };
 

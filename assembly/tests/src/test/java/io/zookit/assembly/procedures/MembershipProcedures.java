@@ -46,6 +46,9 @@ final class MembershipProcedures {
                     .run();
         }
         if (!plan.ended && notUpgraded.isEmpty()) {
+            if (choices.oneIn(10) && plan.running.voters().size() > 2) {
+                causeRefusal();
+            }
             killMinority();
         }
         return plan.steps;
@@ -182,18 +185,28 @@ final class MembershipProcedures {
         Layout previous = plan.running;
         plan.configured = next;
         plan.running = next;
-        plan.followsRollingEdit = false;
+
         if (choices.oneIn(3)) {
             SortedSet<Integer> removed = new TreeSet<>(previous.ids());
             next.ids().forEach(removed::remove);
             List<Integer> order = choices.shuffled(next.ids());
-            plan.add(purpose + ": " + next + ", rolling restart of " + order, deployment -> {
-                for (int id : order) {
-                    deployment.restart(id, previous, stopped -> stopped.configure(List.of(id), next));
-                }
-                deployment.stop(removed);
-            });
-            plan.followsRollingEdit = next.reconfigEnabled();
+            boolean needsFullRestart = next.reconfigEnabled() && previous.reconfigEnabled() && !next.equals(previous);
+            plan.add(
+                    purpose + ": " + next + ", rolling restart of " + order,
+                    Set.of(),
+                    needsFullRestart ? Goal.Kind.ATTEMPTED : Goal.Kind.ASSUMED,
+                    deployment -> {
+                        for (int id : order) {
+                            deployment.restart(id, previous, stopped -> stopped.configure(List.of(id), next));
+                        }
+                        deployment.stop(removed);
+                    });
+            if (needsFullRestart) {
+                // ZooKeeper has overwritten the lines that did not apply, and Zookit must have kept them.
+                whileAllAreStopped(
+                        "apply the lines",
+                        deployment -> deployment.configure(deployment.isReference() ? next.ids() : List.of(), next));
+            }
         } else {
             plan.backedUp = previous.ids();
             whileAllAreStopped(purpose + ": " + next, deployment -> {
@@ -299,20 +312,29 @@ final class MembershipProcedures {
 
     private void editWithMemberDown() {
         Layout next = edited();
-        int down = choices.any(plan.running.voters());
+        int down = choices.any(plan.running.voters().stream()
+                .filter(id -> !next.voters().equals(List.of(id)))
+                .toList());
         List<Integer> others = next.without(down).ids();
         plan.running = next;
         plan.configured = next;
-        plan.followsRollingEdit = false;
-        plan.add("kill " + down + ", edit: " + next + ", full restart of " + others, deployment -> {
-            deployment.host(down).kill();
-            deployment.awaitService("after the failure");
-            deployment.stopAll();
-            deployment.configure(next.ids(), next);
-            deployment.start(others);
-        });
+
+        plan.add(
+                "kill " + down + ", edit: " + next + ", full restart of " + others,
+                Set.of(KnownDifference.EMPTY_MEMBER_WAITS_FOR_ALL_VOTERS),
+                Goal.Kind.ASSUMED,
+                deployment -> {
+                    deployment.host(down).kill();
+                    deployment.awaitService("after the failure");
+                    deployment.stopAllFor(next);
+                    deployment.configure(next.ids(), next);
+                    deployment.start(others);
+                });
         if (next.ids().contains(down)) {
-            plan.add("start " + down, deployment -> deployment.start(List.of(down)));
+            // A remedy may have started it.
+            plan.add(
+                    "start " + down,
+                    deployment -> deployment.start(deployment.running().contains(down) ? List.of() : List.of(down)));
         }
     }
 
@@ -332,6 +354,21 @@ final class MembershipProcedures {
             deployment.restore();
             deployment.configure(layout.ids(), layout);
         });
+    }
+
+    private void causeRefusal() {
+        Layout layout = plan.running;
+        int id = choices.any(layout.ids());
+        if (choices.oneIn(2)) {
+            whileStopped("wipe " + id + " with its myid", id, deployment -> deployment
+                    .host(id)
+                    .wipeWithId());
+        } else {
+            whileStopped(
+                    "give " + id + " lines without its own",
+                    id,
+                    deployment -> deployment.configure(List.of(id), layout.without(id)));
+        }
     }
 
     /** Shows whether the reported voters really vote. */
@@ -354,9 +391,10 @@ final class MembershipProcedures {
 
     private void whileAllAreStopped(String description, Action action) {
         List<Integer> order = choices.shuffled(plan.running.ids());
+        Layout layout = plan.running;
         boolean together = choices.oneIn(2);
         plan.add(description + ", full restart of " + order + (together ? " together" : " in turn"), deployment -> {
-            deployment.stopAll();
+            deployment.stopAllFor(layout);
             action.applyTo(deployment);
             if (together) {
                 deployment.start(order);

@@ -8,10 +8,10 @@ import java.util.Set;
  *
  * @param leaders the ids of leaders and standalone servers
  * @param serving the ids of all servers that serve clients
- * @param voters the host of each voter, as the only leader reports it
+ * @param voters the voters that the only leader reports
  * @param fault why the deployment is not healthy, or an empty string
  */
-record Observation(Set<Integer> leaders, Set<Integer> serving, Map<Integer, String> voters, String fault) {
+record Observation(Set<Integer> leaders, Set<Integer> serving, Map<Integer, Voter> voters, String fault) {
     static final String VOTERS_DIFFER = "the members count different voters";
 
     /** Returns whether there is one leader that accepts writes, and each serving member has all acknowledged data. */

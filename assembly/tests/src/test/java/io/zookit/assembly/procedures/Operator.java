@@ -1,12 +1,15 @@
 package io.zookit.assembly.procedures;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.status.MemberStatus.Field;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,12 +28,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Executes the remedies that {@code status} prints, phrase by phrase, and fails at a phrase that it does not understand. It knows its
- * hosts and their configuration, but not which reason needs which remedy.
+ * Executes the remedies that {@code status} or a refused startup prints, phrase by phrase, and fails at a phrase that it does not
+ * understand. It knows its hosts and their configuration, but not which reason needs which remedy.
  */
 final class Operator {
     private static final int REMEDIES_MAX = 5;
     private static final String START_VOTERS = "start the voters that are down";
+    private static final String WRITE_ID = "write this server's id to the file ";
+    private static final Pattern VOTERS = Pattern.compile("of the voters \\[([\\d, ]+)]");
     private static final Pattern COMMAND = Pattern.compile("run zkTool\\.sh (.*?)(?: on (.*))?");
 
     private final Deployment deployment;
@@ -39,6 +44,9 @@ final class Operator {
     private final StringJoiner report;
     private final Map<Integer, Long> zxids = new TreeMap<>();
     private Optional<Action> hostRepair = Optional.empty();
+
+    /** The voters that the last status has named, or else the intended ones. */
+    private List<Integer> voters = List.of();
 
     /** The servers to which "it", "them" and "their" refer. */
     private List<Integer> subjects = List.of();
@@ -64,21 +72,41 @@ final class Operator {
      *
      * @param choice selects among the alternatives that apply
      */
-    void recover(int choice) throws Exception {
+    Observation recover(int choice) throws Exception {
         Observation seen = deployment.observe(deployment.started());
         for (int remedies = 0; !seen.healthy(); remedies++) {
             assertTrue(remedies < REMEDIES_MAX, "The remedies do not end the wait");
-            String status = status();
-            Advice advice = Advice.in(status).stream()
-                    .map(this::applicable)
-                    .filter(alternatives -> !alternatives.isEmpty())
-                    .map(alternatives -> alternatives.get(Math.floorMod(choice, alternatives.size())))
-                    .min(Comparator.comparing(each -> each.instructions().contains("wait")))
-                    .orElseThrow(() -> new AssertionError("No printed remedy applies:\n" + status));
-            follow(advice);
+            follow(nextAdvice(choice));
             seen = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::healthy);
             report.add("    Zookit:    " + seen);
         }
+        return seen;
+    }
+
+    private Advice nextAdvice(int choice) throws Exception {
+        for (int id : deployment.started()) {
+            Member member = deployment.host(id).member();
+            if (member.exitedByItself()) {
+                assertNotEquals(0, member.process().exitCode());
+                return Advice.inRefusal(id, member.process().text()).stream()
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError("Server " + id + " has exited without a known remedy"));
+            }
+        }
+        String status = status();
+        voters = VOTERS.matcher(status)
+                .results()
+                .findFirst()
+                .map(named -> Stream.of(named.group(1).split(", "))
+                        .map(Integer::valueOf)
+                        .toList())
+                .orElse(intended.voters());
+        return Advice.in(status).stream()
+                .map(this::applicable)
+                .filter(alternatives -> !alternatives.isEmpty())
+                .map(alternatives -> alternatives.get(Math.floorMod(choice, alternatives.size())))
+                .min(Comparator.comparing(each -> each.instructions().contains("wait")))
+                .orElseThrow(() -> new AssertionError("No printed remedy applies:\n" + status));
     }
 
     private String status() throws Exception {
@@ -105,14 +133,15 @@ final class Operator {
                     "To keep this server's data",
                     "If the disk is healthy",
                     "If the ensemble was restored or replaced" -> true;
-            case "If that restarts repeatedly", "If it is not pausing" -> false;
+            case "If that restarts repeatedly" -> false;
+            case "If it is not pausing" -> hostRepair.isPresent();
             case "If another member reports a different reason" ->
                 deployment.running().stream()
                                 .flatMap(id -> deployment.host(id).waitReason().stream())
                                 .distinct()
                                 .count()
                         > 1;
-            case "If they are running" -> deployment.running().containsAll(intended.voters());
+            case "If they are running" -> deployment.running().containsAll(voters);
             case "If they are lost for good" -> hasLostHosts && startable().isEmpty();
             case "Otherwise", "If no further voter can start", "If no majority with intact data can start" ->
                 startable().isEmpty();
@@ -122,7 +151,7 @@ final class Operator {
 
     private List<Integer> startable() {
         return select(
-                intended.voters(),
+                voters,
                 id -> !deployment.started().contains(id) && !deployment.lost().contains(id));
     }
 
@@ -146,7 +175,9 @@ final class Operator {
         }
         switch (advice.loss()) {
             case "" -> {}
-            case "writes that it lacks are lost", "writes that they lack are lost" -> expectWritesOf(subjects);
+            case "writes that it lacks are lost",
+                    "writes that they lack are lost",
+                    "continues with the readable data" -> expectWritesOf(subjects);
             case "writes that the leader lacks are lost" -> expectWritesOf(leaders);
             case "writes that only they have are lost" -> expectWritesOf(List.of(kept));
             case "writes that the running members lack are lost" -> expectWritesOf(deployment.running());
@@ -172,7 +203,9 @@ final class Operator {
             case "move their data away except myid", "move its data away except myid" -> deployment.wipe(subjects);
             case "create the file initialize in its dataDir" ->
                 Files.createFile(deployment.host(server).member().data().resolve("initialize"));
-            case "restore the disk of dataDir and dataLogDir", "correct that cause" ->
+            case "restore the disk of dataDir and dataLogDir",
+                    "correct that cause",
+                    "check its credentials and its access to the election and quorum ports" ->
                 hostRepair.orElseThrow().applyTo(deployment);
             case "give all members the same server lines and security settings" -> {
                 stop(select(deployment.started(), id -> !deployment.host(id).isConfiguredWith(intended)));
@@ -183,7 +216,14 @@ final class Operator {
                 subjects = previous.ids();
                 deployment.configure(subjects, previous);
             }
-            default -> runCommand(instruction, server);
+            case "correct the server lines" -> deployment.configure(subjects, intended);
+            default -> {
+                if (instruction.startsWith(WRITE_ID)) {
+                    Files.writeString(Path.of(instruction.substring(WRITE_ID.length())), server + "\n");
+                } else {
+                    runCommand(instruction, server);
+                }
+            }
         }
     }
 

@@ -20,7 +20,6 @@ final class Plan {
     Layout running;
 
     List<Integer> backedUp = List.of();
-    boolean followsRollingEdit;
 
     /** Whether the last step leaves the rest to the {@link Operator}. */
     boolean ended;
@@ -31,23 +30,29 @@ final class Plan {
     }
 
     void add(String description, Action action) {
-        addOffline(description, Set.of(), deployment -> deployment.whileWriting(action));
+        add(description, Set.of(), Goal.Kind.ASSUMED, action);
+    }
+
+    void add(String description, Set<KnownDifference> ofStep, Goal.Kind goal, Action action) {
+        addStep(description, ofStep, goal, deployment -> deployment.whileWriting(action));
     }
 
     /** Adds a step without a writing client. It replaces the data of a quorum or splits the ensemble, so writes could be lost. */
     void addOffline(String description, Set<KnownDifference> ofStep, Action action) {
+        addStep(description, ofStep, Goal.Kind.ASSUMED, action);
+    }
+
+    private void addStep(String description, Set<KnownDifference> ofStep, Goal.Kind goal, Action action) {
         Set<KnownDifference> differences = EnumSet.noneOf(KnownDifference.class);
         differences.addAll(ofStep);
         if (configured.reconfigEnabled()) {
             differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
         }
-        if (followsRollingEdit) {
-            differences.add(KnownDifference.ROLLING_EDIT_APPLIES_AT_THE_NEXT_FULL_RESTART);
-        }
+
         if (beforeReconfigurations.contains(configured)) {
             differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
         }
-        steps.add(new Step(description, differences, Optional.of(new Goal(running, false)), action));
+        steps.add(new Step(description, differences, Optional.of(new Goal(running, goal)), action));
     }
 
     static Set<KnownDifference> forkIf(boolean forks) {

@@ -136,8 +136,8 @@ record RecoverySteps(Choices choices, Plan plan) {
         plan.beforeReconfigurations.add(old);
         if (restoresLines) {
             plan.ended = true;
-            plan.steps.add(
-                    new Step("restore the old lines", Set.of(), Optional.of(new Goal(alone, true)), deployment -> {
+            plan.steps.add(new Step(
+                    "restore the old lines", Set.of(), Optional.of(new Goal(alone, Goal.Kind.PROMISED)), deployment -> {
                         deployment.stopAll();
                         deployment.start(List.of(id), old);
                     }));

@@ -1,6 +1,8 @@
 package io.zookit.assembly.procedures;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Causes each {@link WaitReason} on one server, checks where it is shown, and lets the {@link Operator} follow the printed remedy. */
 @Timeout(600)
@@ -73,7 +76,7 @@ class WaitReasonsIT {
     /** The switch has no default, so a new reason without a situation does not compile. */
     private Situation situationFor(WaitReason reason) {
         return switch (reason) {
-            case ELECTING -> this::startBeforeTheOthers;
+            case ELECTING -> this::delayAnObserver;
             case SYNCHRONIZING -> this::synchronizeSlowly;
             case NO_QUORUM -> this::stopTheOthers;
             case NO_PREVIOUS_QUORUM -> this::removeTheOthersByAnEdit;
@@ -127,6 +130,66 @@ class WaitReasonsIT {
                 0);
     }
 
+    @Test
+    void theRemedyForAnEditWithAMemberDownWorks() throws Exception {
+        check(
+                WaitReason.NO_PREVIOUS_QUORUM,
+                () -> {
+                    stopTheOthers();
+                    deployment.stop(FIRST);
+                    intended = THREE.without(3).with(4, Layout.Line.VOTER);
+                    deployment.configure(intended.ids(), intended);
+                    deployment.start(List.of(1, 4));
+                },
+                0);
+        assertEquals(
+                Voter.of(intended), deployment.observe(deployment.started()).voters());
+    }
+
+    @Test
+    void theRemedyForAShadowWithoutAccessWorks() throws Exception {
+        check(
+                WaitReason.SHADOW_WITHOUT_LEADER,
+                () -> {
+                    configureShadow();
+                    startAndWrite(OTHERS);
+                    startWithWrongQuorumPorts();
+                    hostRepair = Optional.of(all -> {
+                        waiting.stop();
+                        all.start(List.of(4), intended);
+                    });
+                },
+                0);
+    }
+
+    @Test
+    void theRemediesForAMissingIdAndAMissingLineWork() throws Exception {
+        startAndWrite(THREE.ids());
+        waiting.stop();
+        waiting.wipeWithId();
+        deployment.start(FIRST, THREE.without(1));
+        checkRefusal();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRemedyForDamageToTheOnlyCopyWorks(boolean standalone) throws Exception {
+        intended = THREE.withOnly(1);
+        waiting.setTemplate(intended);
+        configureWaiting("standaloneEnabled=" + standalone);
+        damage(unchanged -> {});
+        checkRefusal();
+    }
+
+    private void checkRefusal() throws Exception {
+        assertNotEquals(0, waiting.member().process().exitCode());
+        StringJoiner report = new StringJoiner("\n", "", "\n");
+        assertDoesNotThrow(
+                () -> new Operator(deployment, intended, intended, report).recover(0),
+                () -> report + deployment.logs());
+        System.out.print(report);
+    }
+
     private void check(WaitReason reason, Situation situation, int choice) throws Exception {
         assertTrue(
                 Files.readString(Maven.source().resolve("docs/runbook.md")).contains("\n| `" + reason.code() + "` |"),
@@ -137,9 +200,7 @@ class WaitReasonsIT {
             Waiting.until(Running.PATIENCE, () -> waiting.waitReason().equals(Optional.of(reason)), reason::code);
             Operator operator = new Operator(deployment, THREE, intended, report);
             hostRepair.ifPresent(operator::canRepairHost);
-            if (reason != WaitReason.ELECTING) {
-                assertShown(reason);
-            }
+            assertShown(reason);
             progress.applyTo(deployment);
             deployment.observeUntil(Duration.ofSeconds(15), deployment.started(), Observation::healthy);
             operator.recover(choice);
@@ -157,7 +218,8 @@ class WaitReasonsIT {
             String page = HttpPage.get(adminPort, path).body();
             assertTrue(page.contains("See " + reason.code()), page);
         }
-        if (reason == WaitReason.NO_PREVIOUS_QUORUM || reason == WaitReason.CONFLICT_WITH_LEADER) {
+        boolean linesLackQuorum = !Voter.isQuorum(Set.copyOf(intended.voters()), Voter.of(THREE));
+        if ((reason == WaitReason.NO_PREVIOUS_QUORUM && linesLackQuorum) || reason == WaitReason.CONFLICT_WITH_LEADER) {
             waiting.runTool("check-config", waiting.member().configuration().toString())
                     .expect(0, reason.remedy());
         }
@@ -177,9 +239,20 @@ class WaitReasonsIT {
         assertTrue(seen.healthy(), seen::toString);
     }
 
-    private void startBeforeTheOthers() throws Exception {
-        deployment.start(FIRST);
-        progress = all -> all.start(OTHERS);
+    /** The delay is too long for a slow machine to miss, so a restart ends it. {@code WaitDiagnosisTest} waits for its end. */
+    private void delayAnObserver() throws Exception {
+        intended = THREE.with(1, Layout.Line.OBSERVER);
+        deployment.configure(intended.ids(), intended);
+        configureWaiting("observer.election.DelayMs=" + Integer.MAX_VALUE);
+        startAndWrite(OTHERS);
+        startAndWrite(FIRST);
+        deployment.stop(List.of(2));
+        deployment.start(List.of(2));
+        waiting.member().process().awaitLine("delays this server");
+        progress = all -> {
+            all.stop(FIRST);
+            all.start(FIRST);
+        };
     }
 
     private void synchronizeSlowly() throws Exception {
@@ -224,9 +297,13 @@ class WaitReasonsIT {
         intended = THREE.withReconfigToggled();
         deployment.configure(intended.ids(), intended);
         startAndWrite(OTHERS);
+        startWithWrongQuorumPorts();
+    }
+
+    private void startWithWrongQuorumPorts() throws Exception {
         Pattern quorumPort = Pattern.compile("(server\\.[23]=[^:]*):\\d+");
         waiting.editConfiguration(text -> quorumPort.matcher(text).replaceAll(line -> "$1:" + Ports.free()));
-        deployment.start(FIRST);
+        deployment.start(List.of(waiting.member().id()));
     }
 
     private void writeStandaloneBesideTheEnsemble() throws Exception {
@@ -244,7 +321,7 @@ class WaitReasonsIT {
 
     /** Damages the log of server 1 after its first writes, which remain readable. */
     private void damage(Action beforeRestart) throws Exception {
-        startAndWrite(THREE.ids());
+        startAndWrite(intended.ids());
         for (int batch = 0; batch < 10; batch++) {
             deployment.application().write(waiting.member());
         }
@@ -269,12 +346,16 @@ class WaitReasonsIT {
         deployment.application().write(second);
     }
 
-    private void replaceTheEnsembleOfAShadow() throws Exception {
+    private void configureShadow() throws IOException {
         intended = THREE.withReconfigToggled().without(1).with(4, Layout.Line.OBSERVER);
         deployment.configure(intended.ids(), intended);
         // A shadow needs the highest id.
         waiting = deployment.host(4);
         configureWaiting("shadow.enabled=true");
+    }
+
+    private void replaceTheEnsembleOfAShadow() throws Exception {
+        configureShadow();
         startAndWrite(intended.ids());
         waiting.stop();
         deployment.application().expectOnly(Set.of());
