@@ -207,15 +207,26 @@ public final class Eligibility {
      * has data and could lead. This happens when empty servers elected a leader before that server started; the new
      * election then chooses the server with data. That data cannot be from this leader's own epoch, because this leader
      * would then have the data too.
+     *
+     * <p>A serving leader stays if that server has a later epoch and reports no commit floor, like Apache ZooKeeper. Only this leader's
+     * lower epoch protects such a server, and the empty servers may win the next election too.
      */
-    public boolean mustStepDownFor(long serverId, ReceivedVote vote) {
+    public boolean mustStepDownFor(long serverId, ReceivedVote vote, boolean serving) {
         boolean hasData = vote.leader() == serverId && Zxid.counter(vote.zxid()) > 0;
         if (storage.log().lastZxid() != 0 || vote.state() != PeerState.LOOKING || !hasData) {
+            return false;
+        }
+        if (serving && !peers.hasCommitted(serverId) && vote.peerEpoch() > storage.epochs().current()) {
             return false;
         }
         Vote own = new Vote(members.self(), 0, storage.epochs().current());
         return new Vote(serverId, vote.zxid(), vote.peerEpoch()).beats(own, members.active(), members.newest())
                 || provesDataLoss(serverId, vote);
+    }
+
+    /** Records the vote for which this leader stops serving. A transaction of its own epoch proves that it has lost its data. */
+    public void stopsServingFor(ReceivedVote vote) {
+        yields |= decidesWhenEmpty && Zxid.epoch(vote.zxid()) == storage.epochs().current();
     }
 
     /**

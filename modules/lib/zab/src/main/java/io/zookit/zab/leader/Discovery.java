@@ -8,6 +8,7 @@ import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.election.Election;
 import io.zookit.zab.role.Transitions;
+import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.Learner;
@@ -150,12 +151,21 @@ final class Discovery {
             chooseEpochIfEnough();
         } else if (voter
                 && acceptedEpoch > epoch
-                && !(serving && election.peers().threatensWrites(serverId))) {
+                && !(serving && electionRisksWrites(learner))) {
             // This voter can never join the chosen epoch, so elect a leader for a later one.
             transitions.startElection("server " + serverId + " has accepted the later epoch " + acceptedEpoch);
         } else {
             sendLeaderInfo(learner);
         }
+    }
+
+    /**
+     * Returns whether an election could overwrite one of two conflicting histories: this server's if the learner wins, or that of an
+     * Apache ZooKeeper learner if it loses.
+     */
+    private boolean electionRisksWrites(Learner learner) {
+        return election.peers().mayHaveLaterEpoch(learner.serverId())
+                && (storage.log().firstWriteZxid() != FirstWrite.NO_ZXID || !learner.supportsSessionFencing());
     }
 
     void chooseEpochIfEnough() {

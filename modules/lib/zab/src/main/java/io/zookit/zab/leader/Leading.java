@@ -460,7 +460,10 @@ public final class Leading extends ActiveRole {
     /** Steps down if this leader has no data but the sender of the vote does. */
     @Override
     public void voteReceived(long serverId, ReceivedVote vote) {
-        if (election.eligibility().mustStepDownFor(serverId, vote)) {
+        if (election.eligibility().mustStepDownFor(serverId, vote, serves())) {
+            if (serves()) {
+                election.eligibility().stopsServingFor(vote);
+            }
             transitions.startElection("server " + serverId + " has data, and this leader has none");
             // Without this vote, the servers that have no data would elect each other again.
             transitions.redeliver(serverId, vote);

@@ -125,13 +125,12 @@ public final class PeerHistories {
     }
 
     /**
-     * Returns whether a voter's history may replace this server's client writes in an election, because it has reached
-     * a later epoch. While a quorum still works in this server's epoch, such a history cannot be its continuation.
+     * Returns whether a voter's history has reached a later epoch.
+     * While a quorum still works in this server's epoch, such a history cannot be its continuation.
      * The result is also true until the voter's first vote has arrived, which its FOLLOWERINFO can overtake.
      */
-    public boolean threatensWrites(long serverId) {
-        return storage.log().firstWriteZxid() != FirstWrite.NO_ZXID
-                && votedEpochs.getOrDefault(serverId, Long.MAX_VALUE)
+    public boolean mayHaveLaterEpoch(long serverId) {
+        return votedEpochs.getOrDefault(serverId, Long.MAX_VALUE)
                         > storage.epochs().current();
     }
 
