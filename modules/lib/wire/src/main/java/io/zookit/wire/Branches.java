@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -81,11 +82,20 @@ public record Branches(List<Branch> all) {
 
     /** Returns whether these branches prove that two histories are equal up to a zxid. */
     public boolean agreeAt(long zxid, Branches other) {
-        for (Branch ours : all) {
-            if (ours.contains(zxid)) {
-                return other.all.stream().anyMatch(theirs -> theirs.id == ours.id && theirs.contains(zxid));
+        return idAt(zxid).isPresent() && idAt(zxid).equals(other.idAt(zxid));
+    }
+
+    /** Returns whether these branches prove that two histories have different transactions at a zxid. */
+    public boolean differAt(long zxid, Branches other) {
+        return idAt(zxid).isPresent() && other.idAt(zxid).isPresent() && !agreeAt(zxid, other);
+    }
+
+    private OptionalLong idAt(long zxid) {
+        for (Branch branch : all) {
+            if (branch.contains(zxid)) {
+                return OptionalLong.of(branch.id);
             }
         }
-        return false;
+        return OptionalLong.empty();
     }
 }

@@ -91,7 +91,7 @@ class ForkMarkTest {
     void aLeaderOfAnotherBranchOrOfAnOlderCopyIsRefused() {
         for (String branches : List.of("c:1/6-1/12", "a:1/6-1/8,b:1/9-1/12")) {
             NodeHistory rival = accepted("vote 3 LOOKING 3 1/12 round 1 epoch 1 branches " + branches);
-            rival.then("from -1 DIFF 1/12").assertEffect("from -1 PROPOSAL 1/10", "keeps its history");
+            rival.assertEffect("from -1 DIFF 1/12", "keeps its history");
             rival.assertEffect("from -1 SNAP 1/12", "keeps its history");
         }
     }
@@ -101,5 +101,16 @@ class ForkMarkTest {
         NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - 1/7 round 1 epoch 1 branches a:1/6-1/7");
         waiting.assertIgnores("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/8,b:1/9-1/12");
         waiting.assertEffect("vote 3 LOOKING - 1/12 round 1 epoch 1 branches a:1/6-1/12", "save fork STANDALONE");
+    }
+
+    @Test
+    void aRivalThatEndsWithTheSameZxidIsNoCopy() {
+        String vote = "vote 3 LOOKING 3 1/9 round 1 epoch 1";
+        accepted(vote + " branches a:1/6-1/7,b:1/8-1/9").assertEffect("from -1 DIFF 1/9", "keeps its history");
+        accepted(vote + " branches a:1/6-1/9").assertIgnores("from -1 DIFF 1/9");
+        accepted(vote).assertIgnores("from -1 DIFF 1/9");
+
+        NodeHistory waiting = started("CONFLICT").then("vote 2 LOOKING - 1/9 round 1 epoch 1 branches a:1/6-1/9");
+        waiting.assertIgnores("vote 3 LOOKING - 1/9 round 1 epoch 1 branches b:1/6-1/9");
     }
 }

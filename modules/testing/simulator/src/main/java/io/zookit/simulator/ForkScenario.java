@@ -77,8 +77,15 @@ final class ForkScenario {
         switch (kind) {
             case TRIED_STANDALONE -> tryEachStandalone();
             case SEEDED_FROM_BACKUPS -> grow(servers, seedFromBackups());
-            case RIVAL_COPY -> meetRival(rival, others, seedFromBackups());
-            case RIVAL_MEMBER -> meetRival(rival, others, List.of());
+            case RIVAL_COPY -> {
+                List<String> writes = seedFromBackups();
+                grow(others, writes);
+                meetRival(rival, others, writes);
+            }
+            case RIVAL_MEMBER -> {
+                grow(others, List.of());
+                meetRival(rival, others, List.of());
+            }
         }
     }
 
@@ -130,12 +137,7 @@ final class ForkScenario {
         String rivalWrite;
         try (StandaloneRun run = new StandaloneRun(rival, chance)) {
             rivalWrite = run.write();
-            // A synchronization cannot distinguish forks that end with the same zxid.
-            while (others.stream().anyMatch(other -> other.storage().lastZxid() == run.endZxid())) {
-                run.write();
-            }
         }
-        grow(others, writes);
         rival.start();
         await(
                 "I41",

@@ -40,11 +40,6 @@ final class StandaloneRun implements AutoCloseable {
         return path;
     }
 
-    /** Returns the zxid with which the log will end if the run is closed now. */
-    long endZxid() {
-        return zxid + 1;
-    }
-
     private void log(Txn txn) {
         JuteWriter record = new JuteWriter(128);
         TxnCodec.write(

@@ -39,8 +39,8 @@ final class ConflictResolution {
     /** Returns whether the sender waits with a copy of this server's history, or has the original of which this one is a copy. */
     private boolean hasSameHistory(ReceivedVote vote) {
         Branches theirs = vote.text().branches();
-        boolean isCopy = vote.zxid() == storage.log().lastZxid()
-                || theirs.agreeAt(vote.zxid(), storage.fork().branches());
+        Branches ours = storage.fork().branches();
+        boolean isCopy = vote.zxid() == storage.log().lastZxid() ? !theirs.differAt(vote.zxid(), ours) : theirs.agreeAt(vote.zxid(), ours);
         return (vote.abstains() && isCopy) || storage.fork().isContinuedBy(theirs);
     }
 

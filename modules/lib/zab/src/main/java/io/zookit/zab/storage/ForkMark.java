@@ -25,6 +25,9 @@ public final class ForkMark {
     /** Whether the current leader is known to have this server's whole history. */
     private boolean leaderContinues;
 
+    /** Whether the current leader is known to have another transaction at this server's last zxid. */
+    private boolean leaderDiffers;
+
     private boolean leaderIsIndependent;
     private int earlierEpochs;
     private long leaderEpoch;
@@ -48,7 +51,7 @@ public final class ForkMark {
 
     /** Returns whether the current leader may neither remove nor add transactions of an epoch. */
     boolean protects(long epoch) {
-        return isMarked() && epoch == markedEpoch && !leaderContinues;
+        return isMarked() && (epoch == markedEpoch || leaderDiffers) && !leaderContinues;
     }
 
     public boolean isMarked() {
@@ -72,6 +75,7 @@ public final class ForkMark {
     /** Saves a leader's branches before its transactions if they fit this log, so that an interrupted synchronization can resume. */
     public void synchronizesWith(Branches ofLeader) {
         leaderContinues = isContinuedBy(ofLeader);
+        leaderDiffers = branches.differAt(log.lastZxid(), ofLeader);
         if (leaderContinues || log.lastZxid() == 0) {
             adopt(ofLeader);
         }
