@@ -24,4 +24,14 @@ class EmptyLeaderTest {
         assertEquals(List.of("to 6: LEADERINFO 1"), leader.then(vote).effectsOf(introduction));
         leader.assertEffect(vote + " origin 5", "role LOOKING");
     }
+
+    @Test
+    void theLeaderFindsASurvivorThatNoLongerListsIt() {
+        NodeHistory leader = leader("reconfig on");
+        leader.assertEffect("time 1000", "connect election 1");
+        String vote = "vote 1 LEADING 1 7/1 round 1 epoch 8 members ";
+        leader.assertEffect(vote + "7/1 1", "role LOOKING");
+        leader.assertIgnores(vote + "0/0 1", vote + "7/1 1 2 3");
+        leader("").assertIgnores(vote + "7/1 1");
+    }
 }

@@ -250,6 +250,20 @@ public final class Election {
     }
 
     /**
+     * Connects to the missing voters until a client has written. This server may have started empty with outdated lines, as after
+     * {@code force-quorum}. The voter with the data then no longer lists it, and would lead a second ensemble without ever connecting.
+     */
+    public void searchForEarlierEnsemble() {
+        if (members.reconfigEnabled() && storage.log().firstWriteZxid() == FirstWrite.NO_ZXID) {
+            for (long voter : members.voters()) {
+                if (voter != members.self() && !linkMonitor.isLinked(voter)) {
+                    effects.connectElection(voter);
+                }
+            }
+        }
+    }
+
+    /**
      * Probes silent voters with a vote of {@link #NO_ROUND}. Every server responds to a vote from an earlier round but
      * does not count that vote. The response distinguishes a working link from a half-open one.
      */

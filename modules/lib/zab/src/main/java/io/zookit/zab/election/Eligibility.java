@@ -6,6 +6,7 @@ import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
@@ -222,6 +223,16 @@ public final class Eligibility {
         Vote own = new Vote(members.self(), 0, storage.epochs().current());
         return new Vote(serverId, vote.zxid(), vote.peerEpoch()).beats(own, members.active(), members.newest())
                 || provesDataLoss(serverId, vote);
+    }
+
+    /** Returns whether this server has no data, and a vote has a newer membership in which it is no voter. */
+    public boolean isExcludedBy(ReceivedVote vote) {
+        VotedMembership theirs = vote.text().membership();
+        return members.reconfigEnabled()
+                && storage.log().lastZxid() == 0
+                && theirs != null
+                && theirs.active().version() > members.active().version()
+                && !theirs.active().isVoter(members.self());
     }
 
     /** Records the vote for which this leader stops serving. A transaction of its own epoch proves that it has lost its data. */

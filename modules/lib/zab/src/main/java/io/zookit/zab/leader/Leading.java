@@ -427,6 +427,7 @@ public final class Leading extends ActiveRole {
             learners.ping(broadcast.lastProposed());
             syncs.join();
             synchronization.resumeThrottled();
+            election.searchForEarlierEnsemble();
             boolean quorate = !serves() || members.quorum().holds(learners::hasHistory);
             if (wholeTick && !quorate) {
                 election.eligibility().isolated();
@@ -467,6 +468,8 @@ public final class Leading extends ActiveRole {
             transitions.startElection("server " + serverId + " has data, and this leader has none");
             // Without this vote, the servers that have no data would elect each other again.
             transitions.redeliver(serverId, vote);
+        } else if (election.eligibility().isExcludedBy(vote)) {
+            transitions.startElection("server " + serverId + " has a newer membership, and this leader has no data");
         } else if (serves()) {
             monitor.voteReceived(serverId, vote);
         } else {
