@@ -25,6 +25,8 @@ final class Assessment {
     /** Without the membership, fewer servers than this are not taken for the whole ensemble. */
     private static final int ASSUMED_MEMBERS_MIN = 3;
 
+    private static final String OUTSIDE_NOTE = "not in the membership; add it with zkTool.sh member add, or stop it";
+
     private final @Nullable EnsembleConfig config;
     private final List<Observation> observations;
     private final @Nullable Long self;
@@ -163,7 +165,7 @@ final class Assessment {
                 seen.id(),
                 seen.address(),
                 seen.state(),
-                seen.detail() != null ? seen.detail() : outside ? "not in the membership" : note,
+                seen.detail() != null ? seen.detail() : outside ? OUTSIDE_NOTE : note,
                 isVoter(seen),
                 seen.equals(leader),
                 isInQuorum(seen),

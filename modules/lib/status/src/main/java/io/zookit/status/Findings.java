@@ -46,6 +46,14 @@ final class Findings {
         return id != null && leader != null && leader.peer(id, PeerField.UNDERSIZED) != null;
     }
 
+    /** Returns whether a server only appears to add redundancy, as when it is rebuilt with its old lines after {@code force-quorum}. */
+    private static boolean isMissingVoter(Member member, @Nullable EnsembleConfig config) {
+        return config != null
+                && config.voters().size() == 1
+                && !member.voter()
+                && "follower".equals(member.report().text(Field.ROLE));
+    }
+
     private static boolean isAtRisk(MemberStatus report) {
         return "at_risk".equals(report.text(Field.INTEGRITY));
     }
@@ -142,6 +150,8 @@ final class Findings {
                             "leader".equals(report.text(Field.ROLE))
                                     ? "also acts as a leader. If this persists, it is a split brain"
                                     : "does not follow the current leader");
+                } else if (isMissingVoter(member, config)) {
+                    found.add("follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line");
                 } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
                     found.add("is " + member.lag() + " transactions behind the leader");
                 }

@@ -93,6 +93,18 @@ class DifferingMembershipTest {
         assertTrue(status.problems().get(0).contains("zkTool.sh member"));
     }
 
+    @Test
+    void followersOutsideTheMembershipAreAProblemOnlyForASingleVoter() {
+        String one = "server.1=a:2888:3888\n";
+        EnsembleStatus forced = status(zookit(1, "leader", one), zookit(3, "observer", one));
+        assertEquals(Health.DEGRADED, forced.health());
+        assertEquals(
+                List.of("Server 2 follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line."),
+                forced.problems());
+        EnsembleStatus growing = status(zookit(1, "leader", THREE), zookit(4, "follower", THREE));
+        assertEquals(List.of(), growing.problems());
+    }
+
     private static MemberStatus.Builder apache(long id, String role, String lines) {
         return MemberStatus.builder()
                 .set(Field.ID, id)
