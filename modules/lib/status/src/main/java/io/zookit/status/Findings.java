@@ -151,7 +151,8 @@ final class Findings {
                                     ? "also acts as a leader. If this persists, it is a split brain"
                                     : "does not follow the current leader");
                 } else if (isMissingVoter(member, config)) {
-                    found.add("follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line");
+                    found.add(
+                            "follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line");
                 } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
                     found.add("is " + member.lag() + " transactions behind the leader");
                 }

@@ -99,7 +99,8 @@ class DifferingMembershipTest {
         EnsembleStatus forced = status(zookit(1, "leader", one), zookit(3, "observer", one));
         assertEquals(Health.DEGRADED, forced.health());
         assertEquals(
-                List.of("Server 2 follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line."),
+                List.of(
+                        "Server 2 follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line."),
                 forced.problems());
         EnsembleStatus growing = status(zookit(1, "leader", THREE), zookit(4, "follower", THREE));
         assertEquals(List.of(), growing.problems());

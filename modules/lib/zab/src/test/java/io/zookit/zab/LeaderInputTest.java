@@ -41,7 +41,9 @@ class LeaderInputTest {
         assertEquals(List.of("to 6: LEADERINFO 2"), serving.then(late).effectsOf(hello));
         servingLeader("write - fencing on").then(late).assertEffect(hello, "close 5");
         // Without session fencing, the voter runs ZooKeeper, and would accept any history of a later epoch.
-        assertEquals(List.of("to 6: LEADERINFO 2"), servingLeader("write -").then(late).effectsOf(hello));
+        assertEquals(
+                List.of("to 6: LEADERINFO 2"),
+                servingLeader("write -").then(late).effectsOf(hello));
         // The voter was emptied, and has kept only its accepted epoch.
         serving.then(late).then("vote 2 LOOKING 2 0/0 round 1 epoch 9").assertEffect(hello, "close 5");
     }

@@ -40,7 +40,9 @@ final class ConflictResolution {
     private boolean hasSameHistory(ReceivedVote vote) {
         Branches theirs = vote.text().branches();
         Branches ours = storage.fork().branches();
-        boolean isCopy = vote.zxid() == storage.log().lastZxid() ? !theirs.differAt(vote.zxid(), ours) : theirs.agreeAt(vote.zxid(), ours);
+        boolean isCopy = vote.zxid() == storage.log().lastZxid()
+                ? !theirs.differAt(vote.zxid(), ours)
+                : theirs.agreeAt(vote.zxid(), ours);
         return (vote.abstains() && isCopy) || storage.fork().isContinuedBy(theirs);
     }
 

@@ -217,7 +217,9 @@ public final class Eligibility {
         if (storage.log().lastZxid() != 0 || vote.state() != PeerState.LOOKING || !hasData) {
             return false;
         }
-        if (serving && !peers.hasCommitted(serverId) && vote.peerEpoch() > storage.epochs().current()) {
+        if (serving
+                && !peers.hasCommitted(serverId)
+                && vote.peerEpoch() > storage.epochs().current()) {
             return false;
         }
         Vote own = new Vote(members.self(), 0, storage.epochs().current());
@@ -237,7 +239,8 @@ public final class Eligibility {
 
     /** Records the vote for which this leader stops serving. A transaction of its own epoch proves that it has lost its data. */
     public void stopsServingFor(ReceivedVote vote) {
-        yields |= decidesWhenEmpty && Zxid.epoch(vote.zxid()) == storage.epochs().current();
+        yields |=
+                decidesWhenEmpty && Zxid.epoch(vote.zxid()) == storage.epochs().current();
     }
 
     /**

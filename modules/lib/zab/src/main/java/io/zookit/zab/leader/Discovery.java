@@ -149,9 +149,7 @@ final class Discovery {
                 lost.remove(serverId);
             }
             chooseEpochIfEnough();
-        } else if (voter
-                && acceptedEpoch > epoch
-                && !(serving && electionRisksWrites(learner))) {
+        } else if (voter && acceptedEpoch > epoch && !(serving && electionRisksWrites(learner))) {
             // This voter can never join the chosen epoch, so elect a leader for a later one.
             transitions.startElection("server " + serverId + " has accepted the later epoch " + acceptedEpoch);
         } else {

@@ -131,7 +131,7 @@ public final class PeerHistories {
      */
     public boolean mayHaveLaterEpoch(long serverId) {
         return votedEpochs.getOrDefault(serverId, Long.MAX_VALUE)
-                        > storage.epochs().current();
+                > storage.epochs().current();
     }
 
     /**

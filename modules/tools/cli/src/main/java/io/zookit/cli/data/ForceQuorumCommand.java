@@ -65,7 +65,8 @@ public final class ForceQuorumCommand extends RebuildCommand {
                 + (config.needsInstallation() ? "Install the configuration and start it" : "Start it")
                 + ", then add members with empty data directories.");
         if (data.config().reconfigEnabled()) {
-            out().println("Each new member votes only after zkTool.sh member add, even if you restore the old server lines.");
+            out().println(
+                            "Each new member votes only after zkTool.sh member add, even if you restore the old server lines.");
         }
         return exitCode;
     }
