@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,13 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public List<String> list(Path directory) throws IOException {
+        // File needs no Path for each name, but does not report the cause of a failure.
+        String[] listed = directory.getFileSystem().equals(FileSystems.getDefault())
+                ? directory.toAbsolutePath().toFile().list()
+                : null;
+        if (listed != null) {
+            return new ArrayList<>(Arrays.asList(listed));
+        }
         List<String> names = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {

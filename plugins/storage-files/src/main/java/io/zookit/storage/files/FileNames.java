@@ -7,9 +7,11 @@ import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Builds and parses file names. A name consists of a prefix, a dot, a zxid in hexadecimal without leading zeros and,
@@ -25,9 +27,13 @@ final class FileNames {
      *
      * @param name the complete name
      * @param zxid the zxid in the name
-     * @param packing the compression suffix, such as {@code .gz}; empty if there is none
      */
-    record Numbered(String name, long zxid, String packing) {}
+    record Numbered(String name, long zxid) implements Comparable<Numbered> {
+        @Override
+        public int compareTo(Numbered other) {
+            return zxid == other.zxid ? name.compareTo(other.name) : Long.compare(zxid, other.zxid);
+        }
+    }
 
     private FileNames() {}
 
@@ -41,7 +47,14 @@ final class FileNames {
      * @throws StorageException if the directory cannot be read
      */
     static List<Numbered> list(DiskCalls disk, Path directory, String word) {
-        List<Numbered> files = new ArrayList<>();
+        // With thousands of files, compiling the code of List.sort would cost a starting server more than this.
+        Set<Numbered> sorted = new TreeSet<>();
+        forEach(disk, directory, word, (name, zxid) -> sorted.add(new Numbered(name, zxid)));
+        return new ArrayList<>(sorted);
+    }
+
+    /** Like {@link #list}, but passes each name and its zxid to an action, in no particular order. */
+    static void forEach(DiskCalls disk, Path directory, String word, ObjLongConsumer<String> action) {
         String prefix = word + ".";
         try {
             for (String name : disk.list(directory)) {
@@ -52,14 +65,12 @@ final class FileNames {
                 String packing = word.equals(SNAPSHOT) ? packingOf(name) : "";
                 int end = name.length() - packing.length();
                 if (OldFiles.isZxid(name, prefix.length(), end)) {
-                    files.add(new Numbered(name, HexFormat.fromHexDigitsToLong(name, prefix.length(), end), packing));
+                    action.accept(name, HexFormat.fromHexDigitsToLong(name, prefix.length(), end));
                 }
             }
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }
-        files.sort(Comparator.comparingLong(Numbered::zxid).thenComparing(Numbered::packing));
-        return files;
     }
 
     private static String packingOf(String name) {

@@ -93,9 +93,7 @@ final class FilesStorage extends StorageOnDisk {
     @Override
     protected PurgedFiles findFiles(Path data, Path log) {
         NavigableMap<Long, Path> files = new TreeMap<>();
-        for (FileNames.Numbered file : FileNames.list(disk, log, FileNames.LOG)) {
-            files.put(file.zxid(), log.resolve(file.name()));
-        }
+        FileNames.forEach(disk, log, FileNames.LOG, (name, zxid) -> files.put(zxid, log.resolve(name)));
         return new PurgedFiles(new SnapshotFiles(disk, data, packing), files);
     }
 

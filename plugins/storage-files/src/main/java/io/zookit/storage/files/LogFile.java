@@ -2,19 +2,22 @@ package io.zookit.storage.files;
 
 import io.zookit.disk.internal.LogFiles;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /** The metadata that readers need for one log file: its path, first zxid, end offset and index. */
 final class LogFile implements LogFiles.Metadata {
     private static final long NOT_KNOWN = -1;
 
-    private final Path path;
+    /** Builds the path on demand, because most files of an old directory are never opened. */
+    private final Supplier<Path> path;
+
     private final long firstZxid;
     private final LogIndex index = new LogIndex();
     private volatile long end;
     private volatile boolean damaged;
     private volatile boolean mayBeBlank;
 
-    private LogFile(Path path, long firstZxid, long end) {
+    private LogFile(Supplier<Path> path, long firstZxid, long end) {
         this.path = path;
         this.firstZxid = firstZxid;
         this.end = end;
@@ -22,17 +25,24 @@ final class LogFile implements LogFiles.Metadata {
 
     /** Returns a file that has not been scanned to its end. It is never appended to. */
     static LogFile unread(Path path, long firstZxid) {
-        return new LogFile(path, firstZxid, NOT_KNOWN);
+        return new LogFile(() -> path, firstZxid, NOT_KNOWN);
+    }
+
+    /** Returns an old file that recovery does not open. */
+    static LogFile unopened(Path directory, FileNames.Numbered name) {
+        LogFile file = new LogFile(() -> directory.resolve(name.name()), name.zxid(), NOT_KNOWN);
+        file.mayBeBlank = true;
+        return file;
     }
 
     /** Returns a file whose entries end at the given offset. More entries may be appended. */
     static LogFile ending(Path path, long firstZxid, long end) {
-        return new LogFile(path, firstZxid, end);
+        return new LogFile(() -> path, firstZxid, end);
     }
 
     @Override
     public Path path() {
-        return path;
+        return path.get();
     }
 
     /** Returns the zxid in the file name, which is the zxid of the first entry. */
@@ -53,10 +63,6 @@ final class LogFile implements LogFiles.Metadata {
     /** Returns whether this is an old file that recovery has not opened. A crash of Apache ZooKeeper may have left it blank. */
     boolean mayBeBlank() {
         return mayBeBlank;
-    }
-
-    void markUnopened() {
-        mayBeBlank = true;
     }
 
     boolean endIsKnown() {

@@ -58,14 +58,13 @@ final class LogRecovery {
         List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
         int old = OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
-            Path path = directory.resolve(names.get(i).name());
-            LogFile log = LogFile.unread(path, names.get(i).zxid());
             boolean isNewest = files.isEmpty();
             if (i < old && !isNewest) {
-                log.markUnopened();
-                files.add(log);
+                files.add(LogFile.unopened(directory, names.get(i)));
                 continue;
             }
+            Path path = directory.resolve(names.get(i).name());
+            LogFile log = LogFile.unread(path, names.get(i).zxid());
             try (DiskFile file = disk.open(path, isNewest ? DiskCalls.Access.WRITE : DiskCalls.Access.READ)) {
                 if (!LogEnd.hasHeader(file) && LogEnd.isBlank(file) && mayBeApaches(names.subList(0, i))) {
                     remove(path);

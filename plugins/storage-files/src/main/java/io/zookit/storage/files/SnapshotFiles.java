@@ -50,9 +50,8 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         this.disk = disk;
         this.directory = directory;
         this.packing = packing;
-        this.listing = new SnapshotListing(disk, directory, () -> files().stream()
-                .map(file -> new SnapshotListing.Name(file.name(), file.zxid()))
-                .toList());
+        this.listing = new SnapshotListing(
+                disk, directory, action -> FileNames.forEach(disk, directory, FileNames.SNAPSHOT, action));
     }
 
     @Override
@@ -63,10 +62,6 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     @Override
     public long completedMillis(long zxid) {
         return listing.completedMillis(zxid);
-    }
-
-    private List<FileNames.Numbered> files() {
-        return FileNames.list(disk, directory, FileNames.SNAPSHOT);
     }
 
     @Override
@@ -103,7 +98,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
 
     /** Returns whether Zookit has written the newest snapshot; false if there is none or its header is unreadable. */
     boolean isNewestOurs() {
-        List<FileNames.Numbered> all = files();
+        List<FileNames.Numbered> all = FileNames.list(disk, directory, FileNames.SNAPSHOT);
         if (all.isEmpty()) {
             return false;
         }

@@ -7,10 +7,12 @@ import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Builds and parses file names. A name is a prefix that ends with a dot, followed by a zxid in 16 hexadecimal digits,
@@ -35,8 +37,17 @@ final class FileNames {
      * @throws StorageException if the directory cannot be read
      */
     static List<Long> zxids(DiskCalls disk, Path directory, String prefix) {
+        return zxids(list(disk, directory), prefix);
+    }
+
+    /** Passes the name and zxid of each file with the given prefix to an action, in no particular order. */
+    static void forEach(DiskCalls disk, Path directory, String prefix, ObjLongConsumer<String> action) {
+        forEach(list(disk, directory), prefix, action);
+    }
+
+    private static List<String> list(DiskCalls disk, Path directory) {
         try {
-            return zxids(disk.list(directory), prefix);
+            return disk.list(directory);
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }
@@ -44,15 +55,18 @@ final class FileNames {
 
     /** Returns the zxids in the names with the given prefix, in ascending order. */
     static List<Long> zxids(List<String> names, String prefix) {
-        List<Long> zxids = new ArrayList<>();
+        Set<Long> zxids = new TreeSet<>();
+        forEach(names, prefix, (name, zxid) -> zxids.add(zxid));
+        return new ArrayList<>(zxids);
+    }
+
+    private static void forEach(List<String> names, String prefix, ObjLongConsumer<String> action) {
         for (String name : names) {
             long zxid = zxid(prefix, name);
             if (zxid != -1) {
-                zxids.add(zxid);
+                action.accept(name, zxid);
             }
         }
-        Collections.sort(zxids);
-        return zxids;
     }
 
     /** Returns the zxid in a name with the given prefix, or -1 for any other name. */

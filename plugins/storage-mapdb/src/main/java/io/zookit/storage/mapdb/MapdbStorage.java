@@ -117,9 +117,7 @@ final class MapdbStorage extends StorageOnDisk {
     @Override
     protected PurgedFiles findFiles(Path data, Path log) {
         NavigableMap<Long, Path> segments = new TreeMap<>();
-        for (long zxid : FileNames.zxids(disk, log, FileNames.LOG)) {
-            segments.put(zxid, log.resolve(FileNames.of(FileNames.LOG, zxid)));
-        }
+        FileNames.forEach(disk, log, FileNames.LOG, (name, zxid) -> segments.put(zxid, log.resolve(name)));
         return new PurgedFiles(new SnapshotFiles(disk, data), segments);
     }
 

@@ -36,10 +36,8 @@ final class SnapshotFiles extends SnapshotsOnDisk {
         this.loggedZxid = loggedZxid;
         this.disk = disk;
         this.directory = directory;
-        this.listing =
-                new SnapshotListing(disk, directory, () -> FileNames.zxids(disk, directory, FileNames.SNAPSHOT).stream()
-                        .map(SnapshotFiles::name)
-                        .toList());
+        this.listing = new SnapshotListing(
+                disk, directory, action -> FileNames.forEach(disk, directory, FileNames.SNAPSHOT, action));
     }
 
     @Override

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +27,13 @@ public final class SnapshotListing {
 
     private final DiskCalls disk;
     private final Path directory;
-    private final Supplier<List<Name>> lister;
+    private final Consumer<ObjLongConsumer<String>> lister;
     private final NavigableMap<Long, List<String>> names = new TreeMap<>();
     private @Nullable List<Long> newestFirst;
     private @Nullable Name expected;
 
-    /** @param lister lists the directory; of several files with one zxid, the preferred one comes first */
-    public SnapshotListing(DiskCalls disk, Path directory, Supplier<List<Name>> lister) {
+    /** @param lister lists the directory, and passes the name and zxid of each snapshot file to its argument */
+    public SnapshotListing(DiskCalls disk, Path directory, Consumer<ObjLongConsumer<String>> lister) {
         this.disk = disk;
         this.directory = directory;
         this.lister = lister;
@@ -52,12 +53,13 @@ public final class SnapshotListing {
         return newestFirst;
     }
 
-    /** Returns the files of a snapshot, which another process may have deleted. */
+    /** Returns the files of a snapshot, sorted by name. Another process may have deleted them. */
     public synchronized List<Path> paths(long zxid) {
         if (!names.containsKey(zxid)) {
             refresh();
         }
         return names.getOrDefault(zxid, List.of()).stream()
+                .sorted()
                 .map(directory::resolve)
                 .toList();
     }
@@ -72,9 +74,8 @@ public final class SnapshotListing {
         if (names.size() <= OldFiles.FEW) {
             names.clear();
             newestFirst = null;
-            for (Name file : lister.get()) {
-                names.computeIfAbsent(file.zxid(), zxid -> new ArrayList<>(1)).add(file.text());
-            }
+            lister.accept((name, zxid) ->
+                    names.computeIfAbsent(zxid, unused -> new ArrayList<>(1)).add(name));
         }
         addExpected();
     }
@@ -95,7 +96,9 @@ public final class SnapshotListing {
         } catch (NoSuchFileException missing) {
             return false;
         } catch (IOException unreadable) {
-            return lister.get().stream().anyMatch(file -> file.text().equals(name));
+            List<String> listed = new ArrayList<>();
+            lister.accept((other, zxid) -> listed.add(other));
+            return listed.contains(name);
         }
     }
 
