@@ -163,6 +163,8 @@ class ReactorRulesTest {
                 covered.add(test.getParent().getFileName());
             }
         }
+        // Its guests are too slow for that tier.
+        subjects.remove(Path.of("host"));
         assertEquals(subjects, covered);
     }
 
