@@ -84,6 +84,10 @@ final class DerivedCheck {
                 "case $unit in *ZOOCFG=*) echo 'the unit zookit sets ZOOCFG'; exit 2; esac",
                 "config=$(echo \"$unit\" | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p')",
                 ": \"${config:?cannot read ZOOCFGDIR from the unit zookit}\"",
+                "count=$(" + prefix + "grep -cF -e server. -e dynamicConfigFile " + quote + "$config/zoo.cfg)",
+                "[ \"$count\" != 0 ] || { echo \"" + VERDICT
+                        + "start standalone: the unit zookit reads $config/zoo.cfg, which has"
+                        + " no server lines. See docs/operate/migrating-from-apache.md#switch-the-service\"; exit 2; }",
                 prefix + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote
                         + " check-config --config-only" + quote);
     }

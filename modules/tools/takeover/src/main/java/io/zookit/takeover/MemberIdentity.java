@@ -4,6 +4,7 @@ import io.zookit.status.EnsembleConfig;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.ServerLine;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,6 +35,17 @@ record MemberIdentity(long self, EnsembleConfig config) {
     /** Returns whether the other members form a quorum without the reporting one. */
     boolean canSpareSelf() {
         return config.quorum().holds(id -> id != self);
+    }
+
+    /** Returns whether a host occurs in the server line of exactly one member, and that is none of the reporting members. */
+    static boolean isHostOfMissingMember(String host, List<MemberIdentity> reporting) {
+        List<Long> ids = reporting.stream()
+                .flatMap(member -> member.config.servers().values().stream())
+                .filter(line -> line.quorumAddress().host().equalsIgnoreCase(host))
+                .map(ServerLine::id)
+                .distinct()
+                .toList();
+        return ids.size() == 1 && reporting.stream().noneMatch(member -> ids.contains(member.self));
     }
 
     /**

@@ -25,6 +25,7 @@ final class Takeover {
     private static final String END = "end";
     private static final String ZOOKIT = "zookit";
     private static final String APACHE = "apache";
+    private static final String STANDALONE = " has started as a standalone server. Check which zoo.cfg it reads";
     private static final String BY_GROUPS = ", according to the groups and weights in /zookeeper/config";
 
     private final List<Endpoint> addresses;
@@ -155,14 +156,23 @@ final class Takeover {
 
     /**
      * Offers to start each member that is not serving. An aborted run may have left such a member down, and only the
-     * operator knows which kind of server (Apache ZooKeeper or Zookit) has that member's newest data.
+     * operator knows which kind of server (Apache ZooKeeper or Zookit) has that member's newest data. If that run has left a
+     * standalone server in place of a member, returns the member to its previous server.
      *
      * @return whether at least one member was started and none remains down
      */
     boolean startMissing() {
         boolean started = false;
         for (Endpoint address : addresses) {
-            if (environment.status(address).isPresent() || environment.mayNotAnswer(address)) {
+            Optional<SrvrResponse> report = environment.status(address);
+            if (report.filter(SrvrResponse::isStandalone).isPresent()) {
+                if (!mayReplaceStandalone(address)
+                        || !restore(address, ServerKind.of(report.orElseThrow()).other())) {
+                    return false;
+                }
+                started = true;
+            }
+            if (report.isPresent() || environment.mayNotAnswer(address)) {
                 continue;
             }
             String answer = environment.choose(
@@ -177,6 +187,27 @@ final class Takeover {
             started = true;
         }
         return started;
+    }
+
+    /** A mistyped address may belong to an unrelated server, so only the host of a missing member needs no confirmation. */
+    private boolean mayReplaceStandalone(Endpoint address) {
+        Ensemble now = queryEnsemble();
+        List<Endpoint> members = addresses.stream()
+                .filter(other ->
+                        now.report(other).filter(SrvrResponse::isMember).isPresent())
+                .toList();
+        if (members.isEmpty()) {
+            return false;
+        }
+        environment.print(
+                address + STANDALONE + ". Its clients do not see the ensemble's data, so it must be stopped.");
+        List<MemberIdentity> identities = members.stream()
+                .flatMap(member -> environment.members(member).stream())
+                .toList();
+        return MemberIdentity.isHostOfMissingMember(address.host(), identities)
+                || environment
+                        .choose("end: exit; back: stop it, and start the member's previous server", List.of(END, BACK))
+                        .equals(BACK);
     }
 
     /**
@@ -246,15 +277,10 @@ final class Takeover {
                         before.voters() - (votes ? 1 : 0),
                         before.voters(),
                         hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
-        command(Action.STOP, target.other(), address);
-        // Do not wait for a leader: if another member has failed, the quorum needs this one.
-        await(address + " has stopped", now -> now.report(address).isEmpty());
+        stop(address, target.other());
         command(Action.START, target, address);
-        Ensemble started = await(address + " serves as " + target, now -> now.report(address)
-                .filter(report -> ServerKind.of(report) == target && (report.isMember() || report.isStandalone()))
-                .isPresent());
-        if (started.report(address).filter(SrvrResponse::isStandalone).isPresent()) {
-            throw new StepException(address + " has started as a standalone server. Check which zoo.cfg it reads");
+        if (startsStandalone(address, target)) {
+            throw new StepException(address + STANDALONE);
         }
         if (target == ServerKind.APACHE) {
             requireSameVoters(address, membership);
@@ -262,6 +288,20 @@ final class Takeover {
         long newest = queryEnsemble().newestZxid();
         await(address + " has synchronized", now -> now.has(address, newest));
         environment.print(address + " now runs " + target + ".");
+    }
+
+    /** Waits until a started server is serving, and returns whether it is standalone. */
+    private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
+        Ensemble started = await(address + " serves as " + kind, now -> now.report(address)
+                .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
+                .isPresent());
+        return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
+    }
+
+    private void stop(Endpoint address, ServerKind kind) throws StepException {
+        command(Action.STOP, kind, address);
+        // Do not wait for a leader: if another member has failed, the quorum needs this one.
+        await(address + " has stopped", now -> now.report(address).isEmpty());
     }
 
     /** Apache ZooKeeper ignores the membership in Zookit's data. With outdated lines, a minority could form a quorum. */
@@ -335,13 +375,18 @@ final class Takeover {
         try {
             // Stop the other kind of server, because that server may still be starting. The stop command is harmless if
             // that server is not running.
-            environment.run(Action.STOP, kind.other(), address);
+            if (environment.run(Action.STOP, kind.other(), address) != 0) {
+                environment.print("Warning: the command to stop " + kind.other() + " at " + address
+                        + " failed. Check that it is not running there, also on another port.");
+            }
             // Wait for the stop, because two servers running on the same data would corrupt it.
             await(address + " has stopped", each -> each.report(address).isEmpty());
             command(Action.START, kind, address);
-            await(address + " serves as " + kind, each -> each.report(address)
-                    .filter(report -> ServerKind.of(report) == kind)
-                    .isPresent());
+            if (startsStandalone(address, kind)) {
+                environment.print(address + STANDALONE + ".");
+                stop(address, kind);
+                throw new StepException("its standalone server was stopped");
+            }
             environment.print(address + " runs " + kind + " again.");
             return true;
         } catch (StepException failure) {

@@ -38,13 +38,18 @@ class DerivedCheckTest {
     }
 
     @Test
-    void theUnitsConfigurationIsCheckedWithoutItsData() throws Exception {
+    void theUnitsConfigurationIsCheckedWithoutItsData(@TempDir Path directory) throws Exception {
         String check = "host sudo /opt/zookit/bin/zkTool.sh --config %s check-config --config-only\n";
         for (String quote : List.of("", "'", "\"")) {
             String start = "ssh host " + quote + "sudo systemctl start zookit.service" + quote;
-            assertEquals(
-                    check.formatted("/etc/zk"),
-                    remoteCheck(start, "Environment=ZOOCFGDIR=/etc/zk JMXDISABLE=true", true));
+            String unit = "Environment=ZOOCFGDIR=" + directory + " JMXDISABLE=true";
+            for (String members : List.of(" server.1=a:2888:3888", "dynamicConfigFile=members")) {
+                Files.writeString(directory.resolve("zoo.cfg"), members);
+                assertEquals(check.formatted(directory), remoteCheck(start, unit, true));
+            }
+            Files.writeString(directory.resolve("zoo.cfg"), "admin.serverPort=8080");
+            String standalone = remoteCheck(start, unit, false);
+            assertTrue(standalone.contains("standalone") && DerivedCheck.isConclusive(2, standalone), standalone);
             String unknown = remoteCheck(start, "Environment=", false);
             assertTrue(unknown.strip().endsWith("cannot read ZOOCFGDIR from the unit zookit"), unknown);
             assertFalse(DerivedCheck.isConclusive(2, unknown));
@@ -55,10 +60,10 @@ class DerivedCheckTest {
     void aUnitThatMaySelectAnotherFileIsNotChecked(@TempDir Path directory) throws Exception {
         Path heap = Files.writeString(directory.resolve("heap.env"), "ZK_SERVER_HEAP=500\n");
         Path overriding = Files.writeString(directory.resolve("zk.env"), "ZOOCFGDIR=/etc/zk\n");
-        String unit = "Environment=ZOOCFGDIR=/etc/zookit\nEnvironmentFiles=" + heap + " (ignore_errors=no)";
+        String unit = "Environment=ZOOCFGDIR=/etc/zk-1\nEnvironmentFiles=" + heap + " (ignore_errors=no)";
         for (String quote : List.of("", "'", "\"")) {
             String start = "ssh host " + quote + "sudo systemctl start zookit" + quote;
-            assertTrue(remoteCheck(start, unit, true).contains("--config /etc/zookit check-config"));
+            assertTrue(remoteCheck(start, unit, true).contains("--config /etc/zk-1 check-config"));
             for (Path file : List.of(overriding, directory.resolve("missing.env"))) {
                 String output = remoteCheck(start, unit + "\nEnvironmentFiles=" + file + " (ignore_errors=yes)", false);
                 assertTrue(output.contains("EnvironmentFile " + file), output);

@@ -209,6 +209,37 @@ class TakeoverTest {
     }
 
     @Test
+    void theStandaloneServerOfAnInterruptedRunIsReplaced() {
+        environment.standalone.add(Endpoint.of("b"));
+        environment.run(Environment.Action.START, ServerKind.ZOOKIT, Endpoint.of("b"));
+        assertFalse(takeover.plan(ServerKind.ZOOKIT));
+        assertTrue(takeover.startMissing(), printed());
+        assertEquals(List.of("START Zookit b", "STOP Zookit b", "START Apache ZooKeeper b"), environment.done);
+    }
+
+    @Test
+    void aStandaloneServerThatMayBeUnrelatedIsStoppedOnlyOnRequest() {
+        environment.standalone.add(Endpoint.of("b"));
+        environment.silent.addAll(environment.addresses());
+        environment.run(Environment.Action.START, ServerKind.ZOOKIT, Endpoint.of("b"));
+        assertFalse(takeover.startMissing());
+        environment.answering("back");
+        assertFalse(new Takeover(List.of(Endpoint.of("b")), environment, TIMEOUT_MILLIS).startMissing());
+        assertEquals(List.of("START Zookit b"), environment.done);
+        assertTrue(takeover.startMissing(), printed());
+        assertTrue(environment.done.contains("STOP Zookit b"));
+    }
+
+    @Test
+    void aMissingMemberThatStartsStandaloneIsStopped() {
+        environment.standalone.add(Endpoint.of("b"));
+        environment.answering("zookit").run(Environment.Action.STOP, ServerKind.APACHE, Endpoint.of("b"));
+        assertFalse(takeover.startMissing());
+        assertTrue(printed().contains("its standalone server was stopped"), printed());
+        assertEquals(Optional.empty(), environment.status(Endpoint.of("b")));
+    }
+
+    @Test
     void rollbackIncludesAllMembers() {
         environment.broken.add(Endpoint.of("c"));
         environment.answering("again", "back");
