@@ -56,6 +56,8 @@ public final class DataRepair implements AutoCloseable {
     /** Whether a write has reported damage, which the background check cannot see. */
     private volatile boolean writesFindDamage;
 
+    private volatile boolean positionSaveFails;
+
     private volatile Wait obstacle = NO_LEADER;
 
     /** @param files the plugin's storage, not yet open */
@@ -411,7 +413,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Records what the log contains, if that has changed. A failure is logged, because it only weakens later checks.
+     * Records what the log contains, if that has changed. A lasting failure is logged once, because it only weakens later checks.
      *
      * @param withEnd whether to include the end of the log, which must not be truncated concurrently. A running member omits
      *     it, because it saves its commit floor
@@ -424,11 +426,15 @@ public final class DataRepair implements AutoCloseable {
                 data.position().reached(logged);
             }
             data.position().save();
+            positionSaveFails = false;
         } catch (StorageException failure) {
             if (failure.isDamage()) {
                 writesFindDamage = true;
             }
-            LOG.warn("Cannot record the position of the log: {}", failure.getMessage());
+            if (!positionSaveFails) {
+                LOG.warn("Cannot record the position of the log: {}. Retrying in the background", failure.getMessage());
+            }
+            positionSaveFails = true;
         }
     }
 

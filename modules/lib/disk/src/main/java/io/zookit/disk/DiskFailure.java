@@ -37,6 +37,6 @@ public final class DiskFailure {
         String message = String.valueOf(cause.getMessage());
         String kind = cause.getClass().getSimpleName();
         String reason = kind.equals("IOException") ? message : kind + " " + message;
-        return message.contains("No space left") ? reason + "; free some space and restart the server" : reason;
+        return message.contains("No space left") ? reason + "; free some space" : reason;
     }
 }

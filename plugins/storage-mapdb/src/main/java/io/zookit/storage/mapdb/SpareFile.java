@@ -70,7 +70,7 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
             throw new StorageException(
                     "not enough disk space for the next log segment in " + directory + ": " + bytes
                             + " bytes are required, " + usable
-                            + " are free; free some space or set a smaller preAllocSize, and restart the server",
+                            + " are free; free some space or set a smaller preAllocSize",
                     null);
         }
     }
