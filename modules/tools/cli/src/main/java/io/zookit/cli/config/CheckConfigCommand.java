@@ -14,6 +14,7 @@ import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -110,6 +111,9 @@ public final class CheckConfigCommand extends ToolCommand {
         }
         if (oldBuild == null && valid) {
             problems.addAll(MigrationNotes.unlessMigrated(config, verbose || configOnly));
+        }
+        if (valid) {
+            problems.addAll(DeletionNotes.of(config, Path.of("/")));
         }
         DataLimitCheck.Result size = DataLimitCheck.Result.SKIPPED;
         if (!configOnly && valid) {
