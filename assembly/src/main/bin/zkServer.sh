@@ -282,6 +282,8 @@ build_java_command() {
     "-XX:OnOutOfMemoryError=kill -9 %p"
   )
   inspect_user_flags
+  # Java does not overwrite a heap dump, so with a fixed name the restarts of a service manager leave only the first.
+  [ "$verb" != start-foreground ] || add_default_options -XX:HeapDumpPath=zookit.hprof
   add_default_heap "$ZOO_DEFAULT_HEAP"
   add_daemon_options
   # After the startup, the heap does not shrink, because clients would wait for the page faults when it grows again.
@@ -586,6 +588,10 @@ case "$verb" in
     start
     ;;
   start-foreground)
+    # The systemd unit logs a line without a priority as a warning.
+    if [ -n "${JOURNAL_STREAM:-}" ] && [ "$JOURNAL_STREAM" = "$(stat -L -c %d:%i "/proc/$$/fd/2")" ]; then
+      printf '<6>' >&2
+    fi
     echo "Using config: $ZOOCFG" >&2
     build_jmx_flags
     prepare_directories

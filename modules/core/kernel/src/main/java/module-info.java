@@ -1,5 +1,5 @@
 /** The plugin kernel, which discovers, selects, configures and creates plugins, and closes them in order. */
-@SuppressWarnings("module") // The server is compiled later.
+@SuppressWarnings("module") // The server and the gateway are compiled later.
 module io.zookit.kernel {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.config;
@@ -22,5 +22,8 @@ module io.zookit.kernel {
 
     exports io.zookit.kernel;
     exports io.zookit.kernel.stall to
+            io.zookit.server;
+    exports io.zookit.kernel.systemd to
+            io.zookit.gateway,
             io.zookit.server;
 }

@@ -7,6 +7,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.kernel.StartException;
+import io.zookit.kernel.systemd.SystemdNotifier;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
@@ -94,6 +95,8 @@ public final class Main {
     }
 
     private static void start(ServerCommandLine invocation) {
+        SystemdNotifier systemd = new SystemdNotifier(System.getenv());
+        systemd.extendTimeoutUntilReady(new NamedThreads("start", "systemd"));
         Map<String, String> properties = Config.processProperties();
         // A logging configuration may look up host names.
         DnsCacheTtl.lookUp();
@@ -110,7 +113,7 @@ public final class Main {
         Optional<String> oversize = ServerMemory.oversizeWarning();
         logging.await();
         oversize.ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
-        serve(config, plugins);
+        serve(config, plugins, systemd);
     }
 
     /**
@@ -170,13 +173,16 @@ public final class Main {
                 : PluginSource.directories(Path.of(directory));
     }
 
-    private static void serve(Config config, PluginSource source) {
+    private static void serve(Config config, PluginSource source, SystemdNotifier systemd) {
         ZookitServer server = ZookitServer.start(config, source);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "zookit-shutdown"));
         config.text("config.file")
                 .filter(file -> ReloadSocketFile.isSupported())
                 .ifPresent(file -> listenForReloads(Path.of(file), server));
         new NamedThreads("start", "heap").newThread(StartupHeap::releaseLater).start();
+        if (!server.isStopped()) {
+            systemd.notifyReady();
+        }
         server.awaitStop();
     }
 

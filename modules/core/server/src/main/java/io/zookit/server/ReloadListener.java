@@ -21,7 +21,7 @@ final class ReloadListener {
 
     private static final int REPORT_BYTES = 1 << 10;
 
-    /** With {@code PrivateTmp}, systemd-tmpfiles deletes an old socket that is still in use, unless it has the sticky bit. */
+    /** systemd-tmpfiles deletes an old socket that is still in use, unless it has the sticky bit. */
     private static final int STICKY_OWNER_ONLY = 01600;
 
     private ReloadListener() {}

@@ -276,6 +276,8 @@ class CodeRulesTest {
                 .resideOutsideOfPackage("io.zookit.config")
                 // The JDK's revocation settings apply to the whole JVM.
                 .and(not(named("io.zookit.tls.Revocation")))
+                // Logback configures itself, so no program can pass it the environment.
+                .and(not(named("io.zookit.launchers.JournalEncoder")))
                 .and(not(aProgram()))
                 .should()
                 .callMethodWhere(calls(

@@ -8,6 +8,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
+import io.zookit.kernel.systemd.SystemdNotifier;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
@@ -104,9 +105,7 @@ public final class Main {
                                 .getPort())));
         plugins.startMetrics(gateway.metrics(), running);
         LoggerFactory.getLogger(Gateway.class).info("Gateway is ready on {}", bound);
-        if (System.getenv(SystemdNotifier.SOCKET_VARIABLE) != null) {
-            SystemdNotifier.notifyReady();
-        }
+        new SystemdNotifier(System.getenv()).notifyReady();
         monitor.run();
     }
 

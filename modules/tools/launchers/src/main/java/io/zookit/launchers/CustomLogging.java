@@ -41,5 +41,6 @@ final class CustomLogging extends DefaultJoranConfigurator {
             applying = false;
         }
         ConsoleFallback.check(loggers, file.toString());
+        JournalEncoder.install(loggers);
     }
 }

@@ -100,6 +100,7 @@ public final class ShippedLogging extends ContextAwareBase implements Configurat
             root.addAppender(file(context));
         }
         ConsoleFallback.check(context, properties.getOrDefault(FILE, "logback.xml"));
+        JournalEncoder.install(context);
     }
 
     static Appender<ILoggingEvent> console(LoggerContext context) {

@@ -1,0 +1,73 @@
+package io.zookit.kernel.systemd;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the startup of a service with {@code Type=notify} to systemd. Java cannot send datagrams to a Unix domain
+ * socket, so this class runs {@code systemd-notify}, for which the unit needs {@code NotifyAccess=all}. Thread-safe.
+ */
+public final class SystemdNotifier {
+    private static final int TIMEOUT_SECONDS = 30;
+    private static final int EXTENSION_INTERVAL_SECONDS = 10;
+    private static final String EXTENSION = "EXTEND_TIMEOUT_USEC=" + TimeUnit.MINUTES.toMicros(5);
+
+    private final boolean enabled;
+    private final CountDownLatch ready = new CountDownLatch(1);
+
+    /** Creates a notifier that does nothing unless the environment of the process names systemd's socket. */
+    public SystemdNotifier(Map<String, String> environment) {
+        this.enabled = environment.containsKey("NOTIFY_SOCKET");
+    }
+
+    /** Keeps extending the unit's start timeout until {@link #notifyReady} is called or the process exits. */
+    public void extendTimeoutUntilReady(ThreadFactory threads) {
+        if (enabled) {
+            threads.newThread(this::extendTimeout).start();
+        }
+    }
+
+    /** Reports that the startup is complete. A failure is only logged, because a container may have inherited the variable. */
+    public void notifyReady() {
+        ready.countDown();
+        if (enabled) {
+            send("--ready").ifPresent(failure -> LoggerFactory.getLogger(SystemdNotifier.class)
+                    .warn("Cannot notify systemd of the startup: {}. A unit with Type=notify will time out", failure));
+        }
+    }
+
+    private void extendTimeout() {
+        try {
+            do {
+                // Logging may not be configured yet. notifyReady reports a lasting failure.
+                var unused = send(EXTENSION);
+            } while (!ready.await(EXTENSION_INTERVAL_SECONDS, TimeUnit.SECONDS));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the reason for a failure. */
+    private static Optional<String> send(String message) {
+        try {
+            Process process =
+                    new ProcessBuilder("systemd-notify", message).inheritIO().start();
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroy();
+                return Optional.of("systemd-notify did not finish in " + TIMEOUT_SECONDS + " s");
+            }
+            int code = process.exitValue();
+            return code == 0 ? Optional.empty() : Optional.of("systemd-notify exited with " + code);
+        } catch (IOException failure) {
+            return Optional.of(String.valueOf(failure.getMessage()));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            return Optional.of("the thread was interrupted");
+        }
+    }
+}
