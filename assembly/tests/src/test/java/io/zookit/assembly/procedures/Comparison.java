@@ -56,7 +56,7 @@ final class Comparison {
         report.add("  " + step.description());
         step.action().applyTo(deployment);
         Set<String> outages = deployment.takeOutages();
-        Observation actual = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::healthy);
+        Observation actual = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::isFinal);
         report.add("    Zookit:    " + describe(actual, outages));
         assertNotEquals(Observation.VOTERS_DIFFER, actual.fault());
         boolean reached = step.goal().filter(goal -> goal.isReachedIn(actual)).isPresent();
@@ -64,7 +64,8 @@ final class Comparison {
         if (!outages.isEmpty()) {
             reference.after(index).ifPresent(expected -> compareOutages(outages, expected));
         }
-        boolean isAsGood = reached || matchesReference(step, actual, reference.after(index));
+        boolean isAsGood =
+                reached || lacksQuorum(step, actual) || matchesReference(step, actual, reference.after(index));
         if (step.goal().isEmpty()) {
             deployment.stepEnded(actual);
             return isAsGood;
@@ -72,6 +73,16 @@ final class Comparison {
         Observation result = actual.healthy() ? actual : followAdvice(index);
         deployment.stepEnded(result);
         return step.goal().get().isReachedIn(result) || (actual.healthy() && hasGoal(step, Goal.Kind.ATTEMPTED));
+    }
+
+    /** Returns whether too few of the old and of the new voters were started, so that ZooKeeper cannot serve either. */
+    private boolean lacksQuorum(Step step, Observation actual) {
+        Set<Integer> started = deployment.started();
+        return actual.serving().isEmpty()
+                && !Voter.isQuorum(started, deployment.previousVoters())
+                && step.goal()
+                        .filter(goal -> !Voter.isQuorum(started, Voter.of(goal.layout())))
+                        .isPresent();
     }
 
     private static boolean hasGoal(Step step, Goal.Kind kind) {

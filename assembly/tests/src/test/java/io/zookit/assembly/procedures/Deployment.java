@@ -310,7 +310,7 @@ final class Deployment implements AutoCloseable {
             for (int id : serving) {
                 int missing = countMissingWrites(id);
                 if (missing > 0) {
-                    return "server " + id + " lacks " + missing + " acknowledged writes";
+                    return missing + Observation.LACKS_WRITES + id;
                 }
             }
             return "";

@@ -14,6 +14,13 @@ import java.util.Set;
 record Observation(Set<Integer> leaders, Set<Integer> serving, Map<Integer, Voter> voters, String fault) {
     static final String VOTERS_DIFFER = "the members count different voters";
 
+    static final String LACKS_WRITES = " acknowledged writes are missing on server ";
+
+    /** Returns whether the result is known, because missing writes do not return. */
+    boolean isFinal() {
+        return healthy() || fault.contains(LACKS_WRITES);
+    }
+
     /** Returns whether there is one leader that accepts writes, and each serving member has all acknowledged data. */
     boolean healthy() {
         return fault.isEmpty();

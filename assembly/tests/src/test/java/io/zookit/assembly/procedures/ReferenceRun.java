@@ -34,8 +34,8 @@ final class ReferenceRun {
             }
             Step next = procedure.steps().get(results.size());
             next.action().applyTo(deployment);
-            Observation seen = deployment.observeUntil(RECOVERY_TIMEOUT, deployment.running(), Observation::healthy);
-            Observation result = seen.healthy() ? seen : deployment.observe(Set.of());
+            Observation seen = deployment.observeUntil(RECOVERY_TIMEOUT, deployment.running(), Observation::isFinal);
+            Observation result = seen.isFinal() ? seen : deployment.observe(Set.of());
             assertFalse(
                     results.isEmpty() && result.serving().isEmpty(),
                     () -> "ZooKeeper does not start\n" + deployment.logs());
