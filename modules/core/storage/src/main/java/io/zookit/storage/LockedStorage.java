@@ -1,5 +1,6 @@
 package io.zookit.storage;
 
+import java.util.Objects;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -118,10 +119,10 @@ final class LockedStorage implements ForwardingStorage {
         return engineFiles.stream().allMatch(EngineFiles::isOnSameVolume);
     }
 
-    /** Without the record, the engine would start empty. */
+    /** Without the record, the engine would start empty. If the data was only unmounted, the next mount hides the record. */
     private void recordLoss(String found) {
         loss = found;
-        if (isOnSameVolumes()) {
+        if (isOnSameVolumes() || Files.notExists(data)) {
             recordDamage(new CorruptStorageException(
                     found + ". A directory rescued-NUMBER in dataDir may have a current copy"));
         }
@@ -129,6 +130,8 @@ final class LockedStorage implements ForwardingStorage {
 
     /** Closing the engine would destroy what may be the only copy of the data. */
     private void rescue() {
+        // A recursive deletion may have removed the first record too.
+        recordLoss(Objects.requireNonNull(loss));
         Path parent = data.toAbsolutePath().resolveSibling("");
         try {
             Path copy = Files.isDirectory(parent)
@@ -179,7 +182,7 @@ final class LockedStorage implements ForwardingStorage {
         try {
             for (Path directory : List.of(log, data)) {
                 if (loss != null && Files.notExists(directory)) {
-                    Files.createDirectory(directory);
+                    Directories.create(directory);
                 }
             }
             Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");

@@ -77,6 +77,36 @@ class EngineFilesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestartWaitsForTheCopyAfterDataDirWasDeleted(boolean isCreatedAgain) throws IOException {
+        try (Storage storage = openAndWrite()) {
+            Files.delete(directory.resolve("log/db"));
+            assertThrows(StorageException.class, () -> storage.values().put("epoch", new byte[] {8}));
+            Directories.delete(directory);
+            if (isCreatedAgain) {
+                Files.createDirectory(directory);
+            }
+        }
+        try (Storage restarted = storage()) {
+            assertThrows(CorruptStorageException.class, restarted::open);
+        }
+
+        Path rescued = Directories.list(directory).stream()
+                .filter(entry -> entry.getFileName().toString().startsWith("rescued-"))
+                .findAny()
+                .orElseThrow();
+        for (String name : List.of("data", "log")) {
+            Directories.delete(directory.resolve(name));
+            Files.move(rescued.resolve(name), directory.resolve(name));
+        }
+        try (Storage restored = new LockedStorage(
+                copy, () -> copy, directory.resolve("data"), directory.resolve("log"), ServerClock.system())) {
+            restored.open();
+            records.assertIn(restored.log());
+        }
+    }
+
     @Test
     void anEngineMayReplaceItsOtherFiles() throws IOException {
         try (Storage storage = openAndWrite()) {
