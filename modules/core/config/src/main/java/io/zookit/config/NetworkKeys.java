@@ -226,7 +226,7 @@ final class NetworkKeys {
                     "limits.watchBytes",
                     number(-1, Long.MAX_VALUE, "bytes"),
                     -1,
-                    "The maximum memory for all watches. Further ones fail with QuotaExceeded (-125); -1"
+                    "The maximum memory for all watches. Further ones fail with APIError (-100); -1"
                             + " means what the data leaves of the memory pool, and 0 no limit."),
             prefixed(
                     "limits.watchBytesPerConnection",

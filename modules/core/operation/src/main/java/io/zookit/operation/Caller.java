@@ -26,6 +26,11 @@ public interface Caller {
      */
     default void eventDenied(WatchEventType type, String path, List<Acl> acl, AccessControl access) {}
 
+    /** Returns whether this is Zookit's client, which can decode every error code. */
+    default boolean isZookitClient() {
+        return false;
+    }
+
     /** Switches the client's later multiRead requests to the extended form. */
     default void useExtendedMultiRead() {}
 }

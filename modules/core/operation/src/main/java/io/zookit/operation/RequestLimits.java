@@ -77,7 +77,8 @@ public record RequestLimits(
                 () -> "watch memory limit reached: session 0x" + Long.toHexString(caller.sessionId()) + " uses "
                         + watches.bytes(caller) + " bytes, all sessions use " + watches.bytes()
                         + "; refused a watch on a path of " + path.length() + " characters");
-        return ErrorCode.QUOTA_EXCEEDED;
+        // Unlike a quota, this limit applies by default, so every client must be able to decode its error.
+        return caller.isZookitClient() ? ErrorCode.QUOTA_EXCEEDED : CapacityError.DEFAULT;
     }
 
     /**

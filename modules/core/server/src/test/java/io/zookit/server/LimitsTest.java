@@ -179,10 +179,11 @@ class LimitsTest {
                 client.create(first, "", 0);
                 client.create(second, "", 0);
                 assertEquals(0, client.getData(first, true).error());
-                assertEquals(EXCEEDED, client.getData(second, true).error());
-                assertEquals(EXCEEDED, client.exists(second + "/absent", true).error());
-                assertEquals(EXCEEDED, children(client, second).error());
-                assertEquals(EXCEEDED, addWatch(client, second).error());
+                int refused = ErrorCode.API_ERROR.code();
+assertEquals(refused, client.getData(second, true).error());
+                assertEquals(refused, client.exists(second + "/absent", true).error());
+                assertEquals(refused, children(client, second).error());
+                assertEquals(refused, addWatch(client, second).error());
                 assertEquals(0, client.getData(first, true).error(), "the watch exists already");
                 assertEquals(0, client.getData(second, false).error());
                 client.setData(first, "x", -1);

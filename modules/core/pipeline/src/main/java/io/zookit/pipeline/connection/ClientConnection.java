@@ -326,7 +326,7 @@ public final class ClientConnection implements Caller, CommandClient {
         }
     }
 
-    /** Returns whether the connect request came from Zookit's client. */
+    @Override
     public boolean isZookitClient() {
         return handshake != null && (handshake.protocolVersion() & ChangesRequest.ABILITY) != 0;
     }
