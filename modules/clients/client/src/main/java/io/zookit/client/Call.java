@@ -1,5 +1,6 @@
 package io.zookit.client;
 
+import java.util.function.Function;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
@@ -40,9 +41,9 @@ final class Call<T> {
     /**
      * The removal of one watcher from a path; other watchers remain.
      *
-     * @param removal the request that removes the server's watch if no other watcher needs it
+     * @param removal creates the request that removes the server's watches of a type
      */
-    record WatcherRemoval(WatchType type, String path, Consumer<WatchEvent> watcher, Call<?> removal) {}
+    record WatcherRemoval(WatchType type, String path, Consumer<WatchEvent> watcher, Function<WatchType, Call<?>> removal) {}
 
     final OpCode operation;
     /** The operation code on the wire. */

@@ -146,7 +146,8 @@ final class RequestDispatcher {
         if (call.watcherRemoval == null) {
             watchers.answered(call, code);
         } else if (WatcherDispatcher.isSet(call, code)) {
-            removeWatch(call.watcherRemoval, now);
+            boolean wasRecursive = call.watching != null && call.watching.kind() == Watches.Kind.PERSISTENT_RECURSIVE;
+removeWatch(call.watcherRemoval, wasRecursive, now);
         }
         callbacks.complete(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
@@ -172,17 +173,23 @@ final class RequestDispatcher {
     /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(Call.WatcherRemoval watcherRemoval, long now) {
         calls.undo(watcherRemoval);
+        boolean wasRecursive = watchers.hasWatchers(WatchType.PERSISTENT_RECURSIVE, watcherRemoval.path());
         if (watchers.remove(watcherRemoval)) {
-            removeWatch(watcherRemoval, now);
+            removeWatch(watcherRemoval, wasRecursive, now);
         }
     }
 
-    private void removeWatch(Call.WatcherRemoval watcherRemoval, long now) {
-        boolean needed = watchers.hasWatchers(watcherRemoval.type(), watcherRemoval.path())
-                || calls.isWatching(watcherRemoval.type(), watcherRemoval.path());
-        if (open && removesWatches && !needed) {
-            submit(watcherRemoval.removal(), now);
+    /** An unused recursive watch would keep sending the events of a whole subtree, so it does not wait for the path's other watchers. */
+    private void removeWatch(Call.WatcherRemoval watcherRemoval, boolean wasRecursive, long now) {
+        String path = watcherRemoval.path();
+        WatchType type = wasRecursive && isWatched(watcherRemoval.type(), path) ? WatchType.PERSISTENT_RECURSIVE : watcherRemoval.type();
+        if (open && removesWatches && !isWatched(type, path)) {
+            submit(watcherRemoval.removal().apply(type), now);
         }
+    }
+
+    private boolean isWatched(WatchType type, String path) {
+        return watchers.hasWatchers(type, path) || calls.isWatching(type, path);
     }
 
     /**

@@ -22,7 +22,7 @@ class WatcherEndTest extends SessionWithoutSocket {
         session.out().clear();
         Call<Integer> removal = call(OpCode.REMOVE_WATCHES, "/app/a");
         removal.forThisConnection = true;
-        session.unwatch(new Call.WatcherRemoval(WatchType.ANY, "/app/a", watcher, removal), 0);
+        session.unwatch(new Call.WatcherRemoval(WatchType.ANY, "/app/a", watcher, type -> removal), 0);
     }
 
     private void watch(Consumer<WatchEvent> watcher) {

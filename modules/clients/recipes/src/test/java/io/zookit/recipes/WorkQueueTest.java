@@ -1,5 +1,6 @@
 package io.zookit.recipes;
 
+import io.zookit.client.WatchType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -165,6 +166,22 @@ class WorkQueueTest {
             assertEquals(1, takeAfter(other, () -> queue.put(new byte[] {1})));
             assertEquals(0, takeAfter(other, held::close));
         }
+    }
+
+    @Test
+    void aTakeLeavesNoRecursiveWatchBesideAnotherWatcher() throws Exception {
+        WorkQueue queue = new WorkQueue(client, "/queue");
+        queue.put(new byte[] {0});
+        WorkQueue.Item held = queue.take();
+        Client.await(client.get("/queue", event -> {}));
+        assertEquals(0, takeAfter(queue, () -> {
+            Client.await(client.checkWatches("/queue", WatchType.PERSISTENT_RECURSIVE));
+            held.close();
+        }));
+        assertEquals(
+                ErrorCode.NO_WATCHER,
+                assertThrows(ClientException.class, () -> Client.await(client.checkWatches("/queue", WatchType.PERSISTENT_RECURSIVE))).code());
+        assertEquals("/queue", Client.await(client.checkWatches("/queue", WatchType.DATA)));
     }
 
     private static int takeAfter(WorkQueue queue, Runnable change) throws Exception {
