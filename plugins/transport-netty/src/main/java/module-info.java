@@ -8,6 +8,7 @@ module io.zookit.transport.netty {
     requires io.zookit.model;
     requires io.zookit.spi;
     requires io.zookit.tls;
+    requires io.zookit.wire;
     requires static org.jspecify;
     requires org.slf4j;
 

@@ -95,10 +95,14 @@ public final class ServerTls {
         return open(settings, clock, "ssl.");
     }
 
-    /** Like {@link #open(Settings, ServerClock)}, for a plugin that also declares {@link SharedStores#settings}. */
-    public static ServerTls openBesideQuorum(Settings settings, ServerClock clock) {
+    /**
+     * Like {@link #open(Settings, ServerClock)}, for a plugin that also declares {@link SharedStores#settings}.
+     *
+     * @param ownHosts the hosts in this server's line, if it has one
+     */
+    public static ServerTls openBesideQuorum(Settings settings, ServerClock clock, List<String> ownHosts) {
         return new ServerTls(
-                settings, clock, TlsKeys.PREFIX, InetAddress::getCanonicalHostName, SharedStores.read(settings));
+                settings, clock, TlsKeys.PREFIX, InetAddress::getCanonicalHostName, SharedStores.read(settings, ownHosts));
     }
 
     /**

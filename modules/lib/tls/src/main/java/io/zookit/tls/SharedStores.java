@@ -7,8 +7,6 @@ import io.zookit.tls.SelfCheck.NameCheck;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +21,6 @@ public final class SharedStores {
     private static final String CLIENT_AUTH = "ssl.quorum.clientAuth";
     private static final String NAMES = "ssl.quorum.hostnameVerification";
 
-    private static final String MEMBERS = "members";
-    private static final String SERVER_ID = "serverId";
-
     /** For a port with its own stores. */
     static final SharedStores NONE = new SharedStores(Set.of(Fault.INVALID), NameCheck.NONE);
 
@@ -39,15 +34,10 @@ public final class SharedStores {
 
     /** Returns the settings of quorum TLS that the client port reads. */
     public static List<Setting> settings() {
-        return Stream.concat(
-                        Stream.of(ENABLED, KEYS, AUTHORITIES, CLIENT_KEYS, CLIENT_AUTH, NAMES)
-                                .map(key -> Setting.standard(key, key)),
-                        Stream.of(
-                                Setting.standard(MEMBERS, "server.N"), Setting.standard(SERVER_ID, "config.serverId")))
-                .toList();
+        return Stream.of(ENABLED, KEYS, AUTHORITIES, CLIENT_KEYS, CLIENT_AUTH, NAMES).map(key -> Setting.standard(key, key)).toList();
     }
 
-    static SharedStores read(Settings settings) {
+    static SharedStores read(Settings settings, List<String> ownHosts) {
         Set<Fault> refused = EnumSet.of(Fault.INVALID, Fault.WRONG_NAME);
         if (!settings.flag(ENABLED) || !settings.text(KEYS).equals(settings.text(Direction.KEYS + ".location"))) {
             return NONE;
@@ -60,13 +50,7 @@ public final class SharedStores {
                 && !Direction.INCOMING.hasOwnStore(settings, TlsKeys.PREFIX)) {
             refused.add(Fault.UNTRUSTED);
         }
-        // The parser of server lines is not available to all plugins, and only the first host is needed.
-        Matcher host = Pattern.compile(
-                        "server\\." + Pattern.quote(settings.text(SERVER_ID).orElse("")) + "=(\\[[^]]+]|[^:]+)")
-                .matcher(settings.text(MEMBERS).orElse(""));
-        return new SharedStores(
-                refused,
-                settings.flag(NAMES) && host.find() ? NameCheck.anyOf(List.of(host.group(1))) : NameCheck.NONE);
+        return new SharedStores(refused, settings.flag(NAMES) && !ownHosts.isEmpty() ? NameCheck.anyOf(ownHosts) : NameCheck.NONE);
     }
 
     Set<Fault> refused() {

@@ -63,8 +63,6 @@ class RenewalTest {
         given.put("ssl.trustStore.location", directory.toString());
         quorum = PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), Map.copyOf(given)), clock);
         quorum.check(HOST);
-        given.put("members", "server.1=zk1:2888:3888");
-        given.put("serverId", "1");
         given.put("sslQuorum", "true");
         given.put("ssl.quorum.keyStore.location", directory.toString());
         given.put("ssl.quorum.trustStore.location", directory.toString());
@@ -72,11 +70,10 @@ class RenewalTest {
                 PluginUnderTest.settings(
                         Stream.concat(ServerTls.settings("ssl.").stream(), SharedStores.settings().stream())
                                 .toList(),
-                        given),
-                clock);
-    }
+                        given), clock, HOST);
+}
 
-    /** A failure is reported at the second check. */
+/** A failure is reported at the second check. */
     private void refresh() {
         for (int i = 0; i < 2; i++) {
             quorum.refresh(HOST);

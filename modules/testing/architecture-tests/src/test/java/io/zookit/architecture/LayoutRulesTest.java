@@ -288,7 +288,7 @@ class LayoutRulesTest {
                                 "io.zookit.sasl"),
                 "storage-mapdb", Set.of("io.zookit.disk", "io.zookit.wire"),
                 "storage-files", Set.of("io.zookit.disk", "io.zookit.snapshot"),
-                "transport-netty", Set.of("io.zookit.tls"),
+                "transport-netty", Set.of("io.zookit.tls", "io.zookit.wire"),
                 "auth-sasl", Set.of("io.zookit.sasl"),
                 "metrics-prometheus", Set.of("io.zookit.http"),
                 "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),

@@ -1,5 +1,7 @@
 package io.zookit.transport.netty;
 
+import io.zookit.wire.ServerLine;
+import io.zookit.wire.MembershipText;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
@@ -71,7 +73,7 @@ record NettySettings(
             Setting.standard("certReload", "client.certReload"),
             Setting.standard("outstandingHandshakeLimit", "netty.server.outstandingHandshake.limit"),
             Setting.standard(OpenSslEngines.SETTING, OpenSslEngines.SETTING),
-            Setting.standard(FIRST_BYTE, FIRST_BYTE));
+            Setting.standard(FIRST_BYTE, FIRST_BYTE), Setting.standard("members", "server.N"), Setting.standard("serverId", "config.serverId"));
 
     static final List<Setting> DECLARED = Stream.of(OWN, ServerTls.settings("ssl."), SharedStores.settings())
             .flatMap(List::stream)
@@ -85,6 +87,19 @@ record NettySettings(
         ON,
         /** Uses the JDK selector. */
         OFF
+    }
+
+    /** Returns the hosts in this server's line, or none without quorum TLS. */
+    static List<String> ownHosts(Settings settings) {
+        if (!settings.flag("sslQuorum")) {
+return List.of();
+}
+String id = settings.text("serverId").orElse("");
+        return MembershipText.parse(settings.text("members").orElse("")).servers().values().stream()
+                .filter(server -> Long.toString(server.id()).equals(id))
+                .flatMap(server -> server.addresses().stream())
+                .map(ServerLine.Address::host)
+                .toList();
     }
 
     static NettySettings read(Settings settings, MemoryBudget memory) {
