@@ -11,6 +11,7 @@ for directory in /conf /data /datalog /logs /bitnami/zookeeper /opt/bitnami/zook
   install --directory --owner=1000 --group=0 --mode=0775 "$directory"
 done
 # The entry points read the plugin settings there, and may run as any user. Other private files, such as keys, are only for the server.
+find /opt/zookit/conf -maxdepth 0 ! -perm -o=x -exec chmod -R o= {} +
 chmod a+rx /opt/zookit/conf
 find /opt/zookit/conf -maxdepth 1 \( -name 'zoo*.cfg' -o -name java.env -o -name zookeeper-env.sh -o -name logback.xml \) -exec chmod a+r {} +
 find /opt/zookit/conf ! -perm -o=r -exec chown 1000:0 {} + -exec chmod ug=rX {} +
