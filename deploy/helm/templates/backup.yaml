@@ -48,6 +48,8 @@ spec:
         rules:
           - action: FailJob
             onExitCodes: {containerName: store, operator: In, values: [65]}
+            # The schema of early releases of Kubernetes 1.27 requires this field.
+            onPodConditions: []
       activeDeadlineSeconds: {{ default 3600 $backup.timeoutSeconds | int }}
       template:
         {{- include "zookit.jobPod" (list . "backup") | nindent 8 }}

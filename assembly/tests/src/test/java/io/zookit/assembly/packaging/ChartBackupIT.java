@@ -144,6 +144,7 @@ class ChartBackupIT {
         Object job = Documents.at(chart.resource("CronJob", "-zk-backup"), "spec", "jobTemplate", "spec");
         Object rule = Documents.at(job, "podFailurePolicy", "rules", 0);
         assertEquals("FailJob", Documents.text(rule, "action"));
+        assertEquals(List.of(), Documents.at(rule, "onPodConditions"));
         assertEquals(DATA_LOST, Documents.at(rule, "onExitCodes", "values", 0));
         assertEquals(
                 Documents.text(job, "template", "spec", "containers", 0, "name"),
