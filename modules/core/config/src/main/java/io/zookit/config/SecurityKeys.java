@@ -80,7 +80,7 @@ final class SecurityKeys {
                     text("schemes, separated by commas"),
                     "",
                     "The schemes that satisfy enforce.auth.enabled. Other clients get"
-                            + " SessionClosedRequireAuthScheme (-124) and are disconnected."),
+                            + " SessionClosedRequireSaslAuth (-124) and are disconnected."),
             file(
                     "enforce.auth.exemptSuperuser",
                     STRICT_SWITCH,

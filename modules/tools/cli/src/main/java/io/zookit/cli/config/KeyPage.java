@@ -157,21 +157,14 @@ final class KeyPage {
 
                 A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected.
 
-                A plugin that uses a key above also has a setting that overrides the key for that plugin. Its name is the key, as in
-                `storage.mapdb.forceSync`, with `ssl.quorum.` and `metricsProvider.ssl.` shortened to `ssl.`. The exceptions are listed as *Other names*.
+                Plugins also use the keys above. Settings that only override such a key for one plugin, like `storage.mapdb.forceSync`, are not listed.
                 """);
         for (DeclaredSettings plugin : plugins) {
             List<Setting> own = plugin.settings().stream()
                     .filter(setting -> !isStandard(setting))
                     .toList();
-            List<String> renamed = plugin.settings().stream()
-                    .filter(setting -> isStandard(setting) && !isNamedLikeItsKey(setting))
-                    .map(setting -> code(setting.name()) + " (" + codes(setting.aliases()) + ")")
-                    .toList();
-            if (!own.isEmpty() || !renamed.isEmpty()) {
-                page.append("\n### " + plugin.kind().word() + " " + plugin.id() + "\n");
-            }
             if (!own.isEmpty()) {
+                page.append("\n### " + plugin.kind().word() + " " + plugin.id() + "\n");
                 addHead("Setting");
             }
             for (Setting setting : own) {
@@ -182,10 +175,7 @@ final class KeyPage {
                         code(Objects.requireNonNullElse(setting.defaultValue(), "")),
                         once(name, setting.description()) + also);
             }
-            if (!renamed.isEmpty()) {
-                page.append("\nOther names: " + String.join(", ", renamed) + ".\n");
             }
-        }
         List<String> without = plugins.stream()
                 .filter(plugin -> plugin.settings().isEmpty())
                 .map(plugin -> plugin.kind().word() + " " + plugin.id())
@@ -201,12 +191,6 @@ final class KeyPage {
         return setting.aliases().stream()
                 .flatMap(alias -> KeyCatalogue.find(alias).stream())
                 .anyMatch(key -> key.meaning().equals(setting.description()));
-    }
-
-    private static boolean isNamedLikeItsKey(Setting setting) {
-        return setting.aliases().stream()
-                .allMatch(key -> key.replaceFirst("^(ssl\\.quorum|metricsProvider\\.ssl)\\.", "ssl.")
-                        .equals(setting.name()));
     }
 
     private void addHead(String firstColumn) {

@@ -83,7 +83,7 @@ class KeyPageTest {
     }
 
     @Test
-    void aStandardSettingIsListedOnlyIfItsNameDiffersFromItsKey() {
-        assertRow("Other names: `growth` (`preAllocSize`).");
+    void aStandardSettingIsListedOnlyUnderItsKey() {
+ assertTrue(PAGE.contains("| `preAllocSize` |") && !PAGE.contains("growth`"));
     }
 }

@@ -118,7 +118,7 @@ class ShadowReportTest {
         assertTrue(notes.contains("admin.enableServer=false") && notes.contains("multiRead.maxOps=1000"), notes);
         String inPlace = MigrationNotes.of(Config.parse("zoo.cfg", MEMBERS + "plugin.storage=files", Map.of()))
                 .toString();
-        assertTrue(inPlace.contains("heartbeatTimeout") && inPlace.contains("value.durablePosition"), inPlace);
+        assertTrue(inPlace.contains("heartbeatTimeout") && inPlace.contains("salvage --restored"), inPlace);
     }
 
     @Test
