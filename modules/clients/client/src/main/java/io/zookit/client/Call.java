@@ -1,12 +1,12 @@
 package io.zookit.client;
 
-import java.util.function.Function;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ZnodePath;
 import io.zookit.wire.JuteReader;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,8 @@ final class Call<T> {
      *
      * @param removal creates the request that removes the server's watches of a type
      */
-    record WatcherRemoval(WatchType type, String path, Consumer<WatchEvent> watcher, Function<WatchType, Call<?>> removal) {}
+    record WatcherRemoval(
+            WatchType type, String path, Consumer<WatchEvent> watcher, Function<WatchType, Call<?>> removal) {}
 
     final OpCode operation;
     /** The operation code on the wire. */

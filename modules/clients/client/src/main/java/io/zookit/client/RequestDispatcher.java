@@ -147,7 +147,7 @@ final class RequestDispatcher {
             watchers.answered(call, code);
         } else if (WatcherDispatcher.isSet(call, code)) {
             boolean wasRecursive = call.watching != null && call.watching.kind() == Watches.Kind.PERSISTENT_RECURSIVE;
-removeWatch(call.watcherRemoval, wasRecursive, now);
+            removeWatch(call.watcherRemoval, wasRecursive, now);
         }
         callbacks.complete(code == ErrorCode.OK ? read(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
@@ -182,7 +182,9 @@ removeWatch(call.watcherRemoval, wasRecursive, now);
     /** An unused recursive watch would keep sending the events of a whole subtree, so it does not wait for the path's other watchers. */
     private void removeWatch(Call.WatcherRemoval watcherRemoval, boolean wasRecursive, long now) {
         String path = watcherRemoval.path();
-        WatchType type = wasRecursive && isWatched(watcherRemoval.type(), path) ? WatchType.PERSISTENT_RECURSIVE : watcherRemoval.type();
+        WatchType type = wasRecursive && isWatched(watcherRemoval.type(), path)
+                ? WatchType.PERSISTENT_RECURSIVE
+                : watcherRemoval.type();
         if (open && removesWatches && !isWatched(type, path)) {
             submit(watcherRemoval.removal().apply(type), now);
         }

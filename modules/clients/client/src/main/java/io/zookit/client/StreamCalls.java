@@ -76,8 +76,12 @@ final class StreamCalls implements StreamRequests {
     /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(String path, WatchType type, Consumer<WatchEvent> watcher) {
         String name = servers.toServer(path);
-        Call.WatcherRemoval watcherRemoval = new Call.WatcherRemoval(type, name, watcher,
- unused -> call(OpCode.REMOVE_WATCHES, path, RequestEncoder.pathAndInt(name, unused.code()), response -> path));
+        Call.WatcherRemoval watcherRemoval = new Call.WatcherRemoval(
+                type,
+                name,
+                watcher,
+                unused -> call(
+                        OpCode.REMOVE_WATCHES, path, RequestEncoder.pathAndInt(name, unused.code()), response -> path));
         threads.execute((session, now) -> session.unwatch(watcherRemoval, now));
     }
 

@@ -1,6 +1,5 @@
 package io.zookit.recipes;
 
-import io.zookit.client.WatchType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +9,7 @@ import io.zookit.client.BlockingClient;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
+import io.zookit.client.WatchType;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.Acl;
 import io.zookit.model.CreateMode;
@@ -180,7 +180,10 @@ class WorkQueueTest {
         }));
         assertEquals(
                 ErrorCode.NO_WATCHER,
-                assertThrows(ClientException.class, () -> Client.await(client.checkWatches("/queue", WatchType.PERSISTENT_RECURSIVE))).code());
+                assertThrows(
+                                ClientException.class,
+                                () -> Client.await(client.checkWatches("/queue", WatchType.PERSISTENT_RECURSIVE)))
+                        .code());
         assertEquals("/queue", Client.await(client.checkWatches("/queue", WatchType.DATA)));
     }
 

@@ -180,7 +180,7 @@ class LimitsTest {
                 client.create(second, "", 0);
                 assertEquals(0, client.getData(first, true).error());
                 int refused = ErrorCode.API_ERROR.code();
-assertEquals(refused, client.getData(second, true).error());
+                assertEquals(refused, client.getData(second, true).error());
                 assertEquals(refused, client.exists(second + "/absent", true).error());
                 assertEquals(refused, children(client, second).error());
                 assertEquals(refused, addWatch(client, second).error());

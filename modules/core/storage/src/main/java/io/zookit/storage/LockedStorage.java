@@ -1,6 +1,5 @@
 package io.zookit.storage;
 
-import java.util.Objects;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -19,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -18,16 +18,22 @@ import javax.security.auth.x500.X500Principal;
  * The certificate revocation lists (CRLs) beside a trust store, such as {@code ca.crl} for {@code ca.crt}. The file is as trusted as the store, so
  * its entries apply whatever the age or signature of their list.
  *
- * @param isUnreadable whether the file has been unusable since startup. Any certificate may then be revoked, so all are rejected
+ * @param rejectionOfAll why all certificates are rejected, if any of them may be revoked
  */
-record RevocationFile(List<X509CRL> lists, boolean isUnreadable) {
-    static final RevocationFile NONE = new RevocationFile(List.of(), false);
-    static final RevocationFile UNREADABLE = new RevocationFile(List.of(), true);
+record RevocationFile(List<X509CRL> lists, Optional<String> rejectionOfAll) {
+    static final RevocationFile NONE = new RevocationFile(List.of(), Optional.empty());
 
     private static final String DISTRIBUTION_POINTS = "2.5.29.31";
 
     static Path beside(StoreContent authorities) {
         return StoreContent.beside(authorities.file(), ".crl");
+    }
+
+    static RevocationFile unreadable(StoreContent authorities) {
+        return new RevocationFile(
+                List.of(),
+                Optional.of("all certificates are rejected, because " + beside(authorities)
+                        + " is unreadable. Copy it from the CA or another member, readable for the server's user."));
     }
 
     /** Reads PEM or DER. Returns {@link #NONE} if there is no file. */
@@ -46,7 +52,7 @@ record RevocationFile(List<X509CRL> lists, boolean isUnreadable) {
             if (lists.isEmpty()) {
                 throw new CRLException("it is empty");
             }
-            return new RevocationFile(lists, false);
+            return new RevocationFile(lists, Optional.empty());
         } catch (GeneralSecurityException | IllegalArgumentException corrupt) {
             throw settings.wrongLocation(
                     file + " is not a certificate revocation list (" + corrupt.getMessage() + "). Replace the file.",
@@ -60,13 +66,6 @@ record RevocationFile(List<X509CRL> lists, boolean isUnreadable) {
                 .filter(each -> lists.stream().anyMatch(list -> list.isRevoked(each)))
                 .findFirst()
                 .map(each -> CertificatePath.name(each) + " was revoked");
-    }
-
-    Optional<String> rejectionOfAll() {
-        return isUnreadable
-                ? Optional.of(
-                        "all certificates are rejected until the .crl file beside the trust store is readable or removed")
-                : Optional.empty();
     }
 
     void check(X509Certificate[] chain) throws RejectedCertificateException {

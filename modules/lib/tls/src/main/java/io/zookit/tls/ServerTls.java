@@ -102,7 +102,11 @@ public final class ServerTls {
      */
     public static ServerTls openBesideQuorum(Settings settings, ServerClock clock, List<String> ownHosts) {
         return new ServerTls(
-                settings, clock, TlsKeys.PREFIX, InetAddress::getCanonicalHostName, SharedStores.read(settings, ownHosts));
+                settings,
+                clock,
+                TlsKeys.PREFIX,
+                InetAddress::getCanonicalHostName,
+                SharedStores.read(settings, ownHosts));
     }
 
     /**
@@ -266,7 +270,7 @@ public final class ServerTls {
         }
         ServerContext.FromFiles files = certificates.incoming().loaded();
         RevocationFile lists = files.source().lists();
-        if (lists.isUnreadable() || !certificates.revocation().needsLists() || hasDownloadedList) {
+        if (lists.rejectionOfAll().isPresent() || !certificates.revocation().needsLists() || hasDownloadedList) {
             return lists.rejectionOfAll();
         }
         Instant now = health().now();

@@ -34,7 +34,9 @@ public final class SharedStores {
 
     /** Returns the settings of quorum TLS that the client port reads. */
     public static List<Setting> settings() {
-        return Stream.of(ENABLED, KEYS, AUTHORITIES, CLIENT_KEYS, CLIENT_AUTH, NAMES).map(key -> Setting.standard(key, key)).toList();
+        return Stream.of(ENABLED, KEYS, AUTHORITIES, CLIENT_KEYS, CLIENT_AUTH, NAMES)
+                .map(key -> Setting.standard(key, key))
+                .toList();
     }
 
     static SharedStores read(Settings settings, List<String> ownHosts) {
@@ -50,7 +52,8 @@ public final class SharedStores {
                 && !Direction.INCOMING.hasOwnStore(settings, TlsKeys.PREFIX)) {
             refused.add(Fault.UNTRUSTED);
         }
-        return new SharedStores(refused, settings.flag(NAMES) && !ownHosts.isEmpty() ? NameCheck.anyOf(ownHosts) : NameCheck.NONE);
+        return new SharedStores(
+                refused, settings.flag(NAMES) && !ownHosts.isEmpty() ? NameCheck.anyOf(ownHosts) : NameCheck.NONE);
     }
 
     Set<Fault> refused() {

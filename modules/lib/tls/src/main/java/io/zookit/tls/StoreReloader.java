@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Loads the stores of a port, and decides which changes take effect. An unusable certificate delays neither a new CA nor a revocation.
@@ -50,13 +51,27 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
         try {
             StoreContent own = StoreContent.ofKeys(keys);
             Optional<StoreContent> trusted = read(direction.authorities(settings, prefix));
-            return build(new Contents(
-                    own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.UNREADABLE, failures)));
+            int earlierFailures = failures.size();
+            ServerContext context = build(new Contents(
+                    own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.NONE, failures)));
+            return failures.size() > earlierFailures && reliesOnRevocationFile(context.loaded())
+                    ? build(new Contents(own, trusted, RevocationFile.unreadable(trusted.orElseThrow())))
+                    : context;
         } catch (StoreException unusable) {
             SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
             refusal.initCause(unusable);
             throw refusal;
         }
+    }
+
+    /** Without {@code ssl.crl} or a CA of zkSetup.sh, the file may belong to another program, and ZooKeeper would ignore it. */
+    private boolean reliesOnRevocationFile(ServerContext.FromFiles files) {
+        return revocation.lists()
+                || Stream.concat(
+                                files.trusted().stream(),
+                                files.chains().stream().flatMap(List::stream))
+                        .anyMatch(
+                                each -> each.getSubjectX500Principal().getName().contains("CN=zookit-ca-"));
     }
 
     /**

@@ -70,10 +70,12 @@ class RenewalTest {
                 PluginUnderTest.settings(
                         Stream.concat(ServerTls.settings("ssl.").stream(), SharedStores.settings().stream())
                                 .toList(),
-                        given), clock, HOST);
-}
+                        given),
+                clock,
+                HOST);
+    }
 
-/** A failure is reported at the second check. */
+    /** A failure is reported at the second check. */
     private void refresh() {
         for (int i = 0; i < 2; i++) {
             quorum.refresh(HOST);
@@ -273,9 +275,21 @@ class RenewalTest {
     }
 
     @Test
-    void aListThatIsUnreadableAtStartupRejectsAllUntilItIsRemoved() throws Exception {
+    void aListThatIsUnreadableAtStartupRejectsAllOnlyIfTheServerReliesOnIt() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
         write("ca.crl", "text");
+        start(Map.of());
+        assertFalse(clients.rejectsAllClients() || quorum.isRejected());
+        assertContains(
+                "ca.crl is not a certificate revocation list", clients.health().reloadFailure());
+        assertEquals(Optional.empty(), connect(app));
+
+        start(Map.of("ssl.crl", "true"));
+        assertContains(
+                directory.resolve("ca.crl") + " is unreadable", clients.health().rejection());
+        assertTrue(connect(app).isPresent());
+
+        trust(root, ca("zookit-ca-1", 900).buildSelfSigned());
         start(Map.of());
         refresh();
         assertTrue(clients.rejectsAllClients() && quorum.isRejected());

@@ -1,12 +1,12 @@
 package io.zookit.transport.netty;
 
-import io.zookit.wire.ServerLine;
-import io.zookit.wire.MembershipText;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.tls.ServerTls;
 import io.zookit.tls.SharedStores;
+import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -73,7 +73,9 @@ record NettySettings(
             Setting.standard("certReload", "client.certReload"),
             Setting.standard("outstandingHandshakeLimit", "netty.server.outstandingHandshake.limit"),
             Setting.standard(OpenSslEngines.SETTING, OpenSslEngines.SETTING),
-            Setting.standard(FIRST_BYTE, FIRST_BYTE), Setting.standard("members", "server.N"), Setting.standard("serverId", "config.serverId"));
+            Setting.standard(FIRST_BYTE, FIRST_BYTE),
+            Setting.standard("members", "server.N"),
+            Setting.standard("serverId", "config.serverId"));
 
     static final List<Setting> DECLARED = Stream.of(OWN, ServerTls.settings("ssl."), SharedStores.settings())
             .flatMap(List::stream)
@@ -92,9 +94,9 @@ record NettySettings(
     /** Returns the hosts in this server's line, or none without quorum TLS. */
     static List<String> ownHosts(Settings settings) {
         if (!settings.flag("sslQuorum")) {
-return List.of();
-}
-String id = settings.text("serverId").orElse("");
+            return List.of();
+        }
+        String id = settings.text("serverId").orElse("");
         return MembershipText.parse(settings.text("members").orElse("")).servers().values().stream()
                 .filter(server -> Long.toString(server.id()).equals(id))
                 .flatMap(server -> server.addresses().stream())

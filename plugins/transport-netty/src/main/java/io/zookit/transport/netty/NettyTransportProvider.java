@@ -38,7 +38,8 @@ public final class NettyTransportProvider implements TransportProvider {
                 context.threads("transport"),
                 context.threads("tls-outbound"),
                 () -> new Encryption(
-                        ServerTls.openBesideQuorum(context.settings(), context.clock(), NettySettings.ownHosts(context.settings())),
+                        ServerTls.openBesideQuorum(
+                                context.settings(), context.clock(), NettySettings.ownHosts(context.settings())),
                         OpenSslEngines.isSelected(context.settings()),
                         settings.firstByteMillis(),
                         settings.handshakesMax(),

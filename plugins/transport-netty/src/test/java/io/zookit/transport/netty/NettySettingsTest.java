@@ -102,8 +102,10 @@ class NettySettingsTest {
 
     @Test
     void everyAddressOfTheOwnLineIsAHostForItsCertificate() {
-        Map<String, String> given = Map.of("members", "server.11=other:1:2\nserver.1=a:1:2|b:1:2;2181", "serverId", "1", "sslQuorum", "true");
-        assertEquals(List.of("a", "b"), NettySettings.ownHosts(PluginUnderTest.settings(NettySettings.DECLARED, given)));
+        Map<String, String> given = Map.of(
+                "members", "server.11=other:1:2\nserver.1=a:1:2|b:1:2;2181", "serverId", "1", "sslQuorum", "true");
+        assertEquals(
+                List.of("a", "b"), NettySettings.ownHosts(PluginUnderTest.settings(NettySettings.DECLARED, given)));
         assertEquals(List.of(), NettySettings.ownHosts(PluginUnderTest.settings(NettySettings.DECLARED, Map.of())));
     }
 }

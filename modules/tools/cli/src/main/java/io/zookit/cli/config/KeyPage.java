@@ -175,7 +175,7 @@ final class KeyPage {
                         code(Objects.requireNonNullElse(setting.defaultValue(), "")),
                         once(name, setting.description()) + also);
             }
-            }
+        }
         List<String> without = plugins.stream()
                 .filter(plugin -> plugin.settings().isEmpty())
                 .map(plugin -> plugin.kind().word() + " " + plugin.id())

@@ -84,6 +84,6 @@ class KeyPageTest {
 
     @Test
     void aStandardSettingIsListedOnlyUnderItsKey() {
- assertTrue(PAGE.contains("| `preAllocSize` |") && !PAGE.contains("growth`"));
+        assertTrue(PAGE.contains("| `preAllocSize` |") && !PAGE.contains("growth`"));
     }
 }
