@@ -17,6 +17,16 @@ public final class SystemdNotifier {
     private static final int EXTENSION_INTERVAL_SECONDS = 10;
     private static final String EXTENSION = "EXTEND_TIMEOUT_USEC=" + TimeUnit.MINUTES.toMicros(5);
 
+    /**
+     * systemd drops a message whose sender has exited. {@code systemd-notify} waits for the delivery only since version 246, which added
+     * {@code --no-block}. With an older one, this script repeats the message from a process that stays alive. systemd ignores the lines
+     * that {@code logger} puts around the tag.
+     */
+    private static final String REPEAT_BEFORE_246 = """
+            systemd-notify --no-block --version > /dev/null 2>&1 ||
+              { echo .; sleep 30; } | logger --udp --socket "$NOTIFY_SOCKET" --tag "\n$1\n"
+            """;
+
     private final boolean enabled;
     private final CountDownLatch ready = new CountDownLatch(1);
 
@@ -36,7 +46,7 @@ public final class SystemdNotifier {
     public void notifyReady() {
         ready.countDown();
         if (enabled) {
-            send("--ready").ifPresent(failure -> LoggerFactory.getLogger(SystemdNotifier.class)
+            send("--ready", "READY=1").ifPresent(failure -> LoggerFactory.getLogger(SystemdNotifier.class)
                     .warn("Cannot notify systemd of the startup: {}. A unit with Type=notify will time out", failure));
         }
     }
@@ -45,24 +55,29 @@ public final class SystemdNotifier {
         try {
             do {
                 // Logging may not be configured yet. notifyReady reports a lasting failure.
-                var unused = send(EXTENSION);
+                var unused = send(EXTENSION, EXTENSION);
             } while (!ready.await(EXTENSION_INTERVAL_SECONDS, TimeUnit.SECONDS));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns the reason for a failure. */
-    private static Optional<String> send(String message) {
+    /** Sends a message, for which {@code systemd-notify} takes the given argument. Returns the reason for a failure. */
+    private static Optional<String> send(String argument, String message) {
         try {
             Process process =
-                    new ProcessBuilder("systemd-notify", message).inheritIO().start();
+                    new ProcessBuilder("systemd-notify", argument).inheritIO().start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroy();
                 return Optional.of("systemd-notify did not finish in " + TIMEOUT_SECONDS + " s");
             }
-            int code = process.exitValue();
-            return code == 0 ? Optional.empty() : Optional.of("systemd-notify exited with " + code);
+            if (process.exitValue() != 0) {
+                return Optional.of("systemd-notify exited with " + process.exitValue());
+            }
+            new ProcessBuilder("sh", "-c", REPEAT_BEFORE_246, "sh", message)
+                    .inheritIO()
+                    .start();
+            return Optional.empty();
         } catch (IOException failure) {
             return Optional.of(String.valueOf(failure.getMessage()));
         } catch (InterruptedException interrupted) {
