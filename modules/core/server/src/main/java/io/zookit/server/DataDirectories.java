@@ -17,7 +17,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,7 +53,7 @@ final class DataDirectories {
      * @throws DataDirectoryException if one cannot be used
      */
     static void validate(Config config, DirectoryInventory inventory) {
-        for (Path directory : List.of(config.dataDir(), config.dataLogDir())) {
+        for (Path directory : Directories.of(config)) {
             if (!Files.isDirectory(directory) && config.dataDirAutocreate()) {
                 validateCreatable(directory);
             } else {
@@ -83,7 +82,7 @@ final class DataDirectories {
         }
         if (!config.dataDirAutocreate()
                 && keepsFiles(config)
-                && !holdsFolders(config, directory)
+                && !holdsFolders(config, inventory, directory)
                 && (StorageOwnership.isStandard(StorageSelection.name(config))
                         || !Files.exists(directory.resolve(StorageOwnership.FILE)))) {
             throw new DataDirectoryException(directory.toAbsolutePath()
@@ -127,25 +126,21 @@ final class DataDirectories {
      * Returns whether a directory has a subdirectory for any storage plugin. The selected plugin may change between
      * starts.
      */
-    private static boolean holdsFolders(Config config, Path directory) {
+    private static boolean holdsFolders(Config config, DirectoryInventory inventory, Path directory) {
         // The server's own marker must not let a standalone server start empty.
         boolean isMarked = config.mode() == Mode.STANDALONE
                 && RollbackMarker.find(directory.resolve(StoredData.APACHE_FOLDER))
                         .isPresent()
                 && Files.notExists(MapdbLayout.inside(directory))
                 && !StorageSelection.name(config).equals(StoredData.FILES);
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.filter(Files::isDirectory)
-                    .filter(entry -> !(isMarked && entry.endsWith(StoredData.APACHE_FOLDER)))
-                    .map(entry -> String.valueOf(entry.getFileName()))
-                    .anyMatch(name -> !name.startsWith(".")
-                            && !NO_STORAGE.contains(name)
-                            && !name.equals(DataSwap.STAGING)
-                            && !(isMarked && SetAsideDirectories.isName(name)));
-        } catch (IOException unreadable) {
-            throw new DataDirectoryException(directory.toAbsolutePath() + " cannot be read: " + unreadable
-                    + ". Change its owner or mode, or set dataDir.");
-        }
+        return inventory.entries().stream()
+                .filter(entry -> directory.resolve(entry.getFileName()).equals(entry) && Files.isDirectory(entry))
+                .filter(entry -> !(isMarked && entry.endsWith(StoredData.APACHE_FOLDER)))
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .anyMatch(name -> !name.startsWith(".")
+                        && !NO_STORAGE.contains(name)
+                        && !name.equals(DataSwap.STAGING)
+                        && !(isMarked && SetAsideDirectories.isName(name)));
     }
 
     private static void create(Path directory) {

@@ -19,6 +19,8 @@ import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
 import io.zookit.storage.StorageComparison;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageResolver.Resolved;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -41,12 +43,16 @@ final class DirectoryInspection {
     private final DirectoryRefusals refusals;
     private final StorageComparison comparison;
 
-    private DirectoryInspection(Config config, PluginSource source) throws IOException {
-        this.config = config;
+    private DirectoryInspection(Resolved resolved, PluginSource source) throws IOException {
+        this.config = resolved.config();
         this.source = source;
         this.selected = StorageSelection.name(config);
         Predicate<String> plugins = InstalledStorages.of(config, source);
-        this.inventory = DirectoryInventory.scan(config, plugins);
+        // A conversion may have ended while the plugins were starting.
+        Optional<String> owner = StorageOwnership.read(config).recordedOwner();
+        Optional<DirectoryInventory> current =
+                resolved.inventory().filter(earlier -> earlier.recordedOwner().equals(owner));
+        this.inventory = current.isPresent() ? current.get() : DirectoryInventory.scan(config, plugins);
         this.comparison = new StorageComparison(config, this::load, plugins);
         this.refusals = new DirectoryRefusals(config, inventory, comparison);
     }
@@ -58,11 +64,11 @@ final class DirectoryInspection {
      * @return the warnings, without final periods
      * @throws DataDirectoryException if they cannot be used, or the server would ignore another storage's data
      */
-    static List<String> run(Config config, PluginSource source, boolean isCheck) {
+    static List<String> run(Resolved resolved, PluginSource source, boolean isCheck) {
         try {
-            return new DirectoryInspection(config, source).inspect(isCheck);
+            return new DirectoryInspection(resolved, source).inspect(isCheck);
         } catch (IOException unreadable) {
-            throw DataDirectories.unsearchable(config, unreadable);
+            throw DataDirectories.unsearchable(resolved.config(), unreadable);
         }
     }
 

@@ -18,6 +18,7 @@ import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.ThreadWorkers;
+import io.zookit.server.repair.InstalledStorages;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
@@ -26,6 +27,7 @@ import io.zookit.spi.transport.TransportException;
 import io.zookit.storage.SnapshotRequestFile;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageResolver;
+import io.zookit.storage.StorageResolver.Resolved;
 import io.zookit.wire.ProductVersion;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -97,13 +99,14 @@ final class RunningServer implements AutoCloseable {
                 ServerVersion.PROTOCOL,
                 Runtime.version(),
                 ServerVersion.revision());
-        Config config = StorageResolver.resolve(written);
+        Resolved storage = StorageResolver.resolve(written, InstalledStorages.of(written, source));
+        Config config = storage.config();
         Surroundings surroundings = Surroundings.ofMachine(name);
         Plugins plugins = Plugins.load(config, source, surroundings);
         loaded = plugins;
         plugins.watch("start", () -> {
             ValidatedServer server = validate(config, plugins, surroundings);
-            LockedData data = inspect(server);
+            LockedData data = inspect(server, storage);
             Recovered state = recover(server, data);
             serve(server, data, state);
         });
@@ -126,9 +129,10 @@ final class RunningServer implements AutoCloseable {
         return server;
     }
 
-    private LockedData inspect(ValidatedServer server) {
+    private LockedData inspect(ValidatedServer server, Resolved storage) {
         Config config = server.config();
-        List<String> warnings = DirectoryInspection.run(config, server.plugins().loaded(), false);
+        List<String> warnings =
+                DirectoryInspection.run(storage, server.plugins().loaded(), false);
         DataDirectories.create(config);
         if (config.flag("shadow.enabled")) {
             ShadowSpaceGuard space = new ShadowSpaceGuard(config, full -> onFailure.accept("The shadow", full));

@@ -8,11 +8,14 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.node.Additions;
+import io.zookit.server.repair.InstalledStorages;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.storage.StorageResolver;
+import io.zookit.storage.StorageResolver.Resolved;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Runs the validations of {@link ZookitServer#start} without starting a server. It listens on no port and changes no
@@ -25,19 +28,21 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
 
     /** Validates the configuration and the plugins that it chooses. */
     public static StartupCheck ofConfiguration(Config config, PluginSource source) {
-        return run(config.withServerId(), source, false);
+        return run(new Resolved(config.withServerId(), Optional.empty()), source, false);
     }
 
     /** Also validates what depends on this machine: data directories, listen addresses, the session secret and JAAS logins. */
     public static StartupCheck onThisMachine(Config config, PluginSource source) {
         try {
-            return run(StorageResolver.resolve(config.withServerId()), source, true);
+            return run(
+                    StorageResolver.resolve(config.withServerId(), InstalledStorages.of(config, source)), source, true);
         } catch (StorageException unreadable) {
             return new StartupCheck(List.of(Problem.error(String.valueOf(unreadable.getMessage()))), List.of());
         }
     }
 
-    private static StartupCheck run(Config config, PluginSource source, boolean onThisMachine) {
+    private static StartupCheck run(Resolved storage, PluginSource source, boolean onThisMachine) {
+        Config config = storage.config();
         List<String> joinProblems = new ArrayList<>();
         List<Problem> problems = Plugins.check(config, source, Surroundings.ofMachine("check"), plugins -> {
             List<Problem> errors = new ArrayList<>();
@@ -49,7 +54,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
                     .forEach(check -> attempt(errors, check));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
-                attempt(errors, () -> inspect(config, plugins, errors));
+                attempt(errors, () -> inspect(storage, plugins, errors));
                 ValidatedServer.machineChecks(config).forEach(check -> attempt(errors, check));
             }
             return errors;
@@ -73,8 +78,8 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         }
     }
 
-    private static void inspect(Config config, Plugins plugins, List<Problem> problems) {
-        List<String> warnings = DirectoryInspection.run(config, plugins.loaded(), true);
+    private static void inspect(Resolved storage, Plugins plugins, List<Problem> problems) {
+        List<String> warnings = DirectoryInspection.run(storage, plugins.loaded(), true);
         // The archive needs no lock, but needs the keys of the codecs.
         var unused = plugins.storage().archive();
         warnings.forEach(text -> problems.add(Problem.warning(text + ".")));

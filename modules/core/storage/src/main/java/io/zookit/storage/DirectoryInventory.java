@@ -24,6 +24,7 @@ import java.util.function.Predicate;
  * @param recorded the storages that have used the directories, except for the standard ones
  * @param paths each storage's existing entries of the data directories
  * @param converted the storages whose data a conversion of an earlier release has left behind as outdated
+ * @param entries all entries of the data directories
  * @param folders the directories whose file names are known
  * @param marker the {@link RollbackMarker} in {@code dataDir}
  */
@@ -34,6 +35,7 @@ public record DirectoryInventory(
         List<String> recorded,
         Map<String, List<Path>> paths,
         Set<String> converted,
+        List<Path> entries,
         List<FolderContent> folders,
         Optional<Path> marker) {
     /** Scans for the standard storages, the recorded ones and the selected one. The directories need not exist. */
@@ -43,14 +45,19 @@ public record DirectoryInventory(
 
     /** @param plugins whether an id is that of a further plugin, whose directory may be older than the record of the owner */
     public static DirectoryInventory scan(Config config, Predicate<String> plugins) throws IOException {
-        return scan(StorageOwnership.read(config), StorageSelection.name(config), plugins);
+        return scan(StorageOwnership.read(config), StorageSelection.name(config), plugins, Set.of());
     }
 
-    static DirectoryInventory scan(StorageOwnership ownership, String selected, Predicate<String> plugins)
+    /** @param skipped the storages whose folders are not listed, and so seem to have no data */
+    static DirectoryInventory scan(
+            StorageOwnership ownership, String selected, Predicate<String> plugins, Set<String> skipped)
             throws IOException {
+        List<Path> all = new ArrayList<>();
         List<FolderContent> folders = new ArrayList<>();
         for (Path root : ownership.directories()) {
-            folders.addAll(FolderContent.in(root, plugins));
+            List<Path> entries = Directories.list(root);
+            all.addAll(entries);
+            folders.addAll(FolderContent.in(root, entries, plugins, skipped));
         }
         Set<String> storages = new TreeSet<>(ownership.storages());
         storages.addAll(List.of(StoredData.MAPDB, StoredData.FILES, selected));
@@ -58,7 +65,7 @@ public record DirectoryInventory(
         Map<String, List<Path>> paths = new TreeMap<>();
         Set<String> converted = new TreeSet<>();
         for (String storage : storages) {
-            List<Path> entries = ownership.paths(storage);
+            List<Path> entries = ownership.pathsAmong(all, storage);
             paths.put(storage, entries);
             if (entries.stream()
                     .anyMatch(entry -> Files.exists(
@@ -74,6 +81,7 @@ public record DirectoryInventory(
                 ownership.storages(),
                 paths,
                 converted,
+                all,
                 folders,
                 RollbackMarker.find(ownership.directories().get(0).resolve(StoredData.APACHE_FOLDER)));
     }

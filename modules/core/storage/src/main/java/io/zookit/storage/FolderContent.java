@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -41,23 +42,29 @@ public record FolderContent(
         long newest = -1;
         boolean hasLog = false;
         boolean hasValues = false;
+        boolean hasEpoch = false;
         for (String name : names) {
             long zxid = StoredData.zxidOf(name);
-            newest = Math.max(newest, zxid);
-            hasLog |= zxid >= 0 && name.startsWith("log.");
-            hasValues |= name.startsWith("value.");
+            if (zxid >= 0) {
+                newest = Math.max(newest, zxid);
+                hasLog = hasLog || name.startsWith("log.");
+            } else {
+                hasValues |= name.startsWith("value.");
+                hasEpoch |= name.equals("acceptedEpoch");
+            }
         }
-        return new FolderContent(root, folder, newest, hasLog, hasValues, names.contains("acceptedEpoch"), true);
+        return new FolderContent(root, folder, newest, hasLog, hasValues, hasEpoch, true);
     }
 
     /** Lists the folders of the standard storages in a data directory, and those named {@code ID-VERSION} with data of certain plugins. */
-    static List<FolderContent> in(Path root, Predicate<String> plugins) throws IOException {
-        List<Path> folders = new ArrayList<>(Directories.list(root));
+    static List<FolderContent> in(Path root, List<Path> entries, Predicate<String> plugins, Set<String> skipped)
+            throws IOException {
+        List<Path> folders = new ArrayList<>(entries);
         folders.add(MapdbLayout.inside(root));
         List<FolderContent> found = new ArrayList<>();
         for (Path folder : folders) {
             String id = new StoredData(folder, -1).storage();
-            if (!id.isEmpty() && Files.isDirectory(folder)) {
+            if (!id.isEmpty() && !skipped.contains(id) && Files.isDirectory(folder)) {
                 FolderContent content = of(root, folder);
                 if (StoredData.isStandardFolder(folder) || (content.hasData() && plugins.test(id))) {
                     found.add(content);

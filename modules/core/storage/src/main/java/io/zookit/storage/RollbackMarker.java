@@ -63,16 +63,17 @@ public final class RollbackMarker {
     /** Writes the guards or the marker that the data needs, and then deletes the others. */
     public static void update(Config config) throws IOException {
         boolean isGuarded = writeGuards(config);
-        DirectoryInventory inventory = DirectoryInventory.scan(config);
-        Optional<String> owner = inventory.recordedOwner();
+        StorageOwnership ownership = StorageOwnership.read(config);
+        Optional<String> owner = ownership.recordedOwner();
         Path marker = in(config.dataDir());
         if (owner.isEmpty()) {
             return;
         }
-        if (owner.get().equals(StoredData.FILES)
-                || inventory.pathsOf(owner.get()).contains(marker.resolveSibling(""))) {
+        if (owner.get().equals(StoredData.FILES) || ownership.paths(owner.get()).contains(marker.resolveSibling(""))) {
             Files.deleteIfExists(marker);
-        } else if (!inventory.withData().contains(StoredData.FILES)) {
+        } else if (!FolderContent.of(marker.resolveSibling("")).hasData()
+                && !FolderContent.of(config.dataLogDir().resolve(StoredData.APACHE_FOLDER))
+                        .hasData()) {
             write(config.dataDir());
         }
         for (Path root : Directories.of(config)) {

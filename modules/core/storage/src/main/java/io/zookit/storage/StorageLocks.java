@@ -17,6 +17,7 @@ public final class StorageLocks {
     public static boolean isHeld(Collection<Path> directories) throws IOException {
         for (Path directory : directories) {
             List<Path> folders = new ArrayList<>(Files.isReadable(directory) ? Directories.list(directory) : List.of());
+            folders.removeIf(entry -> StoredData.zxidOf(entry) >= 0);
             folders.add(directory);
             for (Path folder : folders) {
                 if (isLocked(folder.resolve("lock")) || isLocked(folder.resolve(StorageAdapters.LOCK_FILE))) {

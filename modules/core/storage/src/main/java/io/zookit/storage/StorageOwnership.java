@@ -90,7 +90,7 @@ public final class StorageOwnership {
         boolean isDamaged = owner.isEmpty() || (!isStandard(owner) && entries.containsKey(EXCLUSIVE));
         return isDamaged
                 && storages().isEmpty()
-                && DirectoryInventory.scan(this, StoredData.MAPDB, id -> false)
+                && DirectoryInventory.scan(this, StoredData.MAPDB, id -> false, Set.of())
                                 .withData()
                                 .size()
                         == 1;
@@ -121,7 +121,7 @@ public final class StorageOwnership {
             entries.put(PATHS + name, String.join(SEPARATOR, topLevelNames(declared)));
         }
         if (wasExclusive
-                || (DirectoryInventory.scan(this, name, id -> false)
+                || (DirectoryInventory.scan(this, name, id -> false, Set.of(name))
                                 .othersWithData(name)
                                 .isEmpty()
                         && !paths(name).isEmpty())) {
@@ -140,7 +140,7 @@ public final class StorageOwnership {
     }
 
     /** Returns the recorded owner, whether or not it still has files. */
-    Optional<String> recordedOwner() {
+    public Optional<String> recordedOwner() {
         return Optional.ofNullable(entries.get(OWNER));
     }
 
@@ -212,13 +212,19 @@ public final class StorageOwnership {
 
     /** Returns a storage's existing entries of the data directories. For {@code version-2/mapdb-1}, that is all of {@code version-2}. */
     public List<Path> paths(String storage) throws IOException {
-        List<Path> paths = new ArrayList<>();
+        List<Path> all = new ArrayList<>();
         for (Path directory : directories) {
-            for (Path path : Directories.list(directory)) {
-                if (belongsTo(storage, path)
-                        && directories.stream().noneMatch(root -> absolute(root).startsWith(absolute(path)))) {
-                    paths.add(path);
-                }
+            all.addAll(Directories.list(directory));
+        }
+        return pathsAmong(all, storage);
+    }
+
+    List<Path> pathsAmong(List<Path> all, String storage) throws IOException {
+        List<Path> paths = new ArrayList<>();
+        for (Path path : all) {
+            if (belongsTo(storage, path)
+                    && directories.stream().noneMatch(root -> absolute(root).startsWith(absolute(path)))) {
+                paths.add(path);
             }
         }
         return paths;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides which storage a server's directories have if {@code plugin.storage} is not set. It opens and creates nothing. */
 public final class StorageResolver {
@@ -17,20 +18,35 @@ public final class StorageResolver {
     private StorageResolver() {}
 
     /**
+     * A configuration that selects a storage.
+     *
+     * @param inventory the scan that the selection has needed, if any
+     */
+    public record Resolved(Config config, Optional<DirectoryInventory> inventory) {}
+
+    /**
      * Returns a configuration that selects the storage of the existing data. Storages other than {@code mapdb} and
      * {@code files} need the key, because they have settings. The result may conflict with other data, which the startup checks.
      *
      * @throws StorageException if the directories or their record cannot be read
      */
     public static Config resolve(Config config) {
+        return resolve(config, id -> false).config();
+    }
+
+    /** Like {@link #resolve(Config)}, and keeps the scan. See {@link DirectoryInventory#scan(Config, Predicate)} for the plugins. */
+    public static Resolved resolve(Config config, Predicate<String> plugins) {
         if (config.entry(StorageSelection.KEY).isPresent()) {
-            return config;
+            return new Resolved(config, Optional.empty());
         }
         try {
-            String storage = standardStorage(config, DirectoryInventory.scan(config));
-            return storage.equals(StorageSelection.name(config))
-                    ? config
-                    : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage);
+            DirectoryInventory inventory = DirectoryInventory.scan(config, plugins);
+            String storage = standardStorage(config, inventory);
+            return new Resolved(
+                    storage.equals(StorageSelection.name(config))
+                            ? config
+                            : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage),
+                    Optional.of(inventory));
         } catch (IOException unreadable) {
             throw new StorageException(
                     config.dataDir().toAbsolutePath() + " cannot be searched for data: " + unreadable, unreadable);

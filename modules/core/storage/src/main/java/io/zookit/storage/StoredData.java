@@ -49,7 +49,7 @@ public record StoredData(Path folder, long newestName) {
 
     /** Like {@link #in(Path)}, and includes the directories {@code ID-VERSION} of the plugins with certain ids. */
     public static List<StoredData> in(Path directory, Predicate<String> plugins) throws IOException {
-        return FolderContent.in(directory, plugins).stream()
+        return FolderContent.in(directory, Directories.list(directory), plugins, Set.of()).stream()
                 .filter(FolderContent::hasData)
                 .map(FolderContent::data)
                 .toList();
@@ -95,7 +95,7 @@ public record StoredData(Path folder, long newestName) {
     }
 
     /** Uses no regular expression, because a startup may read tens of thousands of names. */
-    static long zxidOf(String name) {
+    public static long zxidOf(String name) {
         boolean isSnapshot = name.startsWith("snapshot.");
         int start = name.indexOf('.') + 1;
         int end = isSnapshot && (name.endsWith(".gz") || name.endsWith(".snappy"))

@@ -223,11 +223,9 @@ public final class DirectorySite implements StorageSite {
     @Override
     public Optional<Map<String, byte[]>> unfinishedSetAside() {
         try {
-            if (aside.exist()) {
-                // A killed process may not have synced its last step. A journal that reappeared would lower the
-                // accepted epoch.
-                Directories.force(config.dataDir());
-            }
+            // A killed process may not have synced its last step. A journal that reappeared would lower the
+            // accepted epoch.
+            Directories.force(config.dataDir());
             return aside.journal().map(RepairJournal::values);
         } catch (IOException failure) {
             throw failure(failure);

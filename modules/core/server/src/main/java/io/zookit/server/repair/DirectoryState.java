@@ -2,13 +2,16 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
 import io.zookit.storage.LostLog;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,24 +68,33 @@ public sealed interface DirectoryState {
         }
     }
 
+    /** Returns the state if the files are partly moved. It scans the directories only if a journal or the folders suggest that. */
+    static Optional<DirectoryState> ifPartlyMoved(Config config) {
+        List<Path> roots = Directories.of(config);
+        boolean isPossible = DataSwap.isPending(config)
+                || !Files.notExists(config.dataDir().resolve(RepairJournal.FILE))
+                || (roots.stream().map(MapdbLayout::inside).anyMatch(Files::exists)
+                        && roots.stream().anyMatch(MapdbLayout::isIn));
+        return isPossible ? Optional.of(read(config)).filter(DirectoryState::isPartlyMoved) : Optional.empty();
+    }
+
+    private boolean isPartlyMoved() {
+        return this instanceof InterruptedSwap
+                || this instanceof InterruptedRepair
+                || (this instanceof Refused refused && refused.reason() == Reason.TWO_LAYOUTS);
+    }
+
     /** Reads the journals first, because an inventory means nothing while files are being moved. */
     static DirectoryState read(Config config, DirectoryInventory inventory) throws IOException {
         if (DataSwap.isPending(config)) {
             return new InterruptedSwap();
         }
-        SetAsideDirectories aside = new SetAsideDirectories(config);
-        Optional<RepairJournal> repair = aside.journal();
-        return repair.isPresent()
-                ? new InterruptedRepair(repair.get().subdirectory())
-                : of(
-                        inventory,
-                        StorageSelection.name(config),
-                        !aside.apacheCopies().isEmpty(),
-                        new LostLog(config).isLost());
+        Optional<RepairJournal> repair = new SetAsideDirectories(config).journal();
+        return repair.isPresent() ? new InterruptedRepair(repair.get().subdirectory()) : of(config, inventory);
     }
 
-    private static DirectoryState of(
-            DirectoryInventory found, String selected, boolean hasSourceAside, boolean isLogLost) {
+    private static DirectoryState of(Config config, DirectoryInventory found) throws IOException {
+        String selected = StorageSelection.name(config);
         if (hasTwoLayouts(found)) {
             return new Refused(Reason.TWO_LAYOUTS, StoredData.MAPDB);
         }
@@ -90,7 +102,7 @@ public sealed interface DirectoryState {
                 && found.withData().isEmpty()
                 && found.pluginOwner().isEmpty()
                 && found.pathsOf(StoredData.MAPDB).isEmpty()) {
-            if (hasSourceAside) {
+            if (!new SetAsideDirectories(config).apacheCopies().isEmpty()) {
                 return new Refused(Reason.SOURCE_SET_ASIDE, StoredData.FILES);
             }
             if (found.recordedOwner().isEmpty()
@@ -101,6 +113,8 @@ public sealed interface DirectoryState {
         }
         boolean hasData = found.withData().contains(selected);
         if (found.others(selected).isEmpty() && !found.converted().contains(selected)) {
+            boolean isLogLost =
+                    found.foldersOf(selected).stream().noneMatch(FolderContent::hasLog) && new LostLog(config).isLost();
             return isLogLost ? new LogLost() : hasData ? new Live() : new New();
         }
         // The releases that left two copies had neither the record nor the inner folder.

@@ -100,11 +100,6 @@ public final class SetAsideDirectories {
         return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
     }
 
-    /** Returns whether any data has been set aside. */
-    boolean exist() throws IOException {
-        return !names().isEmpty();
-    }
-
     /** Returns how many subdirectories are named after a time in a range. */
     long countBetween(long fromMillis, long toMillis) throws IOException {
         String from = "data" + suffix(fromMillis);

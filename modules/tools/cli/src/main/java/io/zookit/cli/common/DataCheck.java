@@ -51,7 +51,8 @@ public final class DataCheck implements AutoCloseable {
      * @param mayLock whether to check a storage without a read-only view too
      */
     public static Result run(DataLocation place, boolean mayLock, ToolContext context) {
-        if (DirectoryState.read(place.config()) instanceof DirectoryState.InterruptedRepair repair) {
+        if (DirectoryState.ifPartlyMoved(place.config()).orElse(null)
+                instanceof DirectoryState.InterruptedRepair repair) {
             return new Result(List.of(Problem.warning(DataLocation.describe(repair))), true);
         }
         if (!place.hasFolder()

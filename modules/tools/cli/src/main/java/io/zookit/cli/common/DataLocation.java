@@ -230,7 +230,10 @@ public record DataLocation(String text, Config config, Config server) {
 
     /** Fails if the files are partly moved. Unlike a server, a tool may choose among several storages. */
     public void requireFilesInPlace() {
-        DirectoryState state = DirectoryState.read(config);
+        DirectoryState.ifPartlyMoved(config).ifPresent(this::refuse);
+    }
+
+    private void refuse(DirectoryState state) {
         if (state instanceof DirectoryState.InterruptedSwap) {
             throw DataSwap.interruption(config);
         }
