@@ -129,6 +129,7 @@ class DirectoriesTest {
             server.tool("force-quorum", "--yes").expect(3, "is in use");
             server.tool("salvage", "--yes").expect(3, "is in use");
             server.tool("resync").expect(3, "is in use");
+            assertTrue(server.tool("salvage", "--dry-run").output().contains("The data is complete"));
             assertThrows(StorageException.class, () -> DataReset.run(server.config(), true, id -> false));
         }
         before.assertUnchanged(server.dataDir);

@@ -2,25 +2,31 @@ package io.zookit.server.repair;
 
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Keeps commands from changing the data of a running server. Zookit locks its storage. Apache ZooKeeper takes no lock, so its signs
- * are an open log and, because it opens none before its first write, its client port.
+ * are an open log and, because it opens none before its first write, its client port. A copy of its data may have the same
+ * port in its configuration, so a listener that visibly uses other data does not count.
  */
 public final class RunningServerGuard {
+    private static final Pattern SERVER_FILE = Pattern.compile(".*/(version-2|mapdb-1)/(lock|log\\.\\p{XDigit}+)");
+
     private RunningServerGuard() {}
 
     /**
@@ -40,24 +46,28 @@ public final class RunningServerGuard {
                 throw refusal(config.dataDir() + " is in use by another server", "Stop that server first");
             }
             if (inventory.withData().contains(StoredData.FILES)) {
-                requireNoZooKeeper(config);
+                requireClosedLog(config);
+                requireFreePort(config);
             }
         } catch (IOException unreadable) {
             throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
         }
     }
 
-    private static void requireNoZooKeeper(Config config) {
+    /** Throws a {@link StorageException} if ZooKeeper is writing the log. This suffices for a command that only reads. */
+    public static void requireClosedLog(Config config) {
         Path logs = config.dataLogDir().resolve(StoredData.APACHE_FOLDER);
-        Optional<ProcessHandle> writer = ProcessHandle.allProcesses()
-                .filter(process -> !process.equals(ProcessHandle.current()) && hasLogOpen(process, logs))
-                .findAny();
+        Optional<ProcessHandle> writer =
+                otherProcesses().filter(process -> hasLogOpen(process, logs)).findAny();
         if (writer.isPresent()) {
             throw refusal(
                     logs + " is in use by process " + writer.get().pid() + ", which has its log open",
                     "Stop that process first");
         }
-        if (isClientPortInUse(config)) {
+    }
+
+    private static void requireFreePort(Config config) {
+        if (isClientPortInUse(config) && !listenersUseOtherData(config)) {
             throw refusal(
                     "the client port " + clientPort(config) + " of the server in " + config.dataDir() + " is in use",
                     "Stop the server first. If that server has other data, set another client port in this configuration");
@@ -68,21 +78,49 @@ public final class RunningServerGuard {
         return new StorageException(evidence + "; nothing was changed. " + remedy, null);
     }
 
-    /** Only Linux shows the open files, and only to their user and root. */
+    private static Stream<ProcessHandle> otherProcesses() {
+        return ProcessHandle.allProcesses().filter(process -> !process.equals(ProcessHandle.current()));
+    }
+
     private static boolean hasLogOpen(ProcessHandle process, Path folder) {
-        try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
+        try {
             String logs = folder.toRealPath().resolve("log.").toString();
-            return descriptors.anyMatch(descriptor -> linkTarget(descriptor).startsWith(logs));
-        } catch (IOException | UncheckedIOException notVisible) {
+            return OpenFiles.of(process).keySet().stream().anyMatch(name -> name.startsWith(logs));
+        } catch (IOException missing) {
             return false;
         }
     }
 
-    private static String linkTarget(Path descriptor) {
+    private static boolean listenersUseOtherData(Config config) {
+        Set<String> sockets = OpenFiles.socketsListeningOn(clientPort(config));
+        return !sockets.isEmpty()
+                && otherProcesses()
+                        .map(OpenFiles::of)
+                        .filter(files -> usesOtherData(files, config))
+                        .flatMap(files -> files.keySet().stream())
+                        .toList()
+                        .containsAll(sockets);
+    }
+
+    /** Compares the files instead of their paths, which differ in a container. */
+    private static boolean usesOtherData(Map<String, Path> files, Config config) {
+        List<Path> descriptors = files.entrySet().stream()
+                .filter(file -> SERVER_FILE.matcher(file.getKey()).matches())
+                .map(Map.Entry::getValue)
+                .toList();
         try {
-            return Files.readSymbolicLink(descriptor).toString();
+            for (Path descriptor : descriptors) {
+                for (Path root : Directories.of(config)) {
+                    Path own = root.resolve(StoredData.APACHE_FOLDER)
+                            .resolve(Files.readSymbolicLink(descriptor).getFileName());
+                    if (Files.exists(own) && Files.isSameFile(own, descriptor)) {
+                        return false;
+                    }
+                }
+            }
+            return !descriptors.isEmpty();
         } catch (IOException closed) {
-            return "";
+            return false;
         }
     }
 

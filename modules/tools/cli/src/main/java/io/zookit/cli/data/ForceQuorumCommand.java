@@ -40,7 +40,7 @@ public final class ForceQuorumCommand extends RebuildCommand {
         // The configuration has not been rewritten after an interruption, so the command continues.
         resume(DataLocation.parse(file.toString(), context()));
         DataLocation data = DataLocation.parse(file.toString(), context());
-        ReadableData stored = ReadableData.read(data, context(), out());
+        ReadableData stored = read(data);
         Survivor survivor = Survivor.read(data.config(), stored);
         int epoch = epochAfter(stored);
         describe("Server " + survivor.self().id(), stored, epoch);

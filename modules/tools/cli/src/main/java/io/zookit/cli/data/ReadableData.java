@@ -10,6 +10,7 @@ import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.LostLog;
@@ -41,6 +42,7 @@ record ReadableData(
         boolean isConsistent) {
     /** Reads the data under the storage's lock. */
     static ReadableData read(DataLocation place, ToolContext context, PrintWriter out) {
+        RunningServerGuard.requireClosedLog(place.config());
         return with(place, context, (storage, inspected) -> {
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
@@ -70,6 +72,7 @@ record ReadableData(
 
     /** Like {@link #requireUnchanged}, and then runs an action under the storage's lock. */
     void whileUnchanged(DataLocation place, ToolContext context, Runnable action) {
+        place.requireStopped();
         var unused = with(place, context, (storage, inspected) -> {
             if (!StoredExtent.of(storage).equals(extent)) {
                 throw EnsembleAccess.refusal(
@@ -100,7 +103,7 @@ record ReadableData(
 
     private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
         place.requireDirectories();
-        place.requireStopped();
+
         CreatedFiles created = CreatedFiles.since(place.directories());
         try (DataLocation.Opened files = new DataLocation.Opened(
                         new LostLog(place.config()).asDamage(place.loadForReading(context)), created);

@@ -67,6 +67,14 @@ abstract class RebuildCommand extends ToolCommand {
                         .isPresent();
     }
 
+    /** Reads the data. A preview changes nothing, so its client port may be in use. */
+    final ReadableData read(DataLocation place) {
+        if (yes && !dryRun) {
+            place.requireStopped();
+        }
+        return ReadableData.read(place, context(), out());
+    }
+
     /** Returns the epoch of the new data. */
     final int epochAfter(ReadableData data) {
         long epoch = data.epoch() + epochMargin;

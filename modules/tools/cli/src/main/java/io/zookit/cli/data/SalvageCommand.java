@@ -51,7 +51,7 @@ public final class SalvageCommand extends RebuildCommand {
                             + " If they have lost it too, use force-quorum. If you have restored its files from a copy"
                             + " of a running server, add --restored. Nothing was changed.");
         }
-        ReadableData data = ReadableData.read(place, context(), out());
+        ReadableData data = read(place);
         if (data.lostState().isEmpty()) {
             throw EnsembleAccess.refusal("The data is complete, so there is nothing to salvage. Nothing was changed.");
         }
