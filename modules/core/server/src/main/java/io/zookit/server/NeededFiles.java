@@ -13,11 +13,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -26,22 +25,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Renews the modification times of the files that a restart needs, so that a job which deletes old files spares them. Apache ZooKeeper
  * survives such a job if it has recently taken a snapshot: at startup, in a new epoch, or after at least half of {@code snapCount}. The
- * times are renewed on the same occasions, and periodically. Not thread-safe.
+ * times are renewed on the same occasions. Not thread-safe.
  *
- * <p>Renewals must be rare: each makes a concurrent {@code tar} report a changed file, makes {@code rsync} read the files again, and
- * outdates their history indexes.
+ * <p>A renewal makes a concurrent {@code tar} report a changed file, makes {@code rsync} read the files again, and outdates their history
+ * indexes. After the startup, it therefore only follows other changes of the directory.
  */
 final class NeededFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NeededFiles.class);
 
-    /** Below the age for {@code find -mtime +0}, and out of step with hourly and daily backups. */
-    private static final long IDLE_AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(23 * 60 + 17);
-
     /** Any write keeps ZooKeeper's single log file recent, so it survives a job with a short age in {@code dataLogDir}. */
     private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
 
-    /** A busy server reaches {@code snapCount} every few seconds. Only {@code files} replaces its snapshot about as often. */
-    private static final long MAPDB_AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
+    /** A busy server reaches {@code snapCount} every few seconds. */
+    private static final long AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
     /** File systems use a coarse clock, and a file that is written after a renewal must not appear older. */
     private static final long CLOCK_LAG_MILLIS = 20;
@@ -54,11 +50,12 @@ final class NeededFiles {
     private final Config config;
     private final String format;
 
-    /** The files that the last renewal could not change, because another user owns them. */
-    private final Set<File> unchangeable = new HashSet<>();
-
     private List<File> previous = List.of();
     private long renewedZxid = -1;
+    private long renewedMillis;
+    private List<File> folders = List.of();
+    private List<Long> listedFolderTimes = List.of();
+    private long listedZxid = -1;
     private long listedMillis;
     private int listedFiles;
     private boolean hasWarned;
@@ -72,48 +69,64 @@ final class NeededFiles {
     /** Does nothing for a third-party storage, whose files are unknown. A failure is logged once. */
     void renewIfDue(long lastZxid, long wallMillis) {
         if (!StorageOwnership.isStandard(format)
-                || Math.abs(wallMillis - listedMillis) < PAUSE_MILLIS + listedFiles * PAUSE_MILLIS_PER_FILE) {
+                || Math.abs(wallMillis - listedMillis) < PAUSE_MILLIS + listedFiles * PAUSE_MILLIS_PER_FILE
+                || (lastZxid == listedZxid && folderTimes().equals(listedFolderTimes))) {
             return;
         }
         listedMillis = wallMillis;
+        listedZxid = lastZxid;
+        listedFolderTimes = folderTimes();
         try {
             List<File> files =
                     list().stream().map(Path::toFile).filter(File::exists).toList();
-            boolean hasAdvanced = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2;
-            long usualAge = lastZxid == renewedZxid ? IDLE_AGE_MILLIS_MAX : AGE_MILLIS_MAX;
-            long ageMax = hasAdvanced ? MAPDB_AGE_MILLIS_MIN : usualAge;
-            // A snapshot that was being synced during a renewal appears older than its predecessor.
-            boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files);
-            previous = files;
-            if (renewedZxid < 0
-                    || isOutOfOrder
-                    || (hasAdvanced && format.equals(StoredData.FILES))
-                    || files.stream()
-                            .anyMatch(file ->
-                                    file.lastModified() <= wallMillis - ageMax && !unchangeable.contains(file))) {
+            if (isDue(files, lastZxid, wallMillis)) {
                 renewedZxid = lastZxid;
+                renewedMillis = wallMillis;
                 renew(files, wallMillis);
+            } else if (format.equals(StoredData.FILES) && !last(files).equals(last(previous))) {
+                // This storage takes snapshots when ZooKeeper does, so only the other files must keep up.
+                renew(files, timeOfLast(files));
             }
+            previous = files;
         } catch (IOException | UncheckedIOException failure) {
             warn(failure.toString());
         }
     }
 
+    private List<Long> folderTimes() {
+        return folders.stream().map(File::lastModified).toList();
+    }
+
+    private boolean isDue(List<File> files, long lastZxid, long wallMillis) {
+        boolean hasNewEpoch = files.stream()
+                .filter(file -> file.getName().endsWith("Epoch"))
+                .mapToLong(File::lastModified)
+                .anyMatch(millis -> millis > renewedMillis - CLOCK_LAG_MILLIS && millis <= wallMillis);
+        // A snapshot that was being synced during a renewal appears older than its predecessor.
+        boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files);
+        long ageMax = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2 ? AGE_MILLIS_MIN : AGE_MILLIS_MAX;
+        boolean isOld = lastZxid != renewedZxid && Math.abs(wallMillis - renewedMillis) >= ageMax;
+        return renewedZxid < 0 || hasNewEpoch || isOutOfOrder || (isOld && !format.equals(StoredData.FILES));
+    }
+
+    private static Optional<File> last(List<File> files) {
+        return files.stream().reduce((earlier, later) -> later);
+    }
+
     private static long timeOfLast(List<File> files) {
-        return files.isEmpty() ? 0 : files.get(files.size() - 1).lastModified();
+        return last(files).map(File::lastModified).orElse(0L);
     }
 
     private void renew(List<File> files, long wallMillis) {
-        unchangeable.clear();
         long millis = wallMillis - CLOCK_LAG_MILLIS - files.size();
         for (File file : files) {
             millis++;
             // Files.setLastModifiedTime would open and close the lock file, which releases the lock.
             if (file.lastModified() < millis && !file.setLastModified(millis) && file.exists()) {
-                unchangeable.add(file);
                 warn("cannot set the time of " + file);
             }
         }
+        listedFolderTimes = folderTimes();
     }
 
     private void warn(String problem) {
@@ -128,39 +141,54 @@ final class NeededFiles {
     /** Returns the most important files last, so that they are also the newest for a job that keeps a number of files. */
     private List<Path> list() throws IOException {
         List<Path> needed = new ArrayList<>(List.of(RollbackMarker.in(config.dataDir())));
-        List<Path> entries = new ArrayList<>();
+        Map<Path, List<String>> names = new LinkedHashMap<>();
         for (Path root : Directories.of(config)) {
             Path parent = new StorageStack(config).directory(format, root);
             Path folder = StoredData.folder(parent, format);
             Path guard = root.resolve(StoredData.APACHE_FOLDER).resolve(RollbackMarker.GUARD);
             needed.addAll(Directories.list(guard));
             needed.addAll(List.of(guard, folder, parent.equals(root) ? folder : parent));
-            entries.addAll(Directories.list(folder));
+            names.put(folder, Directories.names(folder));
         }
-        listedFiles = entries.size();
-        needed.addAll(neededOf(entries));
+        folders = names.keySet().stream().map(Path::toFile).toList();
+        listedFiles = names.values().stream().mapToInt(List::size).sum();
+        needed.addAll(neededOf(names));
         return needed;
     }
 
-    private static List<Path> neededOf(List<Path> entries) {
+    private static List<Path> neededOf(Map<Path, List<String>> names) {
+        long snapshot = highestZxid(names, "snapshot.", Long.MAX_VALUE);
+        long firstLog = highestZxid(names, "log.", snapshot + 1);
         List<Path> needed = new ArrayList<>();
-        NavigableMap<Long, Path> logs = new TreeMap<>();
-        NavigableMap<Long, Path> snapshots = new TreeMap<>();
-        for (Path file : entries) {
-            String name = String.valueOf(file.getFileName());
-            long zxid = StoredData.zxidOf(file);
-            if (zxid >= 0) {
-                (name.startsWith("log.") ? logs : snapshots).put(zxid, file);
-            } else if (name.endsWith("Epoch") || name.startsWith("needed.")) {
-                needed.add(file);
-            } else if (name.startsWith("value.") || name.startsWith("lock") || name.equals(LostLog.MARKER)) {
-                needed.add(0, file);
+        Map<Long, Path> data = new TreeMap<>();
+        names.forEach((folder, entries) -> {
+            for (String name : entries) {
+                long zxid = StoredData.zxidOf(name);
+                if (zxid >= 0) {
+                    boolean isLog = name.startsWith("log.");
+                    if (zxid >= (isLog ? firstLog : snapshot)) {
+                        data.put(isLog ? zxid : Long.MAX_VALUE, folder.resolve(name));
+                    }
+                } else if (name.endsWith("Epoch") || name.startsWith("needed.")) {
+                    needed.add(folder.resolve(name));
+                } else if (name.startsWith("value.") || name.startsWith("lock") || name.equals(LostLog.MARKER)) {
+                    needed.add(0, folder.resolve(name));
+                }
+            }
+        });
+        needed.addAll(data.values());
+        return needed;
+    }
+
+    /** Returns the highest zxid up to a limit in the names with a prefix, or 0. */
+    private static long highestZxid(Map<Path, List<String>> names, String prefix, long limit) {
+        long highest = 0;
+        for (List<String> entries : names.values()) {
+            for (String name : entries) {
+                long zxid = name.startsWith(prefix) ? StoredData.zxidOf(name) : -1;
+                highest = zxid <= limit ? Math.max(highest, zxid) : highest;
             }
         }
-        long snapshot = snapshots.isEmpty() ? 0 : snapshots.lastKey();
-        needed.addAll(logs.tailMap(Objects.requireNonNullElse(logs.floorKey(snapshot + 1), 0L))
-                .values());
-        needed.addAll(snapshots.tailMap(snapshot).values());
-        return needed;
+        return highest;
     }
 }

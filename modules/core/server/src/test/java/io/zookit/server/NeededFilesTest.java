@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
@@ -65,11 +66,27 @@ class NeededFilesTest {
     }
 
     @Test
-    void theTimesAreRenewedWhenZooKeeperMayHaveTakenASnapshot() throws IOException {
+    void withFilesOnlyTheOtherTimesFollowANewSnapshot() throws IOException {
         NeededFiles files = start("files", "version-2");
-        assertEquals(
-                List.of(false, true, true),
-                List.of(renews(files, 49, 1), renews(files, 50, 2), renews(files, Zxid.of(1, 1), 3)));
+        assertFalse(renews(files, 50, 60));
+
+        write("snapshot.21", 61);
+        assertFalse(renews(files, 51, 62));
+        assertEquals(START + 61 * MINUTE, time("snapshot.21"));
+        assertTrue(time("value.membership") > START + 60 * MINUTE && time("value.membership") < time("snapshot.21"));
+    }
+
+    @Test
+    void anEpochWithoutWritesRenewsThemOnce() throws IOException {
+        NeededFiles files = start("files", "version-2");
+        write("currentEpoch", 1);
+
+        assertEquals(List.of(true, false), List.of(renews(files, 0, 2), renews(files, Zxid.of(1, 1), 3)));
+    }
+
+    private void write(String name, int minutes) throws IOException {
+        Files.setLastModifiedTime(
+                Files.createFile(folder.resolve(name)), FileTime.fromMillis(START + minutes * MINUTE));
     }
 
     @Test
@@ -77,13 +94,13 @@ class NeededFilesTest {
         NeededFiles files = start("mapdb", "version-2/mapdb-1");
         assertEquals(
                 List.of(false, true, false),
-                List.of(renews(files, 500, 9), renews(files, 500, 10), renews(files, 549, 30)));
+                List.of(renews(files, 499, 9), renews(files, 500, 10), renews(files, 549, 30)));
     }
 
     @Test
     void aSnapshotThatWasWrittenBeforeARenewalBecomesTheNewestFile() throws IOException {
         NeededFiles files = start("files", "version-2");
-        Files.setLastModifiedTime(Files.createFile(folder.resolve("snapshot.21")), FileTime.fromMillis(START - MINUTE));
+        write("snapshot.21", -1);
         files.renewIfDue(0, START + MINUTE);
         assertTrue(time("snapshot.21") > time("snapshot.10"));
     }
@@ -91,14 +108,15 @@ class NeededFilesTest {
     @Test
     void aServerWithFewWritesRenewsThemEveryHalfHour() throws IOException {
         NeededFiles files = start("mapdb", "version-2/mapdb-1");
-        assertEquals(List.of(false, true), List.of(renews(files, 1, 29), renews(files, 1, 30)));
+        assertEquals(List.of(false, true), List.of(renews(files, 1, 29), renews(files, 2, 30)));
     }
 
     @Test
-    void anIdleServerRenewsThemOnceADay() throws IOException {
-        NeededFiles files = start("files", "version-2");
+    void anIdleServerChangesNothingUnderABackup() throws IOException {
+        NeededFiles files = start("mapdb", "version-2/mapdb-1");
+
         assertEquals(
-                List.of(false, true, false),
-                List.of(renews(files, 0, 23 * 60), renews(files, 0, 24 * 60 - 1), renews(files, 0, 25 * 60)));
+                List.of(false, false, true),
+                List.of(renews(files, 1, 1), renews(files, 1, 48 * 60), renews(files, 2, 49 * 60)));
     }
 }
