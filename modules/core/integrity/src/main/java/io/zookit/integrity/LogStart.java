@@ -31,7 +31,7 @@ final class LogStart {
                     return digest.value() == LoggedTxn.Digest.OF_EMPTY_TREE;
                 }
                 Optional<Boolean> fits =
-                        fitsEmptyTree(logged.txn(), logged.header().sessionId() == 0);
+                        fitsEmptyTree(storage, logged.txn(), logged.header().sessionId() == 0);
                 if (fits.isPresent()) {
                     return fits.get();
                 }
@@ -40,7 +40,11 @@ final class LogStart {
             // The replay reports the record.
             return true;
         }
-        // A member stores its epoch beside the snapshots before it logs anything, so without it that directory is lost.
+        return hasEpoch(storage);
+    }
+
+    /** A member stores its epoch beside the snapshots before it logs anything, so without it that directory is lost. */
+    private static boolean hasEpoch(Storage storage) {
         return StoredValues.ifIntact(storage.values(), StoredValue.ACCEPTED_EPOCH.key()) != null;
     }
 
@@ -48,11 +52,13 @@ final class LogStart {
      * Returns empty if the transaction fits every tree. The first znode of a client is the first child that the root counts. The server
      * itself creates znodes when it restores a snapshot, and then gives the root the counter in that snapshot.
      */
-    private static Optional<Boolean> fitsEmptyTree(Txn txn, boolean byServer) {
+    private static Optional<Boolean> fitsEmptyTree(Storage storage, Txn txn, boolean byServer) {
         if (txn instanceof Txn.Multi multi && !multi.isRejected()) {
-            return multi.parts().stream()
-                    .flatMap(part -> fitsEmptyTree(part, byServer).stream())
-                    .findFirst();
+            return raisesCounter(multi)
+                    ? Optional.of(hasEpoch(storage))
+                    : multi.parts().stream()
+                            .flatMap(part -> fitsEmptyTree(storage, part, byServer).stream())
+                            .findFirst();
         }
         String path = changedPath(txn);
         if (path.equals(ZnodePath.ROOT) || (path + "/").startsWith(ZnodePath.ZOOKEEPER + "/")) {
@@ -61,6 +67,16 @@ final class LogStart {
         return Optional.of(txn instanceof Txn.Create create
                 && path.lastIndexOf('/') == 0
                 && (byServer || create.parentCversion() <= 1));
+    }
+
+    /** The restore of an empty tree raises the root's counter with a temporary child. Later counters then show nothing. */
+    private static boolean raisesCounter(Txn.Multi multi) {
+        return multi.parts().size() > 1
+                && multi.parts().get(0) instanceof Txn.Create create
+                && create.parentCversion() > 1
+                && create.path().lastIndexOf('/') == 0
+                && multi.parts().get(1) instanceof Txn.Delete delete
+                && delete.path().equals(create.path());
     }
 
     /** Returns the root if the transaction changes no znode. */

@@ -142,6 +142,14 @@ class StateReaderTest {
     }
 
     @Test
+    void aLogMayBeginWithTheRestoredCounterOfAnEmptyTree() {
+        log(null, new Txn.Multi(List.of(create("/c", 40), new Txn.Delete(OpCode.DELETE, "/c"))), create("/a", 41));
+        assertMissing(NO_SNAPSHOT);
+        storage.putText(StoredValue.ACCEPTED_EPOCH.key(), "3");
+        assertEquals(Zxid.of(3, 2), recover());
+    }
+
+    @Test
     void aLogWithoutDigestsAndChangesNeedsTheEpochOfItsDataDirectory() {
         log(null, SESSION);
         assertMissing(NO_SNAPSHOT);
