@@ -89,6 +89,7 @@ public final class Recovery<S extends RecoveredSessions> {
      * @param fromBlocks whether that snapshot was stored as blocks
      * @param replayed the number of transactions replayed from the log
      * @param replayedBytes the total size of these transactions
+     * @param firstReplayedMillis the time of the first of them, or {@link Long#MAX_VALUE}
      * @param snapshotMillis the time taken to load the snapshot
      * @param tookMillis the total recovery time
      * @param inStep whether the tree matches the digests recorded in the storage
@@ -102,6 +103,7 @@ public final class Recovery<S extends RecoveredSessions> {
             boolean fromBlocks,
             long replayed,
             long replayedBytes,
+            long firstReplayedMillis,
             long snapshotMillis,
             long tookMillis,
             boolean inStep,
@@ -187,6 +189,7 @@ public final class Recovery<S extends RecoveredSessions> {
                 fromBlocks,
                 base.replayed,
                 base.replayedBytes,
+                base.firstReplayedMillis,
                 snapshotMillis,
                 clock.monotonicMillis() - began,
                 digests.isInStep(),
@@ -199,6 +202,7 @@ public final class Recovery<S extends RecoveredSessions> {
         final long zxid;
         long replayed;
         long replayedBytes;
+        long firstReplayedMillis = Long.MAX_VALUE;
 
         Base(DataTree tree, long zxid) {
             this.tree = tree;
@@ -257,6 +261,9 @@ public final class Recovery<S extends RecoveredSessions> {
         int bytes = record.remaining();
         LoggedTxn logged = decode(storage, zxid, record);
         work.add(() -> apply(base.tree, base.sessions, zxid, logged, bytes), 1, bytes);
+        if (base.replayed == 0) {
+            base.firstReplayedMillis = logged.header().timeMillis();
+        }
         base.replayed++;
         base.replayedBytes += bytes;
         progress.transaction(zxid);

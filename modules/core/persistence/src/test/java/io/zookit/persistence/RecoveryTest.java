@@ -87,6 +87,12 @@ class RecoveryTest {
     }
 
     @Test
+    void theFirstTransactionAfterTheSnapshotDatesIt() {
+        log.addAll(List.of(Zxid.of(4, 8), Zxid.of(4, 9), Zxid.of(5, 1)));
+        assertEquals(8, recover(storage(DAMAGED)).firstReplayedMillis());
+    }
+
+    @Test
     void logStartingAfterACorruptSnapshotCannotReplaceIt() {
         StorageException refusal = assertThrows(StorageException.class, () -> recovered(DAMAGED, Zxid.of(5, 1)));
         assertTrue(
@@ -301,7 +307,7 @@ class RecoveryTest {
         @Override
         public ByteBuffer record() {
             JuteWriter writer = new JuteWriter(64);
-            TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), new Txn.Rejected(-1), null);
+            TxnCodec.write(writer, new TxnHeader(1, 1, zxid, Zxid.counter(zxid)), new Txn.Rejected(-1), null);
             return ByteBuffer.wrap(writer.toByteArray());
         }
 

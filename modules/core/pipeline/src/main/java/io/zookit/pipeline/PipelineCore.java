@@ -148,8 +148,10 @@ public final class PipelineCore {
 
         log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), stateThread::fail);
         long snapshotZxid = recovered.snapshotZxid();
-        SnapshotAt loaded =
-                new SnapshotAt(snapshotZxid, parts.storage().snapshots().completedMillis(snapshotZxid));
+        // The time of the file may have been renewed.
+        SnapshotAt loaded = new SnapshotAt(
+                snapshotZxid,
+                Math.min(parts.storage().snapshots().completedMillis(snapshotZxid), recovered.firstReplayedMillis()));
         snapshots = new Snapshots(
                 server,
                 diskSpace,
