@@ -18,6 +18,8 @@ record Job(Kind kind, String prepare, String change) {
         RESET,
         /** Runs beside the server, which is killed right afterwards. */
         PURGE,
+        /** A purge that keeps only a few files, whatever their names. The server may then refuse to start. */
+        TIGHT_PURGE,
         /** Affects one server. */
         LOSS_OF_DATA_DIR,
         LOSS_OF_LOG_DIR
@@ -69,7 +71,12 @@ record Job(Kind kind, String prepare, String change) {
             new Job(
                     Kind.PURGE,
                     "",
-                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"));
+                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"),
+            new Job(Kind.TIGHT_PURGE, "", "cd $DIR/version-2; ls -t | tail -n +5 | xargs rm -rf"),
+            new Job(
+                    Kind.TIGHT_PURGE,
+                    "",
+                    "find $DIR/version-2 -type f " + OLDEST_FIRST + " | head -n -6 | xargs rm -f"));
 
     @Override
     public String toString() {

@@ -9,6 +9,7 @@ import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Job.Kind;
 import io.zookit.assembly.procedures.JobWrites.Tree;
+import io.zookit.assembly.procedures.Procedure.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,10 +17,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Runs a {@link Job} on ZooKeeper and later on Zookit, and compares the trees that they serve after a restart. If data is missing then, it
- * is put back, so that the procedure can continue.
+ * Runs a {@link Job} on Zookit, and reads the trees that it serves after a restart. Unless the result is the intended one, the job also runs
+ * on ZooKeeper for comparison. If data is missing, it is put back, so that the procedure can continue.
  */
 final class JobStep implements Procedure.Action {
     /** How long members may take to serve before they count as refusing. */
@@ -28,29 +30,32 @@ final class JobStep implements Procedure.Action {
     private final Job job;
     private final boolean busy;
     private final List<Integer> ids;
-    private Outcome reference;
+    private final Layout layout;
+    private final Set<Option> options;
 
     /** @param trees one for each server that serves */
     private record Outcome(boolean commandsSucceeded, List<Tree> trees) {}
 
     /** @param busy whether a client writes during a backup or purge. For other jobs, the servers are killed instead of stopped */
-    JobStep(Job job, boolean busy, List<Integer> ids) {
+    JobStep(Job job, boolean busy, Layout layout, Set<Option> options) {
         this.job = job;
         this.busy = busy;
-        this.ids = ids;
+        this.layout = layout;
+        this.options = options;
+        this.ids = layout.ids();
     }
 
     @Override
     public void applyTo(Deployment deployment) throws Exception {
         Outcome outcome = new Run(deployment).run();
-        if (deployment.isReference()) {
-            reference = outcome;
-        } else {
-            String report = this + " in " + deployment.migration(ids.get(0)) + ": ZooKeeper " + reference + ", Zookit "
-                    + outcome;
-            System.out.println(report);
-            assertTrue(isAcceptable(outcome), report);
+        String report = this + " in " + deployment.migration(ids.get(0)) + ": Zookit " + outcome;
+        if (!isAsIntended(outcome) || !outcome.commandsSucceeded()) {
+            Path home = deployment.host(ids.get(0)).member().data().getParent();
+            Outcome reference = runOnZooKeeper(Files.createTempDirectory(home.getParent(), "reference"));
+            report += ", ZooKeeper " + reference;
+            assertTrue(isAcceptable(outcome, reference), report);
         }
+        System.out.println(report);
         if (!isAsIntended(outcome) || !(job.kind() == Kind.PURGE || job.kind() == Kind.RESTORE)) {
             deployment.stopAll();
             for (int id : ids) {
@@ -60,11 +65,23 @@ final class JobStep implements Procedure.Action {
         }
     }
 
+    private Outcome runOnZooKeeper(Path directory) throws Exception {
+        try (Deployment reference = new Deployment(directory, Member.Kind.APACHE, options)) {
+            reference.start(ids, layout);
+            assertTrue(
+                    reference
+                            .observeUntil(Running.PATIENCE, reference.started(), Observation::healthy)
+                            .healthy(),
+                    reference::logs);
+            return new Run(reference).run();
+        }
+    }
+
     private Tree intended() {
         return switch (job.kind()) {
             case RESTORE, INEXACT_RESTORE -> Tree.BACKUP;
             case RESET -> Tree.EMPTY;
-            case PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
+            case PURGE, TIGHT_PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
         };
     }
 
@@ -73,7 +90,7 @@ final class JobStep implements Procedure.Action {
     }
 
     /** The usual jobs must work. After the others a server may refuse, but it serves no other tree than the intended one or ZooKeeper's. */
-    private boolean isAcceptable(Outcome outcome) {
+    private boolean isAcceptable(Outcome outcome, Outcome reference) {
         if (job.kind() == Kind.PURGE
                 || (isAsIntended(reference) && (job.kind() == Kind.RESET || (job.kind() == Kind.RESTORE && !busy)))) {
             return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
@@ -111,7 +128,7 @@ final class JobStep implements Procedure.Action {
         Outcome run() throws Exception {
             writes.writeBatch();
             return switch (job.kind()) {
-                case PURGE -> purge();
+                case PURGE, TIGHT_PURGE -> purge();
                 case RESTORE, INEXACT_RESTORE -> backUpAndRestore();
                 case RESET, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> changeWhileStopped();
             };
@@ -124,8 +141,12 @@ final class JobStep implements Procedure.Action {
                     writes.writeBatch();
                 }
             }
-            if (deployment.isReference()) {
+            if (job.kind() == Kind.TIGHT_PURGE) {
+                deployment.stopAll();
                 keepCopies();
+                deployment.start(ids);
+                awaitAll();
+                writes.writeBatch();
             }
             boolean succeeded = busy ? writes.writeDuring(() -> shell(job.change())) : shell(job.change());
             kill();

@@ -1,7 +1,7 @@
 package io.zookit.assembly.procedures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -24,7 +24,8 @@ final class Migration {
     private static final String FILE_BACKUP = "backup-1";
 
     private static final String FOLDER = "version-2";
-    private static final String MAPDB_FOLDER = FOLDER + "/mapdb-1";
+    private static final String OLD_FOLDER = "mapdb-1";
+    private static final String MAPDB_FOLDER = FOLDER + "/" + OLD_FOLDER;
 
     private enum Format {
         FILES("files"),
@@ -45,6 +46,8 @@ final class Migration {
     private final Member member;
     private Format live = Format.MAPDB;
     private boolean hasSecondFormat;
+    private boolean usesOldLayout;
+    private int foldersSetAside;
 
     Migration(Host host) {
         this.host = host;
@@ -59,6 +62,23 @@ final class Migration {
     void switchToZookit() {
         member.becomes(Member.Kind.OURS);
         member.startsThrough(List.of());
+    }
+
+    /** Until the next job, {@code mapdb} has its folder beside {@code version-2}, as if release 1.2.0 had created it. */
+    void useOldLayout() throws Exception {
+        if (live == Format.FILES) {
+            convert();
+        }
+        usesOldLayout = true;
+        moveToOldLayout();
+    }
+
+    private void moveToOldLayout() throws Exception {
+        inEachVolume("mv version-2/mapdb-1 . && rm -r version-2/log.00");
+    }
+
+    private String folderOf(Format format) {
+        return format == Format.FILES ? FOLDER : usesOldLayout ? OLD_FOLDER : MAPDB_FOLDER;
     }
 
     void switchToImage() {
@@ -84,8 +104,11 @@ final class Migration {
         member.becomes(Member.Kind.APACHE);
         if (live == Format.MAPDB) {
             host.start();
-            assertNotEquals(0, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
-            String advice = Files.readAllLines(member.data().resolve("version-2/log.00/README")).stream()
+            // Beside the snapshots, the guard is a misplaced log, for which ZooKeeper has another exit code.
+            int refusal = !usesOldLayout && host.volumes().size() > 1 ? 3 : 1;
+            assertEquals(refusal, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
+            String marker = usesOldLayout ? "version-2/snapshot.-2" : "version-2/log.00/README";
+            String advice = Files.readAllLines(member.data().resolve(marker)).stream()
                     .filter(line -> line.contains("zkTool.sh"))
                     .findFirst()
                     .orElseThrow();
@@ -101,12 +124,21 @@ final class Migration {
         if (live == Format.FILES) {
             copyFolder(FOLDER, FILE_BACKUP);
         }
-        tool(command).expect(0);
+        ToolRun conversion = tool(command);
+        if (conversion.exitCode() != 0 && hasSecondFormat) {
+            removeSecondFormat(conversion.text());
+            conversion = tool(command);
+        }
+        conversion.expect(0);
         live = live.other();
+        hasSecondFormat = false;
+        if (usesOldLayout && Files.exists(member.data().resolve(MAPDB_FOLDER))) {
+            moveToOldLayout();
+        }
         member.becomes(Member.Kind.OURS);
     }
 
-    /** Converts, tries Zookit, and returns to ZooKeeper on the backup. Zookit's records stay. Only for a standalone server. */
+    /** Converts, tries Zookit, and returns to ZooKeeper on the backup. Everything outside {@code version-2} stays. Only for a standalone server. */
     void rehearse() throws Exception {
         switchToZooKeeper();
         convert();
@@ -118,6 +150,7 @@ final class Migration {
         host.stop();
         copyFolder(FILE_BACKUP, FOLDER);
         installZooKeeper();
+        hasSecondFormat = usesOldLayout;
     }
 
     /** Backs up ZooKeeper's files, and deletes everything else. {@link #restoreFiles} follows. */
@@ -131,8 +164,12 @@ final class Migration {
                 }
             }
         }
+        if (usesOldLayout) {
+            inEachVolume("mkdir mapdb-1");
+        }
         member.becomes(Member.Kind.OURS);
         live = Format.MAPDB;
+        hasSecondFormat = false;
     }
 
     void restoreFiles() throws Exception {
@@ -153,14 +190,23 @@ final class Migration {
     /** Starts Zookit while the live folder has another name. Like ZooKeeper it may start empty, but never on an older copy. */
     void renameLiveFolderAndBack() throws Exception {
         member.becomes(Member.Kind.OURS);
-        moveFolder(FOLDER, "renamed-2");
+        if (hasSecondFormat) {
+            start();
+            host.stop();
+        }
+        String folder = usesOldLayout ? folderOf(live) : FOLDER;
+        moveFolder(folder, "renamed-2");
         if (checkAndStart().isEmpty()) {
             try (Client client = member.connect()) {
                 assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
             }
         }
         host.stop();
-        moveFolder("renamed-2", FOLDER);
+        // The empty server has created the new layout.
+        for (Path volume : host.volumes()) {
+            vacated(volume.resolve(MAPDB_FOLDER));
+        }
+        moveFolder("renamed-2", folder);
     }
 
     /** Starts the selected server. Zookit must refuse exactly if there is a second format, which is then removed. */
@@ -182,37 +228,46 @@ final class Migration {
         host.start();
         boolean started = host.awaitStartup();
         assertEquals(started, check.exitCode() == 0, check.text());
+        assertFalse(
+                check.text().lines().anyMatch(line -> line.contains("outdated") && line.contains(folderOf(live))),
+                check.text());
         return started ? Optional.empty() : Optional.of(check.text());
     }
 
     /** Follows the remedy in a refusal. */
-    private void removeSecondFormat(String refusal) throws IOException {
-        assertTrue(refusal.contains(MAPDB_FOLDER), refusal);
-        for (Path volume : host.volumes()) {
-            for (Path entry : Distribution.list(volume.resolve(FOLDER))) {
-                if (live == Format.FILES ? entry.endsWith(MAPDB_FOLDER) : Files.isRegularFile(entry)) {
-                    Distribution.delete(entry);
-                }
-            }
+    private void removeSecondFormat(String refusal) throws Exception {
+        assertTrue(refusal.contains(folderOf(live.other())), refusal);
+        if (usesOldLayout || live == Format.FILES) {
+            moveFolder(folderOf(live.other()), "unwanted-" + ++foldersSetAside);
+        } else {
+            inEachVolume("find version-2 -maxdepth 1 -type f -delete");
         }
         hasSecondFormat = false;
     }
 
     private void unpackFiles() throws Exception {
-        for (Path volume : host.volumes()) {
-            ToolRun.of(volume, Map.of(), List.of("cp", "-a", FILE_BACKUP + "/.", FOLDER))
-                    .expect(0);
-        }
+        inEachVolume("cp -a " + FILE_BACKUP + "/. " + FOLDER);
         hasSecondFormat = true;
     }
 
-    /** Makes a running server Zookit, and drops the backup, which a job may change. */
+    private void inEachVolume(String commands) throws Exception {
+        for (Path volume : host.volumes()) {
+            ToolRun.of(volume, Map.of(), List.of("sh", "-ec", commands)).expect(0);
+        }
+    }
+
+    /** Makes a running server Zookit with its data in {@code version-2}, and drops the backup, which a job may change. */
     void prepareForJob() throws Exception {
         if (member.kind() == Member.Kind.APACHE) {
             host.stop();
             switchToZookit();
             start();
+        } else if (usesOldLayout && live == Format.MAPDB) {
+            host.stop();
+            inEachVolume("mkdir -p version-2 && mv mapdb-1 version-2/");
+            start();
         }
+        usesOldLayout = false;
         for (Path volume : host.volumes()) {
             vacated(volume.resolve(FILE_BACKUP));
         }
@@ -243,6 +298,9 @@ final class Migration {
     }
 
     private ToolRun tool(String... arguments) throws Exception {
-        return ToolRun.tool(member.configuration().getParent(), Map.of(), arguments);
+        // These options halve the time of check-config, which ignores CLIENT_JVMFLAGS.
+        String options = "-XX:TieredStopAtLevel=1 -Xlog:cds=off -XX:SharedArchiveFile="
+                + Distribution.built().directory().resolve("classes.jsa");
+        return ToolRun.tool(member.configuration().getParent(), Map.of("JVMFLAGS", options), arguments);
     }
 }

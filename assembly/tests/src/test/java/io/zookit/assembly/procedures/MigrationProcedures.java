@@ -5,17 +5,20 @@ import io.zookit.assembly.procedures.Procedure.Option;
 import io.zookit.assembly.procedures.Procedure.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * Generates procedures that run {@linkplain Job jobs} on a new, migrated or converted directory. Between two jobs, they switch servers,
- * convert, rehearse, restore files or rename folders. The reference keeps running during those changes.
+ * convert, rehearse, restore files or rename folders. After each step, all servers must serve every acknowledged write.
  */
 final class MigrationProcedures {
     private static final int CHANGES = 2;
+    private static final int CHANGES_IN_LONG_PROCEDURE = 4;
 
     private final Choices choices;
     private final Layout layout;
+    private final Set<Option> options;
 
     private enum Origin {
         NEW,
@@ -27,7 +30,8 @@ final class MigrationProcedures {
         void applyTo(Migration migration) throws Exception;
     }
 
-    private MigrationProcedures(Choices choices) {
+    private MigrationProcedures(Choices choices, Set<Option> options) {
+        this.options = options;
         this.choices = choices;
         // Most procedures have a standalone server, because a leader would replace the wrong data of a member.
         layout = Layout.of(choices.oneIn(4) ? 3 : 1, 0, choices.oneIn(2));
@@ -37,7 +41,7 @@ final class MigrationProcedures {
         Choices choices = new Choices(seed);
         Set<Option> options = choices.options();
         options.remove(Option.STANDALONE_DISABLED);
-        return new Procedure("migration " + seed, options, new MigrationProcedures(choices).steps(seed));
+        return new Procedure("migration " + seed, options, new MigrationProcedures(choices, options).steps(seed));
     }
 
     /** Consecutive seeds combine each job with each origin of the directory, because their numbers are coprime. */
@@ -47,9 +51,8 @@ final class MigrationProcedures {
                 ? change("start Zookit", layout.ids(), Migration::switchToZookit)
                 : change("start ZooKeeper", layout.ids(), Migration::installZooKeeper);
         List<Step> steps = new ArrayList<>();
-        steps.add(new Step(first.description() + " with " + layout, Set.of(), deployment -> {
+        steps.add(step(first.description() + " with " + layout, deployment -> {
             deployment.configure(layout.ids(), layout);
-            deployment.start(deployment.isReference() ? layout.ids() : List.of());
             first.action().applyTo(deployment);
         }));
         if (origin == Origin.MIGRATED) {
@@ -58,7 +61,11 @@ final class MigrationProcedures {
             steps.add(change("convert", layout.ids(), Migration::convert));
         }
         steps.add(job(seed));
-        for (int i = 0; i < CHANGES; i++) {
+        if (choices.oneIn(3)) {
+            steps.add(change("use the layout of release 1.2.0", layout.ids(), Migration::useOldLayout));
+        }
+        int changes = choices.oneIn(3) ? CHANGES_IN_LONG_PROCEDURE : CHANGES;
+        for (int i = 0; i < changes; i++) {
             steps.add(choices.any(possibleSteps()));
         }
         steps.add(job(seed + Job.ALL.size() / 2));
@@ -66,8 +73,13 @@ final class MigrationProcedures {
     }
 
     private Step job(long number) {
-        JobStep step = new JobStep(Job.ALL.get(Math.floorMod(number, Job.ALL.size())), choices.oneIn(2), layout.ids());
-        return new Step(step.toString(), Set.of(), step);
+        JobStep step =
+                new JobStep(Job.ALL.get(Math.floorMod(number, Job.ALL.size())), choices.oneIn(2), layout, options);
+        return step(step.toString(), step);
+    }
+
+    private Step step(String description, Action action) {
+        return new Step(description, Set.of(), Optional.of(new Goal(layout, Goal.Kind.PROMISED)), action);
     }
 
     private List<Step> possibleSteps() {
@@ -97,17 +109,15 @@ final class MigrationProcedures {
         forEach(deployment, layout.ids(), Migration::restoreFiles);
     }
 
-    private static Step change(String description, List<Integer> ids, Change change) {
+    private Step change(String description, List<Integer> ids, Change change) {
         return whileStopped(description, ids, deployment -> forEach(deployment, ids, change));
     }
 
-    private static Step whileStopped(String description, List<Integer> ids, Action action) {
-        return new Step(description + " on " + ids, Set.of(), deployment -> {
-            if (!deployment.isReference()) {
-                deployment.stop(ids);
-                action.applyTo(deployment);
-                forEach(deployment, ids, Migration::start);
-            }
+    private Step whileStopped(String description, List<Integer> ids, Action action) {
+        return step(description + " on " + ids, deployment -> {
+            deployment.stop(ids);
+            action.applyTo(deployment);
+            forEach(deployment, ids, Migration::start);
         });
     }
 
