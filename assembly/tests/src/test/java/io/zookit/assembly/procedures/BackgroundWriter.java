@@ -17,7 +17,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
  * write, such as a new one that has formed an ensemble with other empty servers.
  */
 final class BackgroundWriter {
-    private static final int PAUSE_MILLIS = 100;
+    private static final int PAUSE_MILLIS = 200;
 
     private final Application application;
     private final List<Member> members;
@@ -49,7 +49,7 @@ final class BackgroundWriter {
                     writeUntilDisconnected(member);
                 }
             }
-        } while (!stopped.await(3 * PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+        } while (!stopped.await(2 * PAUSE_MILLIS, TimeUnit.MILLISECONDS));
         return null;
     }
 

@@ -227,8 +227,12 @@ final class Deployment implements AutoCloseable {
 
     /** Waits for a condition, but not once the members that do not serve all wait for an operator. */
     void awaitUnlessStuck(Duration timeout, Waiting.Condition condition) throws Exception {
+        // Most waits are short, and need no queries of the reasons.
+        if (Waiting.within(LASTING_WAIT, CHECK_INTERVAL, condition)) {
+            return;
+        }
         long[] progressNanos = {System.nanoTime()};
-        Waiting.within(timeout, CHECK_INTERVAL, () -> {
+        Waiting.within(timeout.minus(LASTING_WAIT), CHECK_INTERVAL.multipliedBy(3), () -> {
             if (!isStuck()) {
                 progressNanos[0] = System.nanoTime();
             }

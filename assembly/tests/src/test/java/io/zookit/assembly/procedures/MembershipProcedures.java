@@ -299,6 +299,7 @@ final class MembershipProcedures {
         }
         List<Integer> ids = plan.running.ids();
         plan.backedUp = List.of();
+        plan.removed.clear();
         plan.addOffline("wipe all, keep zoo.cfg", Set.of(), deployment -> {
             deployment.stopAll();
             deployment.wipe(IntStream.rangeClosed(1, Layout.ID_MAX).boxed().toList());

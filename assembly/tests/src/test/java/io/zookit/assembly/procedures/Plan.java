@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The steps of a membership procedure so far, and the state in which they leave the ensemble. */
 final class Plan {
@@ -20,6 +21,9 @@ final class Plan {
     Layout running;
 
     List<Integer> backedUp = List.of();
+
+    /** The servers that do not run, and have kept their data. */
+    final Set<Integer> removed = new TreeSet<>();
 
     /** Whether the last step leaves the rest to the {@link Operator}. */
     boolean ended;
@@ -49,6 +53,15 @@ final class Plan {
             differences.add(KnownDifference.EDIT_NEEDS_THE_OLD_QUORUM);
         }
 
+        // If these start first, they continue their old data. ZooKeeper then loses the later writes.
+        if (Voter.isQuorum(removed, Voter.of(running))) {
+            differences.add(KnownDifference.FORKED_MEMBER_WAITS);
+        }
+        if (!steps.isEmpty()) {
+            removed.addAll(
+                    steps.get(steps.size() - 1).goal().orElseThrow().layout().ids());
+        }
+        running.ids().forEach(removed::remove);
         if (beforeReconfigurations.contains(configured)) {
             differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
         }

@@ -133,6 +133,7 @@ record RecoverySteps(Choices choices, Plan plan) {
             host.editConfiguration(UnaryOperator.identity());
             deployment.start(List.of(id));
         });
+        plan.removed.clear();
         plan.beforeReconfigurations.add(old);
         if (restoresLines) {
             plan.ended = true;
