@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,6 +177,8 @@ final class NeededFiles {
                 }
             }
         });
+        // A member can start without its current epoch, but not with that one alone.
+        needed.sort(Comparator.comparing(file -> file.toString().endsWith("acceptedEpoch")));
         needed.addAll(data.values());
         return needed;
     }

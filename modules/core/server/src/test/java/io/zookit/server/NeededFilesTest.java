@@ -82,6 +82,7 @@ class NeededFilesTest {
         write("currentEpoch", 1);
 
         assertEquals(List.of(true, false), List.of(renews(files, 0, 2), renews(files, Zxid.of(1, 1), 3)));
+        assertTrue(time("acceptedEpoch") > time("currentEpoch"));
     }
 
     private void write(String name, int minutes) throws IOException {
