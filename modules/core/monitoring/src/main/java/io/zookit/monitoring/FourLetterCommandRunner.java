@@ -148,7 +148,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     private void collectFacts(CommandClient connection, FourLetterCommand command) {
         try {
-            MachineFacts found = machine.facts();
+            MachineFacts found = machine.facts(true);
             ensemble.accept(ensembleFacts -> {
                 readyCommands.add(new QueuedCommand(connection, command, found.with(ensembleFacts)));
                 announce.run();

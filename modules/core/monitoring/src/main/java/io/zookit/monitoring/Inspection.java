@@ -182,7 +182,8 @@ public final class Inspection {
                 command.needsSettings() ? machine.properties() : Map.of(),
                 address.getHostString() + ":" + address.getPort(),
                 securePort);
-        MachineFacts found = command.needsMachineFacts() ? machine.facts() : MachineFacts.NOT_COLLECTED;
+        MachineFacts found =
+                command.needsMachineFacts() ? machine.facts(command.needsSizes()) : MachineFacts.NOT_COLLECTED;
         List<ObserverFacts> observing = command.needsObservers() ? observing(command.resetsObservers()) : List.of();
         CommandAnswer begun = callWithEnsembleFacts(ensembleFacts ->
                 command.answer(new CommandContext(facts, found.with(ensembleFacts), process, observing, parameters)));

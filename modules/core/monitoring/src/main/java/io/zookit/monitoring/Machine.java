@@ -2,6 +2,7 @@ package io.zookit.monitoring;
 
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.spi.metrics.Metric;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ public interface Machine {
     /** Returns the names and values that {@code envi} prints after the version, in output order. */
     Map<String, String> environment();
 
-    /** Returns the names and values that {@code conf} prints, in output order. */
+    /** Returns the names and values that {@code conf} prints, in output order, without the sizes of the directories. */
     Map<String, String> configuration();
 
     /** Returns the size of the snapshot directory on disk. */
@@ -110,17 +111,25 @@ public interface Machine {
         return List.of();
     }
 
-    /** Collects the process and host information that commands report. This can be slow. */
-    default MachineFacts facts() {
+    /**
+     * Collects the process and host information that commands report. This can be slow.
+     *
+     * @param withSizes whether to measure the directories, which reads the size of each file
+     */
+    default MachineFacts facts(boolean withSizes) {
+        long snapshotBytes = withSizes ? snapshotBytes() : 0;
+        long logBytes = withSizes ? logBytes() : 0;
+        Map<String, String> lines = new LinkedHashMap<>();
+        configuration().forEach((name, value) -> {
+            lines.put(name, value);
+            if (name.equals("dataDir")) {
+                lines.put("dataDirSize", Long.toString(snapshotBytes));
+            } else if (name.equals("dataLogDir")) {
+                lines.put("dataLogSize", Long.toString(logBytes));
+            }
+        });
         return new MachineFacts(
-                environment(),
-                configuration(),
-                snapshotBytes(),
-                logBytes(),
-                openFiles(),
-                openFilesMax(),
-                null,
-                plugins());
+                environment(), lines, snapshotBytes, logBytes, openFiles(), openFilesMax(), null, plugins());
     }
 
     /** Returns the startup configuration as {@code key=value} lines, with secrets replaced by three asterisks. */

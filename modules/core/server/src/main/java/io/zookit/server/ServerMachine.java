@@ -137,9 +137,7 @@ final class ServerMachine implements Machine {
         lines.put("clientPort", Integer.toString(port == secure ? NO_PORT : port));
         lines.put("secureClientPort", Integer.toString(secure));
         lines.put("dataDir", files(config.dataDir()).toString());
-        lines.put("dataDirSize", Long.toString(snapshotBytes()));
         lines.put("dataLogDir", files(config.dataLogDir()).toString());
-        lines.put("dataLogSize", Long.toString(logBytes()));
         lines.put("tickTime", Integer.toString(config.tickTimeMillis()));
         lines.put("maxClientCnxns", Integer.toString(running.get().maxClientCnxns()));
         lines.put("minSessionTimeout", Integer.toString(config.minSessionTimeoutMillis()));

@@ -21,6 +21,8 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
         SERVICE,
         /** Process and host information, which is slow to collect. */
         MACHINE,
+        /** The sizes of the data directories, in addition to {@link #MACHINE}. */
+        SIZES,
         /** The configuration and the system properties. Masking their secrets is slow. */
         SETTINGS,
         /** The statistics of each observer. */
@@ -37,6 +39,10 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
     /** Returns whether the command needs process and host information. */
     public boolean needsMachineFacts() {
         return needs.contains(Need.MACHINE);
+    }
+
+    public boolean needsSizes() {
+        return needs.contains(Need.SIZES);
     }
 
     /** Returns whether the command needs the configuration or the system properties. */

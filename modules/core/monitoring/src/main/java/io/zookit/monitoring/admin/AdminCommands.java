@@ -5,6 +5,7 @@ import static io.zookit.monitoring.admin.AdminCommand.Need.OBSERVERS;
 import static io.zookit.monitoring.admin.AdminCommand.Need.OBSERVERS_RESET;
 import static io.zookit.monitoring.admin.AdminCommand.Need.SERVICE;
 import static io.zookit.monitoring.admin.AdminCommand.Need.SETTINGS;
+import static io.zookit.monitoring.admin.AdminCommand.Need.SIZES;
 
 import io.zookit.monitoring.admin.AdminCommand.Need;
 import io.zookit.monitoring.words.TraceMask;
@@ -33,7 +34,7 @@ public final class AdminCommands {
         add("configuration conf config", ServerCommands::configuration, SERVICE, MACHINE);
         add("connection_stat_reset crst", ClientCommands::reset, SERVICE);
         add("connections cons", ClientCommands::connections, SERVICE);
-        add("dirs", ServerCommands::directories, SERVICE, MACHINE);
+        add("dirs", ServerCommands::directories, SERVICE, MACHINE, SIZES);
         add("dump", ClientCommands::dump, SERVICE);
         add("environment env envi", ServerCommands::environment, MACHINE);
         add("get_trace_mask gtmk", context -> ServerCommands.traceMask(traces));
@@ -46,10 +47,10 @@ public final class AdminCommands {
         add("observer_connection_stat_reset orst", context -> new ResponseFields().answer(), SERVICE, OBSERVERS_RESET);
         add("observers obsr", EnsembleCommands::observers, SERVICE, OBSERVERS);
         add("ruok", context -> new ResponseFields().answer(), SERVICE);
-        add("server_stats srvr", ServerCommands::statistics, SERVICE, MACHINE);
+        add("server_stats srvr", ServerCommands::statistics, SERVICE, MACHINE, SIZES);
         add("set_trace_mask stmk", context -> ServerCommands.setTraceMask(context, traces));
         add("stat_reset srst", ServerCommands::reset, SERVICE);
-        add("stats stat", ClientCommands::statistics, SERVICE, MACHINE);
+        add("stats stat", ClientCommands::statistics, SERVICE, MACHINE, SIZES);
         add("system_properties sysp", ServerCommands::properties, SETTINGS);
         add("top", context -> context.facts().top(context.parameters()), SERVICE);
         add("voting_view", EnsembleCommands::voters, SERVICE);
