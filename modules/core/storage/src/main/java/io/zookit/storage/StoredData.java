@@ -34,6 +34,8 @@ public record StoredData(Path folder, long newestName) {
     /** The directories of the standard storages. */
     public static final Set<String> STANDARD_FOLDERS = Set.of(MapdbLayout.FOLDER, APACHE_FOLDER);
 
+    private static final Set<String> COMPRESSIONS = Set.of(".gz", ".snappy");
+
     /** A plugin's id and format version. An operator's {@code backup-1} has that form too, so it proves nothing. */
     private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
 
@@ -97,15 +99,18 @@ public record StoredData(Path folder, long newestName) {
     /** Uses no regular expression, because a startup may read tens of thousands of names. */
     public static long zxidOf(String name) {
         boolean isSnapshot = name.startsWith("snapshot.");
-        int start = name.indexOf('.') + 1;
-        int end = isSnapshot && (name.endsWith(".gz") || name.endsWith(".snappy"))
-                ? name.lastIndexOf('.')
-                : name.length();
-        boolean isValid = (isSnapshot || name.startsWith("log.")) && start < end && end - start <= 2 * Long.BYTES;
-        for (int index = start; isValid && index < end; index++) {
-            isValid = HexFormat.isHexDigit(name.charAt(index));
+        if (!isSnapshot && (!name.startsWith("log.") || name.equals(RollbackMarker.GUARD))) {
+            return -1;
         }
-        return isValid && !name.equals(RollbackMarker.GUARD) ? HexFormat.fromHexDigitsToLong(name, start, end) : -1;
+        char[] text = name.toCharArray();
+        int start = name.indexOf('.') + 1;
+        int end = start;
+        long zxid = 0;
+        for (; end < text.length && HexFormat.isHexDigit(text[end]); end++) {
+            zxid = (zxid << 4) | HexFormat.fromHexDigit(text[end]);
+        }
+        boolean hasKnownEnd = end == text.length || (isSnapshot && COMPRESSIONS.contains(name.substring(end)));
+        return hasKnownEnd && start < end && end - start <= 2 * Long.BYTES ? zxid : -1;
     }
 
     /** Returns the id of the storage that owns this directory, or an empty string if the name does not identify one. */
