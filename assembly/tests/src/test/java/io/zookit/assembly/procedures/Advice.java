@@ -18,9 +18,8 @@ record Advice(int server, String condition, List<String> instructions, String lo
             Pattern.compile("Server (\\d+) .* Remedy: (.*)\\. See \\w+ in docs/runbook.md");
     private static final Pattern SENTENCE = Pattern.compile("(?:(If [^,]*|To [^,]*|Otherwise),? )?([^;]*)(?:; (.*))?");
 
-    private static final Pattern REFUSAL =
-            Pattern.compile("write this server's id to the file \\S*myid|correct the server lines"
-                    + "|(zkTool\\.sh \\S+) (continues with the readable data)");
+    private static final Pattern REFUSAL = Pattern.compile("write this server's id to the file|correct the server lines"
+            + "|(zkTool\\.sh \\S+) (continues with the readable data)");
 
     /** Returns the alternatives for each member in the output of {@code status}. */
     static List<List<Advice>> in(String status) {

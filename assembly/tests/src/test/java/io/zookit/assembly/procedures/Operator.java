@@ -9,7 +9,6 @@ import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.status.MemberStatus.Field;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +33,7 @@ import java.util.stream.Stream;
 final class Operator {
     private static final int REMEDIES_MAX = 5;
     private static final String START_VOTERS = "start the voters that are down";
-    private static final String WRITE_ID = "write this server's id to the file ";
+
     private static final Pattern VOTERS = Pattern.compile("of the voters \\[([\\d, ]+)]");
     private static final Pattern COMMAND = Pattern.compile("run zkTool\\.sh (.*?)(?: on (.*))?");
 
@@ -217,13 +216,9 @@ final class Operator {
                 deployment.configure(subjects, previous);
             }
             case "correct the server lines" -> deployment.configure(subjects, intended);
-            default -> {
-                if (instruction.startsWith(WRITE_ID)) {
-                    Files.writeString(Path.of(instruction.substring(WRITE_ID.length())), server + "\n");
-                } else {
-                    runCommand(instruction, server);
-                }
-            }
+            case "write this server's id to the file" ->
+                Files.writeString(deployment.host(server).member().data().resolve("myid"), server + "\n");
+            default -> runCommand(instruction, server);
         }
     }
 
