@@ -24,7 +24,7 @@ class ProceduresIT {
     @Test
     @Tag("premerge")
     void aServerIsConvertedAfterARehearsal() throws Exception {
-        compare(MigrationProcedures.generate(2));
+        compare(MigrationProcedures.generate(4));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -45,7 +45,7 @@ class ProceduresIT {
     }
 
     static LongStream migrationSeeds() {
-        return selectedSeedsOr(1, 3, 4);
+        return selectedSeedsOr(1, 2, 3);
     }
 
     private static LongStream selectedSeedsOr(long... defaults) {
