@@ -80,8 +80,11 @@ final class StreamCalls implements StreamRequests {
                 type,
                 name,
                 watcher,
-                unused -> call(
-                        OpCode.REMOVE_WATCHES, path, RequestEncoder.pathAndInt(name, unused.code()), response -> path));
+                removed -> call(
+                        OpCode.REMOVE_WATCHES,
+                        path,
+                        RequestEncoder.pathAndInt(name, removed.code()),
+                        response -> path));
         threads.execute((session, now) -> session.unwatch(watcherRemoval, now));
     }
 

@@ -10,6 +10,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
+import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -189,6 +190,15 @@ class LimitsTest {
                 client.setData(first, "x", -1);
                 assertEquals(0, client.getData(second, true).error(), "the first watch has fired");
             }
+        }
+    }
+
+    @Test
+    void zookitsClientReceivesQuotaExceededAtTheMemoryLimitForWatches() {
+        try (TestServer server = TestServer.start(directory, "limits.watchBytesPerConnection", "1000");
+                RawClient client = RawClient.connect(server.address())) {
+            client.handshake(ChangesRequest.ABILITY, 0, 10_000, 0, new byte[16]);
+            assertEquals(EXCEEDED, addWatch(client, "/" + "a".repeat(1_000)).error());
         }
     }
 
