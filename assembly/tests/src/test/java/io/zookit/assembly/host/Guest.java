@@ -27,6 +27,16 @@ final class Guest implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(20);
     private static final long MEMORY_BYTES = 2L << 30;
 
+    /** Runs the kernel in its own process group, and kills that group after a signal, or when the end of the JVM closes the input. */
+    private static final String SUPERVISOR = """
+            trap : HUP INT TERM
+            setsid "$@" &
+            kernel=$!
+            cat <&0 &
+            wait -n
+            { kill -KILL -- "-$kernel" $(jobs -pr); wait; } 2> /dev/null
+            """;
+
     private final Path directory;
     private final List<Path> disks = new ArrayList<>();
     private final Path jobs;
@@ -83,7 +93,6 @@ final class Guest implements AutoCloseable {
     void reboot() throws Exception {
         submit("systemctl start --no-block --job-mode=replace-irreversibly poweroff.target");
         kernel.exitCode(TIMEOUT);
-        close();
         Distribution.delete(jobs);
         kernel = startKernel();
     }
@@ -91,13 +100,12 @@ final class Guest implements AutoCloseable {
     /** Cuts the power. The disks keep only what the guest has written to them. */
     @Override
     public void close() {
-        List<String> killGroup = List.of("bash", "-c", "kill -KILL -- -" + kernel.pid());
-        try (Running kill = Running.start(directory, Map.of(), killGroup)) {
-            kill.exitCode();
+        kernel.terminate();
+        try {
+            kernel.exitCode();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        kernel.close();
     }
 
     private void submit(String script) throws IOException {
@@ -108,8 +116,7 @@ final class Guest implements AutoCloseable {
     private Running startKernel() throws IOException {
         Files.createDirectories(jobs);
         jobCount = 0;
-        // The kernel signals its process group when it halts. The timeout ends a guest whose test has been killed.
-        List<String> command = new ArrayList<>(List.of("setsid", "timeout", "--signal=KILL", "2h"));
+        List<String> command = new ArrayList<>(List.of("bash", "-c", SUPERVISOR, "guest"));
         // Each system call switches between two host processes, which is faster on one CPU.
         command.addAll(
                 List.of("taskset", "--cpu-list", currentCpu(), "linux.uml", "mem=" + (MEMORY_BYTES >> 20) + "M"));
