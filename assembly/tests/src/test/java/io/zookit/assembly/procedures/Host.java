@@ -62,6 +62,10 @@ final class Host {
         layout = next;
     }
 
+    List<Integer> configuredVoters() {
+        return layout.voters();
+    }
+
     /** Adds lines to each generated {@code zoo.cfg}. */
     void setSettings(String... lines) {
         settings = List.of(lines);
