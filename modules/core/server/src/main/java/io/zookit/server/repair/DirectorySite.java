@@ -15,13 +15,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,20 +184,29 @@ public final class DirectorySite implements StorageSite {
         long snapshotBytes = 0;
         long allBytes = 0;
         for (Path path : paths) {
-            Path real = path.toRealPath();
-            try (Stream<Path> files = Files.walk(real)) {
-                for (Path file : files.filter(Files::isRegularFile)
-                        .filter(each -> !real.relativize(each).toString().contains(SetAsideDirectories.MARK))
-                        .toList()) {
-                    long bytes = file.toFile().length();
-                    allBytes += bytes;
-                    if (SNAPSHOT.matcher(String.valueOf(file.getFileName())).matches()) {
-                        snapshotBytes = Math.max(snapshotBytes, bytes);
-                    }
+            for (Path file : filesBelow(path.toRealPath())) {
+                long bytes = file.toFile().length();
+                allBytes += bytes;
+                if (SNAPSHOT.matcher(String.valueOf(file.getFileName())).matches()) {
+                    snapshotBytes = Math.max(snapshotBytes, bytes);
                 }
             }
         }
         return snapshotBytes == 0 ? allBytes : snapshotBytes;
+    }
+
+    /** Skips what is not the storage's, such as a volume's {@code lost+found} or a backup that only root can read. */
+    private static List<Path> filesBelow(Path path) throws IOException {
+        if (Files.isRegularFile(path)) {
+            return List.of(path);
+        }
+        List<Path> files = new ArrayList<>();
+        if (!Files.isSymbolicLink(path) && Files.isReadable(path)) {
+            for (Path entry : FolderMoves.content(path)) {
+                files.addAll(filesBelow(entry));
+            }
+        }
+        return files;
     }
 
     @Override

@@ -32,6 +32,7 @@ class CopyEstimateTest {
     void isThatOfASnapshotOrElseOfAllFiles(String name, long expected) throws IOException {
         Files.write(directory.resolve(name), new byte[10]);
         Files.write(directory.resolve("log.1"), new byte[100]);
+        Files.write(Files.createDirectory(directory.resolve("lost+found")).resolve("snapshot.2"), new byte[50]);
         assertEquals(expected, DirectorySite.copyBytes(List.of(directory)));
     }
 
