@@ -116,8 +116,20 @@ public final class StoredHistory {
     private long origin() {
         byte[] value = storage.values().get(COMMITTED.key());
         long noted = value == null ? HistoryOrigin.UNKNOWN : committed(value).origin();
+        if (noted != HistoryOrigin.UNKNOWN) {
+            return noted;
+        }
         // Without a snapshot the log cannot have been purged, so it starts with the very first transaction.
-        return noted == HistoryOrigin.UNKNOWN && storage.snapshots().zxids().isEmpty() ? originOfLog() : noted;
+        if (storage.snapshots().zxids().isEmpty()) {
+            return originOfLog();
+        }
+        try {
+            // In epoch 0, only the very first transaction has counter 1.
+            return isOnlyStandalone() ? originOfLog() : HistoryOrigin.UNKNOWN;
+        } catch (StorageException unreadable) {
+            // Recovery does not need the log before the snapshot, so it must not prevent the startup.
+            return HistoryOrigin.UNKNOWN;
+        }
     }
 
     private long originOfLog() {

@@ -88,6 +88,20 @@ class StoredHistoryTest {
     }
 
     @Test
+    void aStandaloneHistoryHasAnOriginDespiteASnapshot() {
+        log(0, 1, 5);
+        snapshot(4);
+        assertEquals(HistoryOrigin.of(new byte[32]), read().origin());
+    }
+
+    @Test
+    void aPurgedStandaloneHistoryHasNoOrigin() {
+        snapshot(4);
+        log(0, 5, 6);
+        assertEquals(HistoryOrigin.UNKNOWN, read().origin());
+    }
+
+    @Test
     void truncationToAnUnknownZxidFails() {
         log(1, 1, 5);
         log(3, 8, 9);
