@@ -41,7 +41,7 @@ class ProceduresIT {
 
     /** Release 1.2.0 fails each of the first five seeds for a different reason. */
     static LongStream membershipSeeds() {
-        return selectedSeedsOr(7, 13, 23, 69, 326, 11);
+        return selectedSeedsOr(7, 13, 23, 69, 326, 11, 187, 197);
     }
 
     static LongStream migrationSeeds() {

@@ -195,8 +195,11 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
         @Override
         public void stored(Membership members) {
             ServerLine configured = settings.membership().member(settings.serverId());
+            // After force-quorum, a file with one voter could make the next startup a standalone one.
+            boolean meansStandalone =
+                    settings.standaloneEnabled() && members.voters().size() == 1;
             // A shadow has no line, and leaves its files unchanged.
-            if (files != null && configured != null) {
+            if (files != null && configured != null && !meansStandalone) {
                 Membership written = new TlsOnlyGuard(files.keysAtStartup(), configured).toWrite(members);
                 ServerLine self = written.member(settings.serverId());
                 files.write(written, self != null && !self.client().isEmpty());
