@@ -9,7 +9,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Iterator;
 import org.mapdb.DataInput2;
+import org.mapdb.Serializer;
+import org.mapdb.SortedTableMap;
 import org.mapdb.volume.Volume;
 
 /**
@@ -23,6 +26,7 @@ final class DiskVolume extends Volume {
     private final Path path;
     private final DiskFile file;
     private long knownLength;
+    private boolean repeatsSecondPage;
     private ByteBuffer tableNode = ByteBuffer.allocate(0);
 
     private DiskVolume(Path path, DiskFile file) {
@@ -45,6 +49,17 @@ final class DiskVolume extends Volume {
 
     Path path() {
         return path;
+    }
+
+    /**
+     * Returns the values of a snapshot's table, and reads the file in one pass. To open a table, MapDB reads the first key of every page,
+     * which is a disk seek each and cannot be aborted. Only lookups use those keys, so it gets the second page in place of all later ones.
+     */
+    Iterator<byte[]> snapshotValues() {
+        repeatsSecondPage = true;
+        SortedTableMap<Long, byte[]> table = SortedTableMap.open(this, Serializer.LONG, new BlockSerializer());
+        repeatsSecondPage = false;
+        return table.valueIterator();
     }
 
     @Override
@@ -150,7 +165,8 @@ final class DiskVolume extends Volume {
         int length = buffer.remaining();
         int count;
         try {
-            count = file.read(buffer, offset);
+            long inSecondPage = SnapshotLayout.PAGE_BYTES + offset % SnapshotLayout.PAGE_BYTES;
+            count = file.read(buffer, repeatsSecondPage ? Math.min(offset, inSecondPage) : offset);
         } catch (IOException e) {
             throw DiskFailure.ofRead("read " + length + " bytes at offset " + offset + " of", path, e);
         }

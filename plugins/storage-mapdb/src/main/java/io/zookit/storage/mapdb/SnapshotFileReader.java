@@ -11,8 +11,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
-import org.mapdb.Serializer;
-import org.mapdb.SortedTableMap;
 
 /** Reads one snapshot and validates each block before using its contents. Not thread-safe. */
 final class SnapshotFileReader {
@@ -78,8 +76,7 @@ final class SnapshotFileReader {
             return new SnapshotPages.Reader(volume)::next;
         }
         try {
-            Iterator<byte[]> values = SortedTableMap.open(volume, Serializer.LONG, new BlockSerializer())
-                    .valueIterator();
+            Iterator<byte[]> values = volume.snapshotValues();
             return () -> values.hasNext() ? ByteBuffer.wrap(values.next()) : null;
         } catch (Exception | IOError | AssertionError e) {
             throw unreadable(e);

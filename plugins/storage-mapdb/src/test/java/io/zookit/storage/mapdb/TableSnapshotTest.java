@@ -1,8 +1,10 @@
 package io.zookit.storage.mapdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -16,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -69,6 +72,23 @@ final class TableSnapshotTest extends SnapshotStoreContract {
                 storage.snapshots().read(5, sink);
                 assertEquals(blocks, sink.blocks());
             }
+        }
+    }
+
+    @Test
+    void aPageIsNotReadBeforeItsBlocksAreNeeded() {
+        SimulatedDisk disk = new SimulatedDisk();
+        try (Storage storage = storageOn(disk)) {
+            storage.open();
+            ByteBuffer block = ByteBuffer.wrap(noise(400_000));
+            write(storage.snapshots(), List.of(block, block, block));
+            byte[] content = disk.content(Storages.snapshotFile(5));
+            Arrays.fill(content, 2 * SnapshotLayout.PAGE_BYTES, content.length, (byte) 0);
+            disk.content(Storages.snapshotFile(5), content);
+
+            BlockSnapshotTest.Sink sink = new BlockSnapshotTest.Sink(true, new ArrayList<>());
+            assertThrows(CorruptStorageException.class, () -> storage.snapshots().read(5, sink));
+            assertEquals(List.of(block), sink.blocks());
         }
     }
 
