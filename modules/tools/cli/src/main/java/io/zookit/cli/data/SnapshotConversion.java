@@ -87,7 +87,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
             Directories.delete(directory);
         }
         storage.values().put(FORMAT, format.getBytes(StandardCharsets.US_ASCII));
-        out.println("new snapshots in " + storage.location() + " will be written as " + format);
+        out.println("new snapshots in " + place.config().dataDir() + " will be written as " + format);
         out.flush();
         return complete;
     }
