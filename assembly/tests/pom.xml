@@ -80,6 +80,13 @@
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
+        <!-- PowerCutIT starts hundreds of servers in its own JVM. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-server</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
 
         <!-- The Zookit client. -->
         <dependency>

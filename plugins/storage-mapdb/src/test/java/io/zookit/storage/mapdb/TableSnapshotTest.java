@@ -87,7 +87,8 @@ final class TableSnapshotTest extends SnapshotStoreContract {
             disk.content(Storages.snapshotFile(5), content);
 
             BlockSnapshotTest.Sink sink = new BlockSnapshotTest.Sink(true, new ArrayList<>());
-            assertThrows(CorruptStorageException.class, () -> storage.snapshots().read(5, sink));
+            assertThrows(
+                    CorruptStorageException.class, () -> storage.snapshots().read(5, sink));
             assertEquals(List.of(block), sink.blocks());
         }
     }
