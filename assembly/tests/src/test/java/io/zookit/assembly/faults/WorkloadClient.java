@@ -205,7 +205,7 @@ final class WorkloadClient {
                 sessionTimeoutMillis(),
                 session == null ? 0 : session.id(),
                 password,
-                role == Role.VISITOR);
+                role == Role.VISITOR && opensReadOnlySessions());
         ConnectResponse response = connection.connect(
                 role == Role.RELAYED ? workload.gatewayPort() : member.clientPort(),
                 workload.production().filter(unused -> role != Role.RELAYED).map(ProductionSecurity::sockets),
@@ -223,6 +223,11 @@ final class WorkloadClient {
             }
         }
         return response;
+    }
+
+    /** Without local sessions, a read-only ZooKeeper member sends an error header in place of the connect response. */
+    private boolean opensReadOnlySessions() {
+        return member.kind() != Member.Kind.APACHE || workload.hasLocalSessions();
     }
 
     private void loseSession() {
