@@ -21,13 +21,26 @@ const BAR_LEFT = 112;
 const BAR_WIDTH = 320;
 const GROUP_HEIGHT = 80;
 
-const rows = readFileSync(new URL('../modules/testing/benchmarks/RESULTS.md', import.meta.url), 'utf8')
-  .split('\n')
-  .map(line => line.split('|').slice(1).map(cell => cell.trim()));
+const page = readFileSync(new URL('../modules/testing/benchmarks/RESULTS.md', import.meta.url), 'utf8');
+const transports = page.split('\n## ').find(section => section.startsWith("ZooKeeper's Netty transport"));
 
+function findRow(text, workload) {
+  return text
+    .split('\n')
+    .map(line => line.split('|').slice(1).map(cell => cell.trim()))
+    .find(row => row[0] === workload);
+}
+
+function parse(figure) {
+  return Number.parseFloat(figure?.replaceAll(',', ''));
+}
+
+// Where both of ZooKeeper's transports are measured, the one with the higher throughput counts.
 function result(workload) {
-  const [, unit, ...figures] = rows.find(row => row[0] === workload) ?? [];
-  const values = [0, 1].map(column => Number.parseFloat(figures[column]?.replaceAll(',', '')));
+  const both = findRow(transports, workload);
+  const [, unit, zookit, apache, netty] = both ?? findRow(page, workload) ?? [];
+  const figures = [zookit, both && parse(netty) > parse(apache) ? netty : apache];
+  const values = figures.map(parse);
   if (values.some(Number.isNaN)) {
     throw new Error(`RESULTS.md has no figures for "${workload}"`);
   }
