@@ -29,9 +29,9 @@ done
 
 useradd --create-home --password '*' deployer
 echo 'deployer ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/deployer
-mkdir -p /root/.ssh
-ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
-install -D -m 644 /root/.ssh/id_ed25519.pub /home/deployer/.ssh/authorized_keys
-printf '%s\n' 'User deployer' 'StrictHostKeyChecking accept-new' > /root/.ssh/config
+mkdir -p ~/.ssh
+ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519
+install -D -m 644 ~/.ssh/id_ed25519.pub ~deployer/.ssh/authorized_keys
+printf '%s\n' 'User deployer' 'StrictHostKeyChecking accept-new' > ~/.ssh/config
 systemctl daemon-reload
 systemctl start ssh zookeeper zookeeper2 zookeeper3

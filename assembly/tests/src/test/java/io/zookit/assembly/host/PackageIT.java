@@ -132,19 +132,19 @@ class PackageIT {
                     "set up a member",
                     """
                     install_package current
-                    cd /root
+                    cd ~
                     zkSetup.sh ensemble zk1
                     cd ensemble/server-1
                     """ + manual("secure-setup", "useradd") + """
                     unit_has FragmentPath '(/usr)?/lib/.*'
-                    cd /root
+                    cd ~
                     zkSetup.sh protect
                     """,
                     "/ is now read-only for applications");
             host.guest().reboot();
             host.step("the member serves after a reboot", """
                     eventually unit_has ActiveState active
-                    source /root/ensemble/operator/env.sh
+                    source ~/ensemble/operator/env.sh
                     zkCli.sh getAcl / | grep -x ': r'
                     systemctl reload zookit
                     """);

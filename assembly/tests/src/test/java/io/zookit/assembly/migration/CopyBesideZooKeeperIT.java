@@ -24,7 +24,7 @@ class CopyBesideZooKeeperIT {
             convert("data", server).expect(3, "the client port", "is in use");
 
             Client.connect(server.connectString()).close();
-            // The links stand for a container's volume, in which the same files have other paths.
+            // The links simulate a container's volume, in which the same files have other paths.
             ToolRun.of(directory, Map.of(), List.of("sh", "-ec", "cp -a data copy; cp -al data linked"))
                     .expect(0);
             convert("data", server).expect(3, "has its log open");
