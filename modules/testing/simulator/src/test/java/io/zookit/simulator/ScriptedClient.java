@@ -23,7 +23,7 @@ final class ScriptedClient {
     private final ScriptedCluster cluster;
     private final World world;
     private final int number;
-    private final int timeoutMillis;
+    private int timeoutMillis;
     private @Nullable Line line;
     private long sessionId;
     private long lastZxid;
@@ -84,6 +84,13 @@ final class ScriptedClient {
 
     int timeoutMillis() {
         return timeoutMillis;
+    }
+
+    /** Closes the connection, and resumes the session with another timeout. */
+    void reconnect(long serverId, int newTimeoutMillis) {
+        disconnect();
+        timeoutMillis = newTimeoutMillis;
+        connectTo(serverId);
     }
 
     boolean hasMoved() {

@@ -8,6 +8,8 @@ import java.util.stream.LongStream;
 public enum ScriptedScenario {
     ISOLATED_FOLLOWER_STOPS_RESPONDING(
             SessionScripts::isolatedFollowerStopsResponding, Mutant.RESPONSE_WITHOUT_A_LEASE, "I29"),
+    LONGER_TIMEOUT_SURVIVES_AN_ELECTION(
+            SessionScripts::longerTimeoutSurvivesAnElection, Mutant.LONGER_TIMEOUT_NOT_LOGGED, "I29"),
     REPLACED_LEADER_RENEWS_NO_LEASE(SessionScripts::replacedLeaderRenewsNoLease, Mutant.LEASE_WITHOUT_A_QUORUM, "I29"),
     REPLACED_LEADER_COMPLETES_NO_SYNC(
             SessionScripts::replacedLeaderCompletesNoSync, Mutant.SYNC_WITHOUT_A_QUORUM, "I20"),

@@ -59,6 +59,20 @@ final class SessionScripts {
         cluster.require("I18", "the next change is reported", client.watchEvents() == 2);
     }
 
+    /** A client resumes its session with a longer timeout, which the next leader must honor. */
+    static void longerTimeoutSurvivesAnElection(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.start();
+        ScriptedClient client = cluster.connect(1, SHORT_SESSION_MILLIS);
+        client.reconnect(3, 50 * SHORT_SESSION_MILLIS);
+        client.create("/lock");
+        cluster.await(
+                "the followers have the session", () -> cluster.hasZnode(1, "/lock") && cluster.hasZnode(2, "/lock"));
+
+        cluster.kill(3);
+        cluster.await("the new leader expires the session", () -> !cluster.hasSession(1, client));
+        cluster.recover();
+    }
+
     /** A leader that was replaced without noticing renews no lease, because its successor expires the session. */
     static void replacedLeaderRenewsNoLease(Builder ensemble) {
         ScriptedCluster cluster = ensemble.start();
