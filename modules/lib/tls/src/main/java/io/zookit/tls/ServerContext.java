@@ -48,6 +48,12 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
             return List.of(trust.getAcceptedIssuers());
         }
 
+        /** Returns whether a CA of zkSetup.sh is in use, whose revocations are only in the {@link RevocationFile}. */
+        boolean hasSetupCa() {
+            return Stream.concat(trusted().stream(), chains.stream().flatMap(List::stream))
+                    .anyMatch(each -> each.getSubjectX500Principal().getName().contains("CN=zookit-ca-"));
+        }
+
         /** Returns the path of each key's certificate to a peer's trust store. */
         List<CertificatePath> paths(FromFiles peer) {
             return chains.stream()

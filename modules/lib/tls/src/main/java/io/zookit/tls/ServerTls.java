@@ -229,9 +229,16 @@ public final class ServerTls {
                 .revoked(chain));
     }
 
-    /** Returns whether all clients are rejected for lack of a current revocation list. */
+    /**
+     * Returns whether all clients are rejected for lack of a current revocation list. Without a list in the file, only the CA of zkSetup.sh is known
+     * to offer no download. A wrong guess would last, because a server that is not ready gets no clients.
+     */
     public boolean rejectsAllClients() {
-        return missingList.isPresent() && rules.clientAuth() == ClientAuth.NEED;
+        if (missingList.isEmpty() || rules.clientAuth() != ClientAuth.NEED) {
+            return false;
+        }
+        ServerContext.FromFiles files = certificates.incoming().loaded();
+        return files.hasSetupCa() || !files.source().lists().lists().isEmpty();
     }
 
     /** Returns the expiry dates and problems. */

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Loads the stores of a port, and decides which changes take effect. An unusable certificate delays neither a new CA nor a revocation.
@@ -54,7 +53,8 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
             int earlierFailures = failures.size();
             ServerContext context = build(new Contents(
                     own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.NONE, failures)));
-            return failures.size() > earlierFailures && reliesOnRevocationFile(context.loaded())
+            // With another CA, the file may belong to another program. ssl.crl still requires a downloaded list.
+            return failures.size() > earlierFailures && context.loaded().hasSetupCa()
                     ? build(new Contents(own, trusted, RevocationFile.unreadable(trusted.orElseThrow())))
                     : context;
         } catch (StoreException unusable) {
@@ -62,16 +62,6 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
             refusal.initCause(unusable);
             throw refusal;
         }
-    }
-
-    /** Without {@code ssl.crl} or a CA of zkSetup.sh, the file may belong to another program, and ZooKeeper would ignore it. */
-    private boolean reliesOnRevocationFile(ServerContext.FromFiles files) {
-        return revocation.lists()
-                || Stream.concat(
-                                files.trusted().stream(),
-                                files.chains().stream().flatMap(List::stream))
-                        .anyMatch(
-                                each -> each.getSubjectX500Principal().getName().contains("CN=zookit-ca-"));
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.RevocationServer;
 import io.netty.pkitesting.X509Bundle;
 import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Files;
@@ -286,13 +287,15 @@ class RenewalTest {
 
         start(Map.of("ssl.crl", "true"));
         assertContains(
-                directory.resolve("ca.crl") + " is unreadable", clients.health().rejection());
-        assertTrue(connect(app).isPresent());
+                "no current certificate revocation list", clients.health().rejection());
+        assertContains("cannot determine", connect(app));
 
         trust(root, ca("zookit-ca-1", 900).buildSelfSigned());
         start(Map.of());
         refresh();
         assertTrue(clients.rejectsAllClients() && quorum.isRejected());
+        assertContains(
+                directory.resolve("ca.crl") + " is unreadable", clients.health().rejection());
         assertContains("all certificates are rejected", connect(app));
 
         Files.delete(directory.resolve("ca.crl"));
@@ -302,12 +305,30 @@ class RenewalTest {
     }
 
     @Test
+    void clientsWithADistributionPointNeedNoFile() throws Exception {
+        RevocationServer lists = RevocationServer.getInstance();
+        lists.register(root);
+        X509Bundle app =
+                valid("app", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
+        start(Map.of("ssl.crl", "true"));
+        assertFalse(clients.rejectsAllClients());
+        assertEquals(Optional.empty(), connect(app));
+
+        write("ca.crl", "text");
+        start(Map.of("ssl.crl", "true"));
+        assertFalse(clients.rejectsAllClients());
+        assertEquals(Optional.empty(), connect(app));
+    }
+
+    @Test
     void aRequiredListIsReportedBeforeAndAfterItExpires() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
+        trust(root, ca("zookit-ca-1", 900).buildSelfSigned());
         start(Map.of("ssl.crl", "true"));
         assertTrue(clients.rejectsAllClients() && quorum.isRejected());
         assertContains("cannot determine", connect(app));
 
+        trust(root);
         write("ca.crl", KeyFiles.revocationList(root, inDays(60)));
         assertHealthy();
         assertEquals(Optional.empty(), connect(app));
