@@ -15,6 +15,9 @@ import org.slf4j.LoggerFactory;
 public final class SystemdNotifier {
     private static final int TIMEOUT_SECONDS = 30;
     private static final int EXTENSION_INTERVAL_SECONDS = 10;
+    /** With the last extension, a startup has 30 minutes, as in the Helm chart. A hung one must not block a boot or a package upgrade forever. */
+    private static final int EXTENSIONS_MAX = 150;
+
     private static final String EXTENSION = "EXTEND_TIMEOUT_USEC=" + TimeUnit.MINUTES.toMicros(5);
 
     /**
@@ -35,10 +38,15 @@ public final class SystemdNotifier {
         this.enabled = environment.containsKey("NOTIFY_SOCKET");
     }
 
-    /** Keeps extending the unit's start timeout until {@link #notifyReady} is called or the process exits. */
+    /** Keeps extending the unit's start timeout until {@link #notifyReady} is called, to about 30 minutes at most. */
     public void extendTimeoutUntilReady(ThreadFactory threads) {
         if (enabled) {
-            threads.newThread(this::extendTimeout).start();
+            // Logging may not be configured yet. notifyReady reports a lasting failure.
+            Runnable extension = () -> {
+                var unused = send(EXTENSION, EXTENSION);
+            };
+            threads.newThread(() -> extendTimeout(extension, EXTENSION_INTERVAL_SECONDS))
+                    .start();
         }
     }
 
@@ -51,12 +59,17 @@ public final class SystemdNotifier {
         }
     }
 
-    private void extendTimeout() {
+    void extendTimeout(Runnable extension, int intervalSeconds) {
         try {
-            do {
-                // Logging may not be configured yet. notifyReady reports a lasting failure.
-                var unused = send(EXTENSION, EXTENSION);
-            } while (!ready.await(EXTENSION_INTERVAL_SECONDS, TimeUnit.SECONDS));
+            for (int i = 0; i < EXTENSIONS_MAX; i++) {
+                extension.run();
+                if (ready.await(intervalSeconds, TimeUnit.SECONDS)) {
+                    return;
+                }
+            }
+            LoggerFactory.getLogger(SystemdNotifier.class)
+                    .warn(
+                            "The startup is not complete, and may time out in five minutes. Check the disks, or raise the unit's TimeoutStartSec");
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
