@@ -10,10 +10,10 @@ useradd --uid 1000 --gid 1000 --no-create-home --home-dir /data --shell /usr/sbi
 for directory in /conf /data /datalog /logs /bitnami/zookeeper /opt/bitnami/zookeeper/conf /opt/bitnami/zookeeper/logs; do
   install --directory --owner=1000 --group=0 --mode=0775 "$directory"
 done
-# The entry points read the plugin settings there, and may run as any user. Other private files, such as keys, are only for the server.
+# Private files are only for the server: the user 1000, or any user with the group 0.
 find /opt/zookit/conf -maxdepth 0 ! -perm -o=x -exec chmod -R o= {} +
 chmod a+rx /opt/zookit/conf
-find /opt/zookit/conf -maxdepth 1 \( -name 'zoo*.cfg' -o -name java.env -o -name zookeeper-env.sh -o -name logback.xml \) -exec chmod a+r {} +
+chmod a+r /opt/zookit/conf/logback.xml
 find /opt/zookit/conf ! -perm -o=r -exec chown 1000:0 {} + -exec chmod ug=rX {} +
 cp /opt/zookit/conf/logback.xml /opt/zookit/image/zookeeper-env.sh /conf/
 cp /opt/zookit/conf/logback.xml /opt/zookit/image/zookeeper-env.sh /opt/bitnami/zookeeper/conf/

@@ -17,6 +17,14 @@ fi
 target_flags="${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
 unset ZOOCFGDIR ZOOCFG SERVER_JVMFLAGS JVMFLAGS
 ZOOBINDIR="$(CDPATH='' cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")")" && pwd -P)"
+conf="${ZOOBINDIR%/*}/conf" source=zoo.cfg
+[ -e "$conf/$source" ] || source=zoo_sample.cfg
+for file in "$conf"/{"$source",zookeeper-env.sh,java.env}; do
+  if [ -e "$file" ] && [ ! -r "$file" ]; then
+    echo "Cannot read $file, which may select plugins. Run as a user with access to it: in an image, as user 1000 or with group 0." >&2
+    exit 1
+  fi
+done
 # shellcheck source=/dev/null
 needs_no_java=yes . "$ZOOBINDIR/zkEnv.sh" >&2 || exit
 
