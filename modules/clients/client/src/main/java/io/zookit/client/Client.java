@@ -201,6 +201,14 @@ public final class Client implements AutoCloseable {
     }
 
     /**
+     * Returns whether the server is known to keep watches of different modes on one path. That is true of Zookit, and of ZooKeeper 3.9 or later
+     * once it has sent a watch event on this connection. Sends no request.
+     */
+    public boolean supportsIndependentWatches() {
+        return session.supportsIndependentWatches();
+    }
+
+    /**
      * Adds a listener for later changes of the session state. The listener runs on the callback thread, and exceptions
      * that it throws are logged.
      */

@@ -131,6 +131,10 @@ final class ClientSession {
         return exchange.features();
     }
 
+    boolean supportsIndependentWatches() {
+        return exchange.supportsIndependentWatches();
+    }
+
     /** Returns the output buffer, which the driver sends and clears. */
     JuteWriter out() {
         return frames.out();
@@ -319,7 +323,7 @@ final class ClientSession {
                     callbacks.warn("The server did not restore all watches after a reconnect: " + codeOf(error));
                 }
             }
-            case Xid.NOTIFICATION -> watchers.event(zxid, frame);
+            case Xid.NOTIFICATION -> exchange.event(zxid, frame);
             case Xid.AUTH -> handleAuthResponse(zxid, error);
             default -> {
                 ErrorCode code = keeper.isTimeout(error) ? ErrorCode.OPERATION_TIMEOUT : codeOf(error);

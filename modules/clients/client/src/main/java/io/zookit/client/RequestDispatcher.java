@@ -34,6 +34,8 @@ final class RequestDispatcher {
      */
     private boolean removesWatches = true;
 
+    private volatile boolean independentWatches;
+
     /**
      * @param sessionCredentials provides the capabilities of the connected server
      */
@@ -56,6 +58,19 @@ final class RequestDispatcher {
 
     KeeperFeatures features() {
         return features;
+    }
+
+    /** See {@link Client#supportsIndependentWatches}. Thread-safe. */
+    boolean supportsIndependentWatches() {
+        return independentWatches;
+    }
+
+    /** Handles a watch event. Its zxid is -1 before ZooKeeper 3.9, which reveals the version without a request that may fail. */
+    void event(long zxid, JuteReader body) {
+        if (zxid > 0 && !independentWatches) {
+            independentWatches = true;
+        }
+        watchers.event(zxid, body);
     }
 
     /** Sends or queues a request. The session must not have ended. */
@@ -113,6 +128,7 @@ final class RequestDispatcher {
      */
     int begin(long settledZxid, long now) {
         open = true;
+        independentWatches = sessionCredentials.supportsChanges();
         SetWatchesBatches parts = watchers.parts(SET_WATCHES_BYTES, settledZxid);
         List<byte[]> bodies = parts.bodies();
         bodies.forEach(body -> frames.write(Xid.SET_WATCHES, parts.operation(), body));
@@ -182,7 +198,7 @@ final class RequestDispatcher {
     /** An unused recursive watch would keep sending the events of a whole subtree, so it does not wait for the path's other watchers. */
     private void removeWatch(Call.WatcherRemoval watcherRemoval, boolean wasRecursive, long now) {
         String path = watcherRemoval.path();
-        WatchType type = wasRecursive && isWatched(watcherRemoval.type(), path)
+        WatchType type = wasRecursive && independentWatches && isWatched(watcherRemoval.type(), path)
                 ? WatchType.PERSISTENT_RECURSIVE
                 : watcherRemoval.type();
         if (open && removesWatches && !isWatched(type, path)) {

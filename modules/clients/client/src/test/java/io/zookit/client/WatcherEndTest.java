@@ -64,6 +64,23 @@ class WatcherEndTest extends SessionWithoutSocket {
     }
 
     @Test
+    void aRecursiveWatchIsRemovedSeparatelyOnlyIfTheServerCanDoThat() {
+        connect(0x17, 0);
+        submitWatching(OpCode.ADD_WATCH, Watches.Kind.PERSISTENT, "/app/a", other);
+        submitWatching(OpCode.ADD_WATCH, Watches.Kind.PERSISTENT_RECURSIVE, "/app/a", one);
+        answer(1);
+        answer(2);
+        unwatch(one);
+        assertEquals(0, session.out().size(), "ZooKeeper 3.8 would log errors");
+
+        submitWatching(OpCode.ADD_WATCH, Watches.Kind.PERSISTENT_RECURSIVE, "/app/a", one);
+        answer(3);
+        change();
+        unwatch(one);
+        assertRemovalIsSent(4);
+    }
+
+    @Test
     void removingOneWatcherDoesNotAffectOthers() {
         connect(0x17, 0);
         watch(one);

@@ -21,9 +21,14 @@ final class ContentionBackoff {
         this.environment = environment;
     }
 
-    /** Pauses before an attempt of the given duration, for at most {@code limitNanos}. */
-    void pause(long attemptNanos, long limitNanos) throws InterruptedException {
-        long window = Math.min(Math.max(attemptNanos, ATTEMPT_NANOS_MIN) * factor.get(), PAUSE_NANOS_MAX);
+    /**
+     * Pauses before an attempt of the given duration, for at most {@code limitNanos}.
+     *
+     * @param competitors an estimate, which keeps the pause short while the clients that won earlier races are busy
+     */
+    void pause(long attemptNanos, int competitors, long limitNanos) throws InterruptedException {
+        long attempts = Math.min(factor.get(), 1 + (long) competitors * competitors);
+        long window = Math.min(Math.max(attemptNanos, ATTEMPT_NANOS_MIN) * attempts, PAUSE_NANOS_MAX);
         long nanos = Math.min(Math.floorMod(environment.randomUuid().getLeastSignificantBits(), window), limitNanos);
         if (nanos > 0) {
             environment.await(new CompletableFuture<>(), nanos);

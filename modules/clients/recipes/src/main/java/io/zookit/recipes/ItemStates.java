@@ -29,14 +29,15 @@ final class ItemStates {
 
     /** Returns the states of all given items, or only that of the first. */
     List<State> read(List<String> items, Requests requests) {
-        if (items.size() > 1 && hasMultiRead) {
+        // ZooKeeper before 3.6 closes the connection on a multiRead, so the server must be known to be newer.
+        if (items.size() > 1 && hasMultiRead && client.supportsIndependentWatches()) {
             try {
                 return requests.retry(() -> client.childrenTogether(items)).stream()
                         .map(ItemStates::state)
                         .toList();
             } catch (ClientException failure) {
                 switch (failure.code()) {
-                    // ZooKeeper before 3.6, or a low multiRead.maxOps.
+                    // An older server after a reconnect, or a low multiRead.maxOps.
                     case UNIMPLEMENTED, BAD_ARGUMENTS -> hasMultiRead = false;
                     case NO_AUTH -> {
                         // An unreadable item must not hide those before it.

@@ -5,12 +5,11 @@ import io.zookit.client.ClientException;
 import io.zookit.client.SessionState;
 import io.zookit.client.WatchEvent;
 import io.zookit.client.WatchMode;
-import io.zookit.model.ErrorCode;
 import io.zookit.model.ZnodePath;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +20,12 @@ import org.slf4j.LoggerFactory;
 final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueueWatch.class);
 
-    /** Whether the servers of a client support the watch; null until that is known. */
-    private static final class Support {
-        volatile @Nullable Boolean available;
-    }
-
     private final Client client;
     private final String path;
     private final ChangeSignal signal;
     private final Set<String> freeItems = ConcurrentHashMap.newKeySet();
     private final Consumer<SessionState> listener;
+    private final AtomicInteger claims = new AtomicInteger();
     private volatile boolean active;
     private boolean requested;
 
@@ -41,10 +36,9 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
         this.listener = state -> lose();
     }
 
-    /** Sets the watch, and returns false if the servers refuse it. It does not report items that are already free. */
+    /** Sets the watch, and returns false if the server may not support it, or refuses it. It does not report items that are already free. */
     boolean start(Requests requests) {
-        Support support = client.attachment(Support.class, Support::new);
-        if (Boolean.FALSE.equals(support.available)) {
+        if (!client.supportsIndependentWatches()) {
             return false;
         }
         if (!requested) {
@@ -52,25 +46,15 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
             client.addStateListener(listener);
         }
         try {
-            if (support.available == null) {
-                requests.retry(() -> Requests.checkRecursiveWatches(client, path));
-            }
             active = true;
             requests.retry(() -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, this));
-            support.available = true;
             return true;
         } catch (ClientException failure) {
             // The one-time watches meet any failure that is not specific to this request.
-            LOG.info(
+            LOG.debug(
                     "Cannot set a recursive watch on {}: {}. Searching the queue after each change",
                     path,
                     failure.getMessage());
-            if (support.available == null
-                    && failure.code() != ErrorCode.QUOTA_EXCEEDED
-                    && !Backoff.isTransient(failure)
-                    && !Thread.currentThread().isInterrupted()) {
-                support.available = false;
-            }
             active = false;
             return false;
         }
@@ -84,6 +68,11 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
     /** Returns whether an item may be free that was not at the last {@link #clear}. */
     boolean needsSearch() {
         return !active || !freeItems.isEmpty();
+    }
+
+    /** Returns how many items other consumers have claimed during the wait. */
+    int claims() {
+        return claims.get();
     }
 
     /** Call before each search. */
@@ -103,6 +92,7 @@ final class QueueWatch implements Consumer<WatchEvent>, AutoCloseable {
             case CREATED, DELETED -> {
                 boolean exists = event.type() == WatchEvent.Type.CREATED;
                 if (ZnodePath.name(znode).equals(Claim.NAME)) {
+                    claims.addAndGet(exists ? 1 : 0);
                     update(ZnodePath.parent(znode), !exists);
                 } else if (ZnodePath.name(znode).startsWith(WorkQueue.ITEM)) {
                     update(znode, exists);

@@ -197,7 +197,7 @@ public final class WorkQueue {
         private boolean awaitNextAttempt(long attemptNanos) throws InterruptedException {
             if (search.isContended()) {
                 races.lost();
-                races.pause(attemptNanos, Long.MAX_VALUE);
+                races.pause(attemptNanos, Integer.MAX_VALUE, Long.MAX_VALUE);
                 return true;
             }
             if (requests.deadline().remainingNanos() <= 0) {
@@ -218,7 +218,8 @@ public final class WorkQueue {
                     client.environment(), search.claimedItems().isEmpty() ? Deadline.NO_LIMIT : CLAIM_RECHECK);
             do {
                 if (watch.needsSearch()) {
-                    wakeUps.pause(attemptNanos, requests.deadline().remainingNanos());
+                    wakeUps.pause(
+                            attemptNanos, watch.claims(), requests.deadline().remainingNanos());
                     wasWoken = watch.needsSearch();
                 }
                 if (wasWoken || recheck.remainingNanos() <= 0) {

@@ -14,7 +14,9 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +31,8 @@ final class FaultyLink implements AutoCloseable {
     }
 
     private final int target;
+    private final boolean oldServer;
+    private final Set<Integer> operations = ConcurrentHashMap.newKeySet();
     private final ServerSocket listener;
     private final Client client;
     private volatile ErrorCode refusal = ErrorCode.THROTTLED_OP;
@@ -50,6 +54,12 @@ final class FaultyLink implements AutoCloseable {
     private byte[] greeting = new byte[0];
 
     FaultyLink(int target) throws IOException {
+        this(target, false);
+    }
+
+    /** @param oldServer whether the connect response and the events look like those of ZooKeeper before 3.9 */
+    FaultyLink(int target, boolean oldServer) throws IOException {
+        this.oldServer = oldServer;
         this.target = target;
         this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         run(this::acceptAll);
@@ -64,6 +74,10 @@ final class FaultyLink implements AutoCloseable {
     /** Returns the number of requests so far, without pings. */
     long requests() {
         return requests.get();
+    }
+
+    boolean hasSent(OpCode sent) {
+        return operations.contains(sent.code());
     }
 
     /** Returns the size of all requests, responses and events so far. */
@@ -175,6 +189,9 @@ final class FaultyLink implements AutoCloseable {
             synchronized (this) {
                 greeting = from.getPort() == target ? first : greeting;
             }
+            if (oldServer) {
+                ByteBuffer.wrap(first).putInt(0);
+            }
             send(first, to);
             while (true) {
                 byte[] frame = in.readNBytes(in.readInt());
@@ -192,6 +209,7 @@ final class FaultyLink implements AutoCloseable {
         ByteBuffer header = ByteBuffer.wrap(frame);
         int number = header.getInt();
         requests.addAndGet(number > 0 ? 1 : 0);
+        operations.add(header.getInt(Integer.BYTES));
         boolean refused = false;
         synchronized (this) {
             if (operation != null && operation.code() == header.getInt()) {
@@ -209,6 +227,9 @@ final class FaultyLink implements AutoCloseable {
     }
 
     private void answer(byte[] frame, Socket from, Socket to) throws IOException, InterruptedException {
+        if (oldServer && ByteBuffer.wrap(frame).getInt() == -1) {
+            ByteBuffer.wrap(frame).putLong(Integer.BYTES, -1);
+        }
         Fault found = null;
         synchronized (this) {
             if (xid != 0 && ByteBuffer.wrap(frame).getInt() == xid) {

@@ -160,11 +160,28 @@ class WorkQueueTest {
         WorkQueue.Item held = queue.take();
         try (FaultyLink link = new FaultyLink(server.port())) {
             if (!hasRecursiveWatches) {
-                link.refuse(OpCode.CHECK_WATCHES, ErrorCode.BAD_ARGUMENTS);
+                link.refuse(OpCode.ADD_WATCH, ErrorCode.BAD_ARGUMENTS);
             }
             WorkQueue other = new WorkQueue(link.client(), "/queue");
             assertEquals(1, takeAfter(other, () -> queue.put(new byte[] {1})));
             assertEquals(0, takeAfter(other, held::close));
+        }
+    }
+
+    @Test
+    void anOldServerGetsNoRequestThatItRejects() throws Exception {
+        WorkQueue queue = filled();
+        WorkQueue.Item held = queue.take();
+        try (FaultyLink link = new FaultyLink(server.port(), true)) {
+            WorkQueue other = new WorkQueue(link.client(), "/queue");
+            assertDrains(other, 1, 2);
+            assertEquals(3, takeAfter(other, () -> queue.put(new byte[] {3})));
+            assertEquals(0, takeAfter(other, held::close));
+            assertEquals(
+                    List.of(),
+                    Stream.of(OpCode.MULTI_READ, OpCode.CHECK_WATCHES, OpCode.ADD_WATCH)
+                            .filter(link::hasSent)
+                            .toList());
         }
     }
 
