@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,7 +67,12 @@ final class JobStep implements Procedure.Action {
     }
 
     private Outcome runOnZooKeeper(Path directory) throws Exception {
-        try (Deployment reference = new Deployment(directory, Member.Kind.APACHE, options)) {
+        Set<Option> referenceOptions = new HashSet<>(options);
+        if (job.kind() == Kind.LOSS_OF_LOG_DIR) {
+            // A snapshot that happens to follow the last write would hide that ZooKeeper serves without its log.
+            referenceOptions.remove(Option.FREQUENT_SNAPSHOTS);
+        }
+        try (Deployment reference = new Deployment(directory, Member.Kind.APACHE, referenceOptions)) {
             reference.start(ids, layout);
             assertTrue(
                     reference
