@@ -1,5 +1,6 @@
 package io.zookit.disk;
 
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -17,9 +18,6 @@ import java.util.Set;
  * @param log the log files, keyed by their first zxid
  */
 public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log) {
-    /** The number of files for which it is cheap to sync the directory after each change. */
-    static final int SYNCED_FILES = 64;
-
     /**
      * Deletes old snapshots, and the log files that precede the oldest retained snapshot. A running server needs none
      * of these files: it recovers from the newest valid snapshot, and sends a snapshot to a server that lacks purged
@@ -84,7 +82,7 @@ public record PurgedFiles(SnapshotStore snapshots, NavigableMap<Long, Path> log)
      * detect the gaps between such files, and the next purge deletes them again.
      */
     public static void deleteOld(DiskCalls disk, Path file, int remaining) {
-        if (remaining <= SYNCED_FILES) {
+        if (remaining <= OldFiles.FEW) {
             delete(disk, file);
         } else {
             deleteIfExists(disk, file);

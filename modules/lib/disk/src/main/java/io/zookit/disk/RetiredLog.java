@@ -1,5 +1,6 @@
 package io.zookit.disk;
 
+import io.zookit.disk.internal.OldFiles;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive.Segment;
 import io.zookit.spi.storage.StorageArchive.SegmentReader;
@@ -37,7 +38,6 @@ public final class RetiredLog {
     private static final String ZXID = "([0-7][0-9a-f]{15}|[0-9a-f]{1,15})";
     private static final Pattern NAME = Pattern.compile(Pattern.quote(PREFIX) + ZXID + "-" + ZXID + "-" + ZXID);
     private static final int HEX = 16;
-    private static final int FEW_NAMES = 64;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -94,7 +94,7 @@ public final class RetiredLog {
                         file.getValue(),
                         PREFIX + Long.toHexString(first) + "-" + Long.toHexString(last) + "-"
                                 + Long.toHexString(snapshotZxid),
-                        renamed++ < PurgedFiles.SYNCED_FILES || first == log.firstKey());
+                        renamed++ < OldFiles.FEW || first == log.firstKey());
                 last = first - 1;
             }
             removed.accept(first);
@@ -145,7 +145,7 @@ public final class RetiredLog {
                     PurgedFiles.deleteOld(disk, file.path, --remaining);
                 }
             }
-            purgesUntilListing = names.size() > FEW_NAMES ? names.size() : 0;
+            purgesUntilListing = names.size() > OldFiles.FEW ? names.size() : 0;
         }
         while (!unpurged.isEmpty() && unpurged.element().lastZxid < zxid) {
             PurgedFiles.deleteOld(disk, unpurged.element().path, unpurged.size());

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The limits that keep thousands of old files, which are normal without purging, from slowing a storage down. */
 public final class OldFiles {
-    /** Up to this number of files, it is cheap to list a directory or read a header for each of them. */
+    /** Up to this number of files, it is cheap to list or sync a directory, or to read a header, for each of them. */
     public static final int FEW = 64;
 
     /** The default of {@code autopurge.snapRetainCount}. */
