@@ -104,10 +104,28 @@ final class NeededFiles {
                 .mapToLong(File::lastModified)
                 .anyMatch(millis -> millis > renewedMillis - CLOCK_LAG_MILLIS && millis <= wallMillis);
         // A snapshot that was being synced during a renewal appears older than its predecessor.
-        boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files);
+        boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files) || valuesDisplaceData(files, wallMillis);
         long ageMax = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2 ? AGE_MILLIS_MIN : AGE_MILLIS_MAX;
         boolean isOld = lastZxid != renewedZxid && Math.abs(wallMillis - renewedMillis) >= ageMax;
         return renewedZxid < 0 || hasNewEpoch || isOutOfOrder || (isOld && !format.equals(StoredData.FILES));
+    }
+
+    /**
+     * Returns whether a job that keeps the newest files would keep several values in place of the data. One is tolerated, because the
+     * position of the log is saved every two seconds.
+     */
+    private static boolean valuesDisplaceData(List<File> files, long wallMillis) {
+        long oldestData = files.stream()
+                .filter(file -> StoredData.zxidOf(file.getName()) >= 0)
+                .mapToLong(File::lastModified)
+                .min()
+                .orElse(wallMillis);
+        long newerValues = files.stream()
+                .filter(file -> file.getName().startsWith("value."))
+                .mapToLong(File::lastModified)
+                .filter(millis -> millis > oldestData && millis <= wallMillis)
+                .count();
+        return newerValues > 1;
     }
 
     private static Optional<File> last(List<File> files) {

@@ -85,6 +85,19 @@ class NeededFilesTest {
         assertTrue(time("acceptedEpoch") > time("currentEpoch"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"files,version-2", "mapdb,version-2/mapdb-1"})
+    void onlyOneValueStaysNewerThanTheData(String storage, String path) throws IOException {
+        NeededFiles files = start(storage, path);
+        write("value.committed", 1);
+        assertFalse(renews(files, 1, 2));
+
+        write("value.voterLimits", 3);
+
+        assertEquals(List.of(true, false), List.of(renews(files, 2, 4), renews(files, 3, 5)));
+        assertTrue(time("log.8") > Math.max(time("value.committed"), time("value.voterLimits")));
+    }
+
     private void write(String name, int minutes) throws IOException {
         Files.setLastModifiedTime(
                 Files.createFile(folder.resolve(name)), FileTime.fromMillis(START + minutes * MINUTE));
