@@ -6,6 +6,7 @@ import io.zookit.disk.DiskFailure;
 import io.zookit.disk.UnfinishedFiles;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,8 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
         volume.close();
         try {
             disk.delete(volume.path());
+        } catch (NoSuchFileException purged) {
+            // A job that deletes old files has removed it.
         } catch (IOException e) {
             throw DiskFailure.of("delete", volume.path(), e);
         }
@@ -102,6 +105,8 @@ record SpareFile(DiskVolume volume, long bytes, boolean isFilled) {
         volume.close();
         try {
             disk.rename(volume.path(), volume.path().resolveSibling(KEPT));
+        } catch (NoSuchFileException purged) {
+            // A job that deletes old files has removed it, and the next run fills another.
         } catch (IOException e) {
             throw DiskFailure.of("rename", volume.path(), e);
         }

@@ -72,6 +72,16 @@ final class BackgroundSpareSegmentsTest {
     }
 
     @Test
+    void closingSucceedsAfterACleanupJobHasDeletedTheFile() throws IOException {
+        requestAndAwait();
+        disk.delete(DIRECTORY.resolve("unfinished.log.spare"));
+
+        spares.close();
+
+        assertEquals(List.of(), disk.list(DIRECTORY));
+    }
+
+    @Test
     void closingEndsThePauseAfterAStepThatTookVeryLong() {
         AtomicLong hours = new AtomicLong();
         ServerClock slow = new ServerClock() {
