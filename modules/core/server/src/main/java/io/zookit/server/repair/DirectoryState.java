@@ -105,7 +105,11 @@ public sealed interface DirectoryState {
             if (!new SetAsideDirectories(config).apacheCopies().isEmpty()) {
                 return new Refused(Reason.SOURCE_SET_ASIDE, StoredData.FILES);
             }
-            if (found.recordedOwner().isEmpty()
+            // A job that archives log.* without recursion saves only the name of the guard.
+            Path marker = found.marker().get();
+            boolean isEmptyGuard =
+                    Files.isDirectory(marker) && Directories.list(marker).isEmpty();
+            if ((found.recordedOwner().isEmpty() || isEmptyGuard)
                     && found.others(selected).isEmpty()
                     && !found.isOutsideApacheFolder(selected)) {
                 return new Refused(Reason.MARKER_ONLY, selected);

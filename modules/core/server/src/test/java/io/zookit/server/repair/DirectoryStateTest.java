@@ -31,7 +31,7 @@ class DirectoryStateTest {
             v/m/value.committed v/log.00/                           |       | mapdb | New
             owner=mapdb v/snapshot.-2                               |       | mapdb | New
             owner=mapdb data.until-1/v/log.1                        |       | mapdb | New
-            owner=mapdb v/log.00/ data.until-1/v/m/log.1            |       | mapdb | New
+            owner=mapdb v/log.00/keep/ data.until-1/v/m/log.1       |       | mapdb | New
             backup-1/log.1                                          |       | mapdb | New
             v/log.1                                                 |       | files | Live
             m/log.1 v/snapshot.-2                                   |       | mapdb | Live
@@ -57,6 +57,7 @@ class DirectoryStateTest {
             owner=files v/log.1                                     | mapdb | mapdb | OTHER_STORAGE
             owner=mapdb v/log.1 v/value.givenTo                     |       | mapdb | SOURCE_IN_PLACE
             owner=mapdb v/log.00/ data.until-1/v/log.1              |       | mapdb | SOURCE_SET_ASIDE
+            owner=mapdb v/log.00/                                   |       | mapdb | MARKER_ONLY
             v/snapshot.-2                                           |       | mapdb | MARKER_ONLY
             v/log.00/                                               | files | files | MARKER_ONLY
             """)
