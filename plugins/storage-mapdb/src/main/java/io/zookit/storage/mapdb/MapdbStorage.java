@@ -184,7 +184,7 @@ final class MapdbStorage extends StorageOnDisk {
             throw new StorageException(
                     directory + " holds " + FileNames.of(prefix, misplaced.get(0)) + ", but with " + key
                             + " such files belong to " + belongsTo + ", where there are none; move all files " + prefix
-                            + "* there, or correct " + key,
+                            + (prefix.equals(FileNames.LOG) ? "* and any needed.*" : "*") + " there, or correct " + key,
                     null);
         }
     }

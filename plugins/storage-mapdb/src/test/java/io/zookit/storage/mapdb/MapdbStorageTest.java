@@ -141,6 +141,7 @@ final class MapdbStorageTest {
         try (Storage storage = create(data, log)) {
             StorageException refused = assertThrows(StorageException.class, storage::open);
             assertTrue(refused.getMessage().contains("with dataLogDir such files belong to"), refused.getMessage());
+            assertTrue(refused.getMessage().contains("log.* and any needed.* there"), refused.getMessage());
         }
         try (Storage storage = create(log, data)) {
             StorageException refused = assertThrows(StorageException.class, storage::open);
