@@ -49,6 +49,9 @@ final class WaitDiagnosis {
 
     private boolean attemptFailed;
 
+    /** Whether the last attempt failed late in its synchronization, which shows that the leader can be reached. */
+    private boolean attemptWasSlow;
+
     WaitDiagnosis(
             NodeClock clock, LocalStorage storage, MembershipTracker members, Election election, RetryPolicy retries) {
         this.clock = clock;
@@ -71,10 +74,12 @@ final class WaitDiagnosis {
         if (phase == Phase.BROADCAST) {
             dueMillis = now + GRACE_MILLIS;
             attemptFailed = false;
+            attemptWasSlow = false;
         } else if (phase == Phase.ELECTION) {
             electionMillis += now - polledMillis;
         } else if (current == Phase.ELECTION) {
             attemptFailed = true;
+            attemptWasSlow = phase == Phase.SYNCHRONIZATION && now - phaseStartMillis >= clock.initMillis() / 2;
         }
         if (current != phase) {
             phase = current;
@@ -124,11 +129,12 @@ final class WaitDiagnosis {
         return missingVotes.orElse(WaitReason.CANNOT_JOIN.with(failure));
     }
 
-    /** An attempt that fails like the one before it ends quickly, or does not get beyond the discovery. */
+    /** After a failed attempt, the next one is expected to end in the same way, until one of its phases lasts. */
     private boolean isSynchronizing() {
-        return attemptFailed
-                ? (phase == Phase.SYNCHRONIZATION && clock.nowMillis() - phaseStartMillis >= GRACE_MILLIS)
-                : phase != Phase.ELECTION;
+        if (!attemptFailed) {
+            return phase != Phase.ELECTION;
+        }
+        return clock.nowMillis() - phaseStartMillis < GRACE_MILLIS ? attemptWasSlow : phase == Phase.SYNCHRONIZATION;
     }
 
     /** Uses the membership of those voters, which is smaller than this server's after {@code force-quorum}. */

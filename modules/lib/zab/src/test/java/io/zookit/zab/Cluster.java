@@ -1,7 +1,10 @@
 package io.zookit.zab;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.Fork;
+import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MemberState;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
@@ -9,7 +12,9 @@ import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
+import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
+import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.StoredState;
 import io.zookit.zab.storage.Unsynced;
@@ -84,7 +89,15 @@ final class Cluster {
         ZabNode node;
         boolean up;
         boolean paused;
+        /** Whether the end of a leader's history never arrives. */
+        boolean synchronizesSlowly;
+
         int life;
+        Membership lines = membership;
+        KnownMemberships memberships = KnownMemberships.NONE;
+        /** Whether the operator has confirmed that this server starts without data. */
+        boolean initialized = true;
+
         final List<String> elections = new ArrayList<>();
         /** The learners that this server has started to synchronize with DIFF or SNAP, in order. */
         final List<Server> synchronizations = new ArrayList<>();
@@ -122,9 +135,21 @@ final class Cluster {
                     .withHeartbeatTimeout(
                             heartbeatTimeouts.getOrDefault(id, template.timing().heartbeat()));
             // The operator says only once that all begin with nothing.
-            EmptyVote emptyVote = current == 0 && last == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
-            StoredState stored = new StoredState(accepted, current, extent(last), emptyVote, unsynced);
-            node = new ZabNode(settings, membership, stored, random.nextLong(), this, this);
+            EmptyVote emptyVote = initialized && current == 0 && last == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
+            StoredState stored = new StoredState(
+                    accepted,
+                    current,
+                    extent(last),
+                    emptyVote,
+                    unsynced,
+                    0,
+                    HistoryOrigin.UNKNOWN,
+                    last == 0 ? FirstWrite.NO_ZXID : FirstWrite.UNKNOWN_ZXID,
+                    Fork.NONE,
+                    Branches.NONE,
+                    memberships,
+                    null);
+            node = new ZabNode(settings, lines, stored, random.nextLong(), this, this);
             node.start(now);
             for (Server other : servers.values()) {
                 if (other != this && other.up) {
@@ -210,6 +235,9 @@ final class Cluster {
         @Override
         public void send(long link, QuorumMessage message) {
             Remote remote = links.get(link);
+            if (remote != null && remote.server.synchronizesSlowly && message instanceof QuorumMessage.NewLeader) {
+                return;
+            }
             if (remote != null && message instanceof QuorumMessage.Diff) {
                 synchronizations.add(remote.server);
             }
@@ -310,7 +338,7 @@ final class Cluster {
 
         @Override
         public void saveUnsynced(Unsynced saved) {
-            check(saved != Unsynced.YES, id + " has lost nothing, and is to note that it has");
+            check(!initialized || saved != Unsynced.YES, id + " has lost nothing, and is to note that it has");
             stored(() -> {
                 unsynced = saved;
                 later(() -> node.unsyncedSaved(saved));
@@ -360,7 +388,7 @@ final class Cluster {
                     .map(server -> server.id)
                     .collect(Collectors.toSet());
             check(
-                    history.containsKey(zxid) || membership.quorum().contains(durableAt),
+                    history.containsKey(zxid) || lines.quorum().contains(durableAt),
                     id + " applies " + Zxid.text(zxid) + ", which is durable only at " + durableAt);
             applied = zxid;
             for (Map.Entry<Long, byte[]> entry : inMemory.headMap(zxid, true).entrySet()) {
@@ -414,6 +442,11 @@ final class Cluster {
             if (served == PeerState.LEADING && node.propose(proposed + 1, text.getBytes())) {
                 proposed++;
             }
+        }
+
+        @Override
+        public void saveMemberships(KnownMemberships known, Membership active) {
+            stored(() -> memberships = known);
         }
 
         @Override

@@ -67,6 +67,20 @@ class WaitDiagnosisTest {
         assertEquals(Optional.empty(), lastReport(10, () -> {}));
     }
 
+    @Test
+    void aSynchronizationThatExceedsInitLimitKeepsItsReasonBetweenAttempts() {
+        first.synchronizesSlowly = true;
+        cluster.servers.values().forEach(Cluster.Server::start);
+        lastReport(5, () -> {});
+        for (int second = 0; second < 20; second++) {
+            assertEquals(
+                    Optional.of(WaitReason.SYNCHRONIZING),
+                    lastReport(1, () -> {}).map(Wait::reason));
+        }
+        cluster.isolate(1);
+        assertEquals(Optional.of(WaitReason.NO_QUORUM), lastReport(8, () -> {}).map(Wait::reason));
+    }
+
     private void receive(PeerState state, long leader) {
         first.node.voteReceived(2, new ElectionNotification(state, leader, 1, 1, 1, new byte[0]));
     }
