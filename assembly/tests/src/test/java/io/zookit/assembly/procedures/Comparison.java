@@ -62,7 +62,7 @@ final class Comparison {
         boolean reached = step.goal().filter(goal -> goal.isReachedIn(actual)).isPresent();
         assertTrue(reached || !hasGoal(step, Goal.Kind.PROMISED), "The manual promises another result");
         if (!outages.isEmpty()) {
-            reference.after(index).ifPresent(expected -> compareOutages(step, outages, expected));
+            reference.after(index).ifPresent(expected -> compareOutages(outages, expected));
         }
         boolean isAsGood =
                 reached || lacksQuorum(step, actual) || matchesReference(step, actual, reference.after(index));
@@ -89,14 +89,10 @@ final class Comparison {
         return step.goal().filter(goal -> goal.kind() == kind).isPresent();
     }
 
-    private void compareOutages(Step step, Set<String> outages, ReferenceRun.Result expected) {
+    private void compareOutages(Set<String> outages, ReferenceRun.Result expected) {
         report.add("    ZooKeeper: " + describe(expected.observation(), expected.outages()));
-        boolean mayWait = step.differences().contains(KnownDifference.EMPTY_MEMBER_WAITS_FOR_ALL_VOTERS);
         assertTrue(
-                !expected.observation().healthy()
-                        || outages.stream()
-                                .filter(moment -> !(mayWait && moment.endsWith(Deployment.EMPTY_MEMBER_WAITS)))
-                                .allMatch(moment -> expected.outages().stream().anyMatch(moment::startsWith)),
+                !expected.observation().healthy() || expected.outages().containsAll(outages),
                 "Zookit has an outage that ZooKeeper lacks");
     }
 

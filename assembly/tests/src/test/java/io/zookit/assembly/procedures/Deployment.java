@@ -5,7 +5,6 @@ import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Procedure.Action;
 import io.zookit.assembly.procedures.Procedure.Option;
-import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.WaitReason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,9 +24,6 @@ import org.apache.zookeeper.KeeperException;
 
 /** The servers on which a procedure runs, and their application. */
 final class Deployment implements AutoCloseable {
-    /** Ends the description of an outage during which an empty member cannot reach all voters. */
-    static final String EMPTY_MEMBER_WAITS = " and an empty member waits";
-
     /** How long an operator waits for a server that may have no quorum, before continuing. */
     private static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(15);
 
@@ -218,15 +214,8 @@ final class Deployment implements AutoCloseable {
         Duration timeout = isReference() ? OPERATOR_TIMEOUT : OPERATOR_TIMEOUT.multipliedBy(2);
         awaitUnlessStuck(timeout, () -> progress.holds() && modes().keySet().equals(running()));
         if (!progress.holds()) {
-            outages.add(
-                    running().stream().map(this::host).anyMatch(this::isEmptyAndMissesAVoter)
-                            ? moment + EMPTY_MEMBER_WAITS
-                            : moment);
+            outages.add(moment);
         }
-    }
-
-    private boolean isEmptyAndMissesAVoter(Host host) {
-        return host.report(Field.ZXID).equals(Optional.of("0")) && !running().containsAll(host.configuredVoters());
     }
 
     /** Returns the moments without service since the last call. */

@@ -62,10 +62,6 @@ final class Host {
         layout = next;
     }
 
-    List<Integer> configuredVoters() {
-        return layout.voters();
-    }
-
     /** Adds lines to each generated {@code zoo.cfg}. */
     void setSettings(String... lines) {
         settings = List.of(lines);

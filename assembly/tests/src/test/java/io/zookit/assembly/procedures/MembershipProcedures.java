@@ -193,9 +193,7 @@ final class MembershipProcedures {
             boolean needsFullRestart = next.reconfigEnabled() && previous.reconfigEnabled() && !next.equals(previous);
             plan.add(
                     purpose + ": " + next + ", rolling restart of " + order,
-                    previous.ids().containsAll(next.voters())
-                            ? Set.of()
-                            : Set.of(KnownDifference.EMPTY_MEMBER_WAITS_FOR_ALL_VOTERS),
+                    Set.of(),
                     needsFullRestart ? Goal.Kind.ATTEMPTED : Goal.Kind.ASSUMED,
                     deployment -> {
                         for (int id : order) {

@@ -13,7 +13,6 @@ import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
-import io.zookit.zab.vote.VoteFlag;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -324,8 +323,7 @@ public final class Looking extends ActiveRole {
                 best = vote;
             }
         }
-        ReceivedVote ofCandidate = best == null ? null : tally.votes().get(best.leader());
-        boolean isNeeded = ofCandidate != null && ofCandidate.has(VoteFlag.NEEDS_ABSTAINERS);
+        boolean isNeeded = best != null && tally.isNeededFor(best);
         boolean isInvited = isNeeded && !election.eligibility().isDamaged();
         if (!isInvited && !tally.hasEveryVoterResponded()) {
             return false;
@@ -347,8 +345,9 @@ public final class Looking extends ActiveRole {
     @Override
     public boolean needsAbstainers() {
         return voting
-                && election.vote().leader() == members.self()
-                && (tally.needsNewVoters() || tally.needsAbstainersToReconfigure());
+                && (election.vote().leader() == members.self()
+                        ? (tally.needsNewVoters() || tally.needsAbstainersToReconfigure())
+                        : tally.needsNewVotersFor(election.vote()));
     }
 
     private void lookingVote(long serverId, ReceivedVote received) {
@@ -502,6 +501,8 @@ public final class Looking extends ActiveRole {
         missedVote.add(serverId);
         if (members.activeQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
             decide(vote, received.round(), settled);
+        } else if (tally.isNeededFor(vote)) {
+            helpIfAllResponded();
         }
     }
 

@@ -2,8 +2,10 @@ package io.zookit.zab.election;
 
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.PeerState;
+import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
+import io.zookit.zab.vote.VoteFlag;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -74,6 +76,32 @@ final class VoteTally {
         return !members.activeQuorum().holds(hasData)
                 && members.newest() == members.active()
                 && MembershipRules.newVotersMayHelp(members.known(), hasData);
+    }
+
+    /** Like {@link #needsNewVoters}, for a candidate that cannot request their votes because a rolling edit has not reached it. */
+    boolean needsNewVotersFor(Vote vote) {
+        LongPredicate supports = id -> agrees(id, vote);
+        return election.eligibility().state().mayLead()
+                && members.voters().stream().anyMatch(id -> omits(vote.leader(), id))
+                && !members.activeQuorum().holds(supports)
+                && MembershipRules.newVotersMayHelp(members.known(), supports);
+    }
+
+    /** Returns whether a vote is requested from this server: by the candidate, or by a supporter if the candidate does not list it. */
+    boolean isNeededFor(Vote vote) {
+        return ofRound.entrySet().stream()
+                .filter(each -> each.getValue().has(VoteFlag.NEEDS_ABSTAINERS)
+                        && each.getValue().leader() == vote.leader())
+                .anyMatch(each -> each.getKey() == vote.leader() || omits(vote.leader(), members.self()));
+    }
+
+    /** Returns whether a candidate would lead with static lines in which a server has no vote. */
+    private boolean omits(long candidate, long serverId) {
+        VotedMembership theirs = election.peers().membershipOf(candidate);
+        return !members.reconfigEnabled()
+                && hasVoted(candidate)
+                && theirs != null
+                && !theirs.active().isVoter(serverId);
     }
 
     boolean needsAbstainersToReconfigure() {

@@ -144,8 +144,8 @@ public class ActiveRole {
     public void respond(long link, QuorumMessage response) {}
 
     /**
-     * Returns whether this candidate cannot get the quorums of a pending reconfiguration without the voters that have lost
-     * their data, although every voter has responded. Those voters may not know of the reconfiguration.
+     * Returns whether this server's candidate needs the voters without data, and may safely get their votes. They cannot determine that
+     * themselves, because they know neither the previous nor the proposed membership.
      */
     public boolean needsAbstainers() {
         return false;

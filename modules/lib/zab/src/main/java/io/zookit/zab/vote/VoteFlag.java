@@ -6,7 +6,7 @@ public enum VoteFlag {
     PROBE("#probe\n"),
     /** The sender has received nothing from its leader for the heartbeat timeout. */
     LEADER_SILENT("#leaderSilent\n"),
-    /** The sender is a candidate that the voters without data may elect at once. */
+    /** The voters without data may elect the sender's candidate at once. */
     NEEDS_ABSTAINERS("#needsAbstainers\n");
 
     final String line;
