@@ -35,6 +35,7 @@ final class Operator {
     private static final String START_VOTERS = "start the voters that are down";
 
     private static final Pattern VOTERS = Pattern.compile("of the voters \\[([\\d, ]+)]");
+    private static final Pattern INIT_LIMIT = Pattern.compile("initLimit=(\\d+)");
     private static final Pattern COMMAND = Pattern.compile("run zkTool\\.sh (.*?)(?: on (.*))?");
 
     private final Deployment deployment;
@@ -132,7 +133,10 @@ final class Operator {
                     "To keep this server's data",
                     "If the disk is healthy",
                     "If the ensemble was restored or replaced" -> true;
-            case "If that restarts repeatedly" -> false;
+            case "If that restarts repeatedly" ->
+                deployment.running().stream()
+                        .map(deployment::host)
+                        .anyMatch(host -> host.waitReason().isPresent() && hasRestartedTransfer(host));
             case "If it is not pausing" -> hostRepair.isPresent();
             case "If another member reports a different reason" ->
                 deployment.running().stream()
@@ -146,6 +150,16 @@ final class Operator {
                 startable().isEmpty();
             default -> throw new AssertionError("Unknown condition: " + condition);
         };
+    }
+
+    static boolean hasRestartedTransfer(Host host) {
+        return host.member()
+                        .process()
+                        .text()
+                        .lines()
+                        .filter(line -> line.contains("Receiving snapshot"))
+                        .count()
+                > 2;
     }
 
     private List<Integer> startable() {
@@ -214,6 +228,14 @@ final class Operator {
                 deployment.stopAll();
                 subjects = previous.ids();
                 deployment.configure(subjects, previous);
+            }
+            case "raise initLimit" -> {
+                stop(deployment.started());
+                for (int id : subjects) {
+                    deployment.host(id).editConfiguration(text -> INIT_LIMIT
+                            .matcher(text)
+                            .replaceAll(line -> "initLimit=" + 20 * Integer.parseInt(line.group(1))));
+                }
             }
             case "correct the server lines" -> deployment.configure(subjects, intended);
             case "write this server's id to the file" ->

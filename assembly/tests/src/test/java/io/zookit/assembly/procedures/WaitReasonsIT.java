@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.assembly.faults.FileFault;
 import io.zookit.assembly.faults.MemberFiles;
 import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
@@ -25,9 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,12 +46,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WaitReasonsIT {
     private static final List<Integer> FIRST = List.of(1);
     private static final List<Integer> OTHERS = List.of(2, 3);
+    private static final Pattern QUORUM_PORT = Pattern.compile("(server\\.[23]=[^:]*):(\\d+)");
     private static final Layout THREE = Layout.of(3, 0, true);
 
     @TempDir
     Path directory;
 
     private final int adminPort = Ports.free();
+    private final List<Link> links = new ArrayList<>();
     private Deployment deployment;
     private Host waiting;
     private Layout intended = THREE;
@@ -71,6 +77,9 @@ class WaitReasonsIT {
     @AfterEach
     void stopServers() throws IOException {
         deployment.close();
+        for (Link link : links) {
+            link.close();
+        }
     }
 
     /** The switch has no default, so a new reason without a situation does not compile. */
@@ -117,6 +126,25 @@ class WaitReasonsIT {
                     deployment.lost().addAll(OTHERS);
                 },
                 0);
+    }
+
+    @Test
+    void theRemedyForATransferThatRestartsWorks() throws Exception {
+        intended = THREE.withReconfigToggled();
+        OTHERS.forEach(id -> deployment.host(id).setSettings("initLimit=10", "snapCount=10"));
+        deployment.configure(intended.ids(), intended);
+        configureWaiting("initLimit=10");
+        deployment.start(OTHERS);
+        Member second = deployment.host(2).member();
+        Waiting.until(second::serves, second::text);
+        byte[] data = new byte[1_000_000];
+        new Random(1).nextBytes(data);
+        Application.inSession(
+                second, session -> session.create("/large", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+        startAndWrite(List.of());
+        // The transfer of a log would resume instead of restarting.
+        second.process().awaitLine("snapshot of zxid");
+        check(WaitReason.SYNCHRONIZING, this::startBehindSlowLinks, 1);
     }
 
     @Test
@@ -263,6 +291,21 @@ class WaitReasonsIT {
         progress = hostRepair.orElseThrow();
     }
 
+    /** Limits the transfer to 80 kB per second. Only a leader that needs this server for its quorum interrupts it. */
+    private void startBehindSlowLinks() throws Exception {
+        deployment.stop(List.of(3));
+        deployment.lost().add(3);
+        Files.createFile(waiting.member().data().resolve("initialize"));
+        waiting.editConfiguration(text -> QUORUM_PORT.matcher(text).replaceAll(line -> {
+            Link link = Link.to(Integer.parseInt(line.group(2)));
+            link.delay(100);
+            links.add(link);
+            return "$1:" + link.port();
+        }));
+        deployment.start(FIRST);
+        Waiting.until(() -> Operator.hasRestartedTransfer(waiting), () -> "the transfer restarts");
+    }
+
     private void stallTheDisk() throws Exception {
         assumeTrue(SlowDisk.isAvailable(), SlowDisk.MISSING);
         SlowDisk disk = SlowDisk.install(directory, List.of(waiting.member()));
@@ -301,8 +344,7 @@ class WaitReasonsIT {
     }
 
     private void startWithWrongQuorumPorts() throws Exception {
-        Pattern quorumPort = Pattern.compile("(server\\.[23]=[^:]*):\\d+");
-        waiting.editConfiguration(text -> quorumPort.matcher(text).replaceAll(line -> "$1:" + Ports.free()));
+        waiting.editConfiguration(text -> QUORUM_PORT.matcher(text).replaceAll(line -> "$1:" + Ports.free()));
         deployment.start(List.of(waiting.member().id()));
     }
 
