@@ -24,6 +24,7 @@ final class TrackedLog implements TransactionLog {
     private long appendedZxid = NOTHING_APPENDED;
     private volatile long baseZxid;
     private boolean marksNextWrite;
+    private boolean hasBranch;
     private String forkAtStartup = "";
 
     TrackedLog(Supplier<ActiveData> data) {
@@ -67,24 +68,27 @@ final class TrackedLog implements TransactionLog {
     synchronized void markNextWrite() {
         CachedValues values = data.get().values();
         forkAtStartup = values.text(StoredValue.FORKED.key());
+        hasBranch = false;
         // Only the data of a former member can fork.
         marksNextWrite = !values.text(StoredValue.CURRENT_EPOCH.key()).isEmpty()
                 || !values.text(StoredValue.COMMITTED.key()).isEmpty();
     }
 
-    /** Starts this run's branch: at the first write, or at the first transaction if an earlier run has forked the history. */
+    /** Records this run's first write. Its branch starts there, or at its first transaction if an earlier run has forked the history. */
     private void markFork(long zxid, ByteBuffer record) {
         CachedValues values = data.get().values();
         boolean isMarked = Fork.parse(forkAtStartup, zxid) != Fork.NONE;
-        if (!isMarked && !ClientWrites.isWrite(record)) {
+        boolean isWrite = ClientWrites.isWrite(record);
+        if (!isWrite && (hasBranch || !isMarked)) {
             return;
         }
-        marksNextWrite = false;
+        marksNextWrite = !isWrite;
         if (!isMarked) {
             values.put(StoredValue.FORKED.key(), Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
         }
-        Branches branches =
-                Branches.parse(values.text(StoredValue.BRANCHES.key())).withRun(zxid, record);
+        Branches stored = Branches.parse(values.text(StoredValue.BRANCHES.key()));
+        Branches branches = hasBranch ? stored.withWrite(zxid) : stored.withRun(zxid, record);
+        hasBranch = true;
         values.put(StoredValue.BRANCHES.key(), branches.text().getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -83,11 +83,29 @@ class DataRepairTest {
                         .toList());
     }
 
+    @Test
+    void aBranchThatStartsWithASessionRecordsItsFirstWrite() {
+        files.putText("currentEpoch", "1");
+        files.putText("forked", "standalone 0");
+        try (DataRepair repair = site.open(STANDALONE)) {
+            commit(repair, new Txn.CreateSession(4_000));
+            append(repair, new Txn.CreateSession(4_000));
+            String withoutWrites = files.text("branches");
+            append(repair, new Txn.Delete(OpCode.DELETE, "/a"));
+            assertEquals(withoutWrites, files.text("branches") + "s");
+            assertEquals(1, Branches.parse(withoutWrites).all().size());
+        }
+    }
+
     private void commit(DataRepair repair, Txn txn) {
+        repair.runsStandalone();
+        append(repair, txn);
+    }
+
+    private void append(DataRepair repair, Txn txn) {
         long zxid = files.lastZxid() + 1;
         JuteWriter writer = new JuteWriter(64);
         TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), txn, null);
-        repair.runsStandalone();
         repair.storage().log().append(zxid, writer.toByteArray());
     }
 

@@ -4,6 +4,7 @@ import io.zookit.model.Zxid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,15 +22,16 @@ public record Branches(List<Branch> all) {
     private static final int COUNT_MAX = 64;
 
     private static final int HEX = 16;
-    private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{1,8}):([0-9a-f]{1,16})-([0-9a-f]{1,16})");
+    private static final Pattern ENTRY = Pattern.compile("([0-9a-f]{1,8}):([0-9a-f]{1,16})-([0-9a-f]{1,16})(s?)");
 
     /**
      * The transactions of one run.
      *
      * @param id a checksum of the first transaction, which has a session id and a time
      * @param lastZxid the last zxid of the epoch until {@link #upTo} has recorded the end of the run
+     * @param hasWrites false if no transaction is one of the {@link ClientWrites}
      */
-    public record Branch(long id, long firstZxid, long lastZxid) {
+    public record Branch(long id, long firstZxid, long lastZxid, boolean hasWrites) {
         private boolean contains(long zxid) {
             return firstZxid <= zxid && zxid <= lastZxid;
         }
@@ -42,7 +44,8 @@ public record Branches(List<Branch> all) {
             all.add(new Branch(
                     Long.parseLong(entry.group(1), HEX),
                     Long.parseUnsignedLong(entry.group(2), HEX),
-                    Long.parseUnsignedLong(entry.group(3), HEX)));
+                    Long.parseUnsignedLong(entry.group(3), HEX),
+                    entry.group(4).isEmpty()));
         }
         return new Branches(List.copyOf(all));
     }
@@ -51,7 +54,8 @@ public record Branches(List<Branch> all) {
     public String text() {
         List<String> entries = new ArrayList<>();
         for (Branch branch : all) {
-            entries.add("%x:%x-%x".formatted(branch.id, branch.firstZxid, branch.lastZxid));
+            entries.add(
+                    "%x:%x-%x%s".formatted(branch.id, branch.firstZxid, branch.lastZxid, branch.hasWrites ? "" : "s"));
         }
         return String.join(" ", entries);
     }
@@ -61,8 +65,16 @@ public record Branches(List<Branch> all) {
         CRC32C id = new CRC32C();
         id.update(record.duplicate());
         List<Branch> next = new ArrayList<>(upTo(zxid - 1).all);
-        next.add(new Branch(id.getValue(), zxid, Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX)));
+        next.add(new Branch(
+                id.getValue(), zxid, Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX), ClientWrites.isWrite(record)));
         return new Branches(List.copyOf(next.subList(Math.max(0, next.size() - COUNT_MAX), next.size())));
+    }
+
+    /** Records a client's write in the run that contains its zxid. */
+    public Branches withWrite(long zxid) {
+        return new Branches(all.stream()
+                .map(run -> new Branch(run.id, run.firstZxid, run.lastZxid, run.hasWrites || run.contains(zxid)))
+                .toList());
     }
 
     /**
@@ -74,7 +86,7 @@ public record Branches(List<Branch> all) {
         for (Branch branch : all) {
             long end = Math.min(branch.lastZxid, lastZxid);
             if (branch.contains(end) && Zxid.counter(end) != Zxid.COUNTER_MAX) {
-                kept.add(new Branch(branch.id, branch.firstZxid, end));
+                kept.add(new Branch(branch.id, branch.firstZxid, end, branch.hasWrites));
             }
         }
         return new Branches(List.copyOf(kept));
@@ -85,9 +97,18 @@ public record Branches(List<Branch> all) {
         return idAt(zxid).isPresent() && idAt(zxid).equals(other.idAt(zxid));
     }
 
-    /** Returns whether these branches prove that two histories have different transactions at a zxid. */
+    /** Returns whether these branches prove that two histories differ at a zxid, by more than runs without writes. */
     public boolean differAt(long zxid, Branches other) {
-        return idAt(zxid).isPresent() && other.idAt(zxid).isPresent() && !agreeAt(zxid, other);
+        return idAt(zxid).isPresent()
+                && other.idAt(zxid).isPresent()
+                && !agreeAt(zxid, other)
+                && !lastWithWrites(zxid).equals(other.lastWithWrites(zxid));
+    }
+
+    private Optional<Branch> lastWithWrites(long zxid) {
+        return all.stream()
+                .filter(run -> run.hasWrites && run.firstZxid <= zxid)
+                .reduce((earlier, later) -> later);
     }
 
     private OptionalLong idAt(long zxid) {

@@ -26,6 +26,18 @@ class BranchesTest {
     }
 
     @Test
+    void runsWithoutWritesNeitherAgreeNorDiffer() {
+        Branches checked = Branches.parse("a:1-5 b:6-7s");
+        Branches alsoChecked = Branches.parse("a:1-5 c:6-7s");
+        assertFalse(checked.agreeAt(7, alsoChecked));
+        assertFalse(checked.differAt(7, alsoChecked));
+        assertTrue(checked.differAt(7, alsoChecked.withWrite(7)));
+        assertTrue(checked.differAt(7, Branches.parse("d:1-5 c:6-7s")));
+        assertTrue(checked.differAt(7, Branches.parse("a:1-4 c:5-7s")));
+        assertTrue(checked.agreeAt(6, checked.withWrite(7)));
+    }
+
+    @Test
     void aHistoryClaimsNothingThatItMayLack() {
         assertFalse(BACKUP.agreeAt(Zxid.of(1, 13), BACKUP.upTo(Zxid.of(1, 12))));
         assertEquals(Branches.NONE, BACKUP.upTo(Zxid.of(1, 9)));
