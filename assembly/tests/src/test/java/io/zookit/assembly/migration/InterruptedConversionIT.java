@@ -72,7 +72,6 @@ class InterruptedConversionIT {
             }
             Path home = copy("step-" + step, isLinked);
             convert(home, from, to, "inject=/^rename:signal=KILL:when=" + step);
-            // Whether mapdb renames a spare log file depends on timing, which can shift the steps.
             boolean isCommitted = Files.readString(home.resolve("trace")).contains("swap-journal\") = 0");
             boolean isPending = Files.exists(home.resolve("data/swap-journal"));
             interruptedSwaps += isPending ? 1 : 0;

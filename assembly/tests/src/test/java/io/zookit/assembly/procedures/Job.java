@@ -18,7 +18,7 @@ record Job(Kind kind, String prepare, String change) {
         RESET,
         /** Runs beside the server, which is killed right afterwards. */
         PURGE,
-        /** A purge that keeps only a few files, whatever their names. The server may then refuse to start. */
+        /** A purge that keeps only a few files, whatever their names. It may also cost ZooKeeper its data. */
         TIGHT_PURGE,
         /** Affects one server. */
         LOSS_OF_DATA_DIR,

@@ -98,7 +98,10 @@ final class JobStep implements Procedure.Action {
     /** The usual jobs must work. After the others a server may refuse, but it serves no other tree than the intended one or ZooKeeper's. */
     private boolean isAcceptable(Outcome outcome, Outcome reference) {
         if (job.kind() == Kind.PURGE
-                || (isAsIntended(reference) && (job.kind() == Kind.RESET || (job.kind() == Kind.RESTORE && !busy)))) {
+                || (isAsIntended(reference)
+                        && (job.kind() == Kind.RESET
+                                || job.kind() == Kind.TIGHT_PURGE
+                                || (job.kind() == Kind.RESTORE && !busy)))) {
             return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
         }
         // After a loss, the times of the snapshots decide how much remains.

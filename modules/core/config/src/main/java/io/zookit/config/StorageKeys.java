@@ -30,7 +30,7 @@ final class StorageKeys {
                             number(1, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             65_536,
                             "The disk space that is preallocated for the transaction log at a time, from 4 to"
-                                    + " 1048576. mapdb uses less if the log grows slowly or disk space is low.")
+                                    + " 1048576. mapdb uses at most 256.")
                     .ofPlugin(),
             prefixed(
                             "fsync.warningthresholdms",
@@ -60,8 +60,8 @@ final class StorageKeys {
                             "txnLogSizeLimitInKb",
                             number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             0,
-                            "With the files storage, the size above which a new log file is started; 0 or less disables"
-                                    + " the limit. The log files of mapdb have at most the size preAllocSize.")
+                            "The size above which a new log file is started; 0 or less disables"
+                                    + " the limit. Outside version-2, the limit of mapdb is then preAllocSize.")
                     .ofPlugin(),
             prefixed(
                             "commitLogCount",

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * owned by root, or files deleted during the walk.
  */
 final class DirectorySize extends SimpleFileVisitor<Path> {
-    private final Set<Object> counted = new HashSet<>();
     private long bytes;
     private int files;
 
@@ -38,9 +36,7 @@ final class DirectorySize extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
-        // The storage mapdb gives some log files a second name.
-        boolean isNew = facts.fileKey() == null || counted.add(facts.fileKey());
-        bytes += (facts.isRegularFile() && isNew) ? facts.size() : 0;
+        bytes += facts.isRegularFile() ? facts.size() : 0;
         files++;
         return FileVisitResult.CONTINUE;
     }

@@ -188,7 +188,7 @@ final class NeededFiles {
                     if (zxid >= (isLog ? firstLog : snapshot)) {
                         data.put(isLog ? zxid : Long.MAX_VALUE, folder.resolve(name));
                     }
-                } else if (name.endsWith("Epoch") || name.startsWith("needed.")) {
+                } else if (name.endsWith("Epoch")) {
                     needed.add(folder.resolve(name));
                 } else if (name.startsWith("value.") || name.startsWith("lock") || name.equals(LostLog.MARKER)) {
                     needed.add(0, folder.resolve(name));

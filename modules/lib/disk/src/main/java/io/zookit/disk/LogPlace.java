@@ -107,7 +107,7 @@ public final class LogPlace {
                 "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
                         + ": the latest transactions would be missing. "
                         + (configured.equals(noted) ? "Check" : "Set dataLogDir=" + notedSetting() + " and check")
-                        + " that the disk is mounted, or move the files log.* and any needed.* to " + log
+                        + " that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, run zkTool.sh resync on a member of an ensemble, or zkTool.sh salvage on a standalone server."
                         + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored,"
                         + " after deleting " + data.resolve(NAME) + " if it names the log of another server",

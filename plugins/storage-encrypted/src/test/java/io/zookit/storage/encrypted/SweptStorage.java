@@ -62,10 +62,9 @@ enum SweptStorage {
     private record Context(
             Settings settings, ServerClock clock, RandomGenerator random, Path dataDirectory, Path logDirectory)
             implements PluginContext {
-        /** Never preallocates, so that the files are the same in every run. */
         @Override
         public ThreadFactory threads(String role) {
-            return role.equals("log-prefill") ? task -> new Thread(() -> {}) : Thread::new;
+            return Thread::new;
         }
     }
 }

@@ -3,8 +3,9 @@ package io.zookit.storage.mapdb;
 /**
  * Settings of the transaction log.
  *
- * @param segmentBytes the size of a segment; a batch that exceeds it gets a larger segment
+ * @param growthBytes how far a segment may grow before the free space is checked again
+ * @param segmentBytesMax the size limit of a segment; a batch that exceeds it gets a larger segment
  * @param forceSync whether a sync flushes to the disk rather than only to the operating system
  * @param syncWarningMillis the sync duration above which a warning is logged
  */
-record LogOptions(long segmentBytes, boolean forceSync, long syncWarningMillis) {}
+record LogOptions(long growthBytes, long segmentBytesMax, boolean forceSync, long syncWarningMillis) {}

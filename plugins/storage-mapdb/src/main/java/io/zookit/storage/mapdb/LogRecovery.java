@@ -195,7 +195,7 @@ final class LogRecovery {
     private End openAfter(LogSegment segment, Frames frames) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE);
         try {
-            long capacity = volume.length();
+            long length = volume.length();
             long end = frames.end();
             long lastZxid = frames.lastZxid();
             TailScan scan = frames.rest();
@@ -206,17 +206,17 @@ final class LogRecovery {
             }
             volume.sync();
             segment.readableEnd(end);
-            return new End(reopen(segment, volume, capacity, end), lastZxid);
+            return new End(reopen(segment, volume, length, end), lastZxid);
         } finally {
             volume.close();
         }
     }
 
-    private SegmentTail reopen(LogSegment segment, DiskVolume volume, long capacity, long end) {
+    private SegmentTail reopen(LogSegment segment, DiskVolume volume, long length, long end) {
         byte[] lastBlock = new byte[DiskBlocks.within(end)];
         volume.getData(end - lastBlock.length, lastBlock, 0, lastBlock.length);
         DiskVolume blocks = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE_BLOCKS);
-        return new SegmentTail(segment, blocks, capacity, true, end, ByteBuffer.wrap(lastBlock));
+        return new SegmentTail(segment, blocks, length, end, ByteBuffer.wrap(lastBlock));
     }
 
     /** Checks that a frame follows the last record, and indexes it. */

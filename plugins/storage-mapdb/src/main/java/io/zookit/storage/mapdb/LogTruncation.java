@@ -11,14 +11,17 @@ import java.util.function.LongSupplier;
  * new file intact.
  */
 final class LogTruncation {
+    /** The copy merges frames up to this size, because each frame is one write, which may bypass the page cache. */
+    private static final int MERGED_FRAME_BYTES = 256 * 1024;
+
     private final DiskCalls disk;
-    private final SpareSegments spares;
+    private final SegmentSpace space;
     private final LogRecovery recovery;
     private final LongSupplier salts;
 
-    LogTruncation(DiskCalls disk, SpareSegments spares, LogRecovery recovery, LongSupplier salts) {
+    LogTruncation(DiskCalls disk, SegmentSpace space, LogRecovery recovery, LongSupplier salts) {
         this.disk = disk;
-        this.spares = spares;
+        this.space = space;
         this.recovery = recovery;
         this.salts = salts;
     }
@@ -64,20 +67,15 @@ final class LogTruncation {
         DiskVolume source = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
             // The retained frames fit into the size of the original. Add room for the empty frame that seals the copy.
-            SpareFile spare = spares.take(segment.readableEnd() + FrameLayout.HEADER_BYTES);
-            DiskVolume target = spare.volume();
+            DiskVolume target = space.create(segment.readableEnd() + FrameLayout.HEADER_BYTES);
             try {
                 SegmentHeader old = segment.header();
                 SegmentHeader header = new SegmentHeader(
-                        salts.getAsLong(),
-                        old.firstZxid(),
-                        old.previousZxid(),
-                        old.previousSegment(),
-                        spare.filledBytes());
+                        salts.getAsLong(), old.firstZxid(), old.previousZxid(), old.previousSegment(), 0);
                 Path path = segment.path();
                 header.write(target);
                 LogSegment replacement = new LogSegment(path, header, SegmentHeader.BYTES);
-                copy(segment, source, lastZxid, SegmentTail.ofNew(replacement, spare));
+                copy(segment, source, lastZxid, SegmentTail.ofNew(replacement, target));
                 target.sync();
                 recovery.nameSegment(target, path);
                 return replacement;
@@ -92,23 +90,33 @@ final class LogTruncation {
     private static void copy(LogSegment segment, DiskVolume source, long lastZxid, SegmentTail target) {
         FrameCursor cursor = new FrameCursor(source, segment.header(), SegmentHeader.BYTES);
         FrameBuilder frame = new FrameBuilder();
-        long previousZxid = segment.header().previousZxid();
-        while (previousZxid < lastZxid && nextFrame(segment, cursor)) {
-            frame.clear(target.end());
+        frame.clear(target.end());
+        long copiedZxid = segment.header().previousZxid();
+        long previousZxid = copiedZxid;
+        while (copiedZxid < lastZxid && nextFrame(segment, cursor)) {
+            // A gap, or corrupt frames that were skipped, must remain visible between two frames.
+            boolean continues = cursor.previousZxid() == copiedZxid && cursor.firstZxid() == copiedZxid + 1;
+            if (!frame.isEmpty() && (!continues || frame.paddedLength() >= MERGED_FRAME_BYTES)) {
+                flush(frame, previousZxid, target);
+            }
+            if (frame.isEmpty()) {
+                previousZxid = cursor.previousZxid();
+            }
             while (cursor.nextRecord() && cursor.zxid() <= lastZxid) {
                 frame.add(cursor.zxid(), cursor.record());
-            }
-            if (!frame.isEmpty()) {
-                target.claimSynced();
-
-                // If corrupt frames were skipped, the copy still shows that their records are missing.
-                target.write(frame, cursor.previousZxid());
-                previousZxid = frame.lastZxid();
+                copiedZxid = cursor.zxid();
             }
         }
-        frame.clear(target.end());
+        if (!frame.isEmpty()) {
+            flush(frame, previousZxid, target);
+        }
+        flush(frame, copiedZxid, target);
+    }
+
+    private static void flush(FrameBuilder frame, long previousZxid, SegmentTail target) {
         target.claimSynced();
         target.write(frame, previousZxid);
+        frame.clear(target.end());
     }
 
     private static boolean nextFrame(LogSegment segment, FrameCursor cursor) {

@@ -1,6 +1,7 @@
 package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskInventory;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
@@ -13,6 +14,8 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
@@ -21,7 +24,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Storage that consists of a segmented transaction log, snapshot files, and small named values. */
@@ -37,8 +39,6 @@ final class MapdbStorage extends StorageOnDisk {
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final SplittableRandom random;
-    private final Function<Path, SpareSegments> spares;
-    private @Nullable SpareSegments source;
 
     /** The store of the open storage, which shares its listing with the inventory. */
     private volatile SnapshotFiles snapshots;
@@ -52,7 +52,6 @@ final class MapdbStorage extends StorageOnDisk {
      * @param initialFormat the format that a directory without data gets
      * @param seed the seed for segment salts
      * @param threads creates the threads that sync a leader's snapshot
-     * @param spares creates the source of segment files for a directory; this storage closes the source
      */
     MapdbStorage(
             DiskCalls disk,
@@ -63,8 +62,7 @@ final class MapdbStorage extends StorageOnDisk {
             SnapshotFormat initialFormat,
             ServerClock clock,
             long seed,
-            ThreadFactory threads,
-            Function<Path, SpareSegments> spares) {
+            ThreadFactory threads) {
         super(new StorageDirectories(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY)));
         this.disk = disk;
         this.archive = new MapdbArchive(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY));
@@ -74,7 +72,6 @@ final class MapdbStorage extends StorageOnDisk {
         this.clock = clock;
         this.threads = threads;
         this.random = new SplittableRandom(seed);
-        this.spares = spares;
         this.snapshots = new SnapshotFiles(disk, archive.data());
     }
 
@@ -99,8 +96,7 @@ final class MapdbStorage extends StorageOnDisk {
                 SnapshotFormat.RECORDS,
                 clock,
                 0,
-                threads,
-                directory -> new NoSpareSegments()));
+                threads));
     }
 
     @Override
@@ -138,20 +134,18 @@ final class MapdbStorage extends StorageOnDisk {
             directories.closing(tail::close);
         }
 
+        deleteSpare(directories.log().resolve("spare"));
         SnapshotFormat.stored(values, repairs::add);
         if (found.segments().isEmpty() && snapshots.zxids().isEmpty()) {
             initialFormat.initialize(values);
         }
 
         SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);
-        SpareSegments opened = directories.closing(spares.apply(directories.log()));
-        source = opened;
         SegmentedLog log = directories.closing(new SegmentedLog(
                 disk,
                 directories.log(),
                 options,
                 clock,
-                opened,
                 random::nextLong,
                 recovery,
                 found,
@@ -161,15 +155,14 @@ final class MapdbStorage extends StorageOnDisk {
         return new Parts(log, snapshots, values);
     }
 
-    /**
-     * Stops preallocation early, so that its file deletions finish before the server leaves its ensemble. Some file
-     * systems block all fsyncs during a deletion.
-     */
-    @Override
-    public void closesSoon() {
-        SpareSegments opened = source;
-        if (opened != null) {
-            opened.close();
+    /** Deletes the zero-filled file that releases up to 1.2.0 keep for their next segment. */
+    private void deleteSpare(Path file) {
+        try {
+            disk.delete(file);
+        } catch (NoSuchFileException absent) {
+            // It exists only after an upgrade.
+        } catch (IOException e) {
+            throw DiskFailure.of("delete", file, e);
         }
     }
 
@@ -184,7 +177,7 @@ final class MapdbStorage extends StorageOnDisk {
             throw new StorageException(
                     directory + " holds " + FileNames.of(prefix, misplaced.get(0)) + ", but with " + key
                             + " such files belong to " + belongsTo + ", where there are none; move all files " + prefix
-                            + (prefix.equals(FileNames.LOG) ? "* and any needed.*" : "*") + " there, or correct " + key,
+                            + "* there, or correct " + key,
                     null);
         }
     }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides the {@code mapdb} storage plugin. */
 public final class MapdbStorageProvider implements DiskStorageProvider {
-    private static final Setting SEGMENT_KILOBYTES = Setting.standard("preAllocSize", "preAllocSize");
+    private static final Setting GROWTH_KILOBYTES = Setting.standard("preAllocSize", "preAllocSize");
+    private static final Setting FILE_KILOBYTES = Setting.standard("txnLogSizeLimitInKb", "txnLogSizeLimitInKb");
     private static final Setting FORCE_SYNC = Setting.standard("forceSync", "forceSync");
     private static final Setting DIRECT_WRITES = new Setting(
             "directWrites",
@@ -28,8 +29,8 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             "The format of new snapshots: table, blocks or records. Every release reads records, but the others are faster."
                     + " If unset, a data directory keeps its format, and a new one uses table unless the storage has a codec.");
 
-    private static final int SEGMENT_KILOBYTES_MIN = 4;
-    private static final int SEGMENT_KILOBYTES_MAX = 1024 * 1024;
+    private static final int GROWTH_KILOBYTES_MIN = 4;
+    private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;
 
     /** Called by the plugin loader. */
     public MapdbStorageProvider() {}
@@ -41,7 +42,8 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
 
     @Override
     public List<Setting> settings() {
-        return List.of(SEGMENT_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS, SNAPSHOT_FORMAT);
+        return List.of(
+                GROWTH_KILOBYTES, FILE_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS, SNAPSHOT_FORMAT);
     }
 
     @Override
@@ -54,24 +56,16 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
         Settings settings = context.settings();
         // Without fsync no write waits for the disk, so going through the page cache is faster.
         boolean directIo = settings.flag(FORCE_SYNC.name()) && settings.flag(DIRECT_WRITES.name());
-        DiskCalls disk = new RealDisk(directIo);
-        // Cleanup jobs that were written for Apache ZooKeeper search this directory.
-        if (context.logDirectory().endsWith("version-2")) {
-            disk = new NeededSegments(
-                    disk,
-                    context.dataDirectory().resolve(MapdbStorage.DIRECTORY),
-                    context.logDirectory().resolve(MapdbStorage.DIRECTORY));
-        }
-        return create(context, disk);
+        return create(context, new RealDisk(directIo));
     }
 
     @Override
     public Storage create(PluginContext context, DiskCalls disk) {
         Settings settings = context.settings();
-        long segmentBytes =
-                1024 * settings.number(SEGMENT_KILOBYTES.name(), SEGMENT_KILOBYTES_MIN, SEGMENT_KILOBYTES_MAX);
+        long growthBytes = 1024 * settings.number(GROWTH_KILOBYTES.name(), GROWTH_KILOBYTES_MIN, GROWTH_KILOBYTES_MAX);
         LogOptions options = new LogOptions(
-                segmentBytes,
+                growthBytes,
+                segmentBytesMax(context, growthBytes),
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
         SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());
@@ -86,9 +80,16 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 format == null ? preferred : format,
                 context.clock(),
                 context.random().nextLong(),
-                context.threads("snapshot-sync"),
-                directory -> new BackgroundSpareSegments(
-                        disk, context.clock(), directory, segmentBytes, context.threads("log-prefill")));
+                context.threads("snapshot-sync"));
+    }
+
+    /** Cleanup jobs for Apache ZooKeeper search {@code version-2}, and rely on one log file for each snapshot. */
+    private static long segmentBytesMax(PluginContext context, long growthBytes) {
+        long kilobytes = context.settings().number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
+        if (kilobytes > 0) {
+            return 1024 * kilobytes;
+        }
+        return context.logDirectory().endsWith("version-2") ? Long.MAX_VALUE : growthBytes;
     }
 
     private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {

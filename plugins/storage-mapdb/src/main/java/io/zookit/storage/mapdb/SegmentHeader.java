@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
  * @param firstZxid the zxid of the first record, which is also part of the file name
  * @param previousZxid the zxid of the last record before this segment, or 0 if there is none
  * @param previousSegment the first zxid of the previous segment, or 0 if there is none; used to detect a missing file
- * @param filledBytes the length to which the file was preallocated, or 0 if it grows or an earlier release wrote it; used
- *     to detect a truncated file
+ * @param filledBytes the length to which an earlier release has preallocated the whole file, or else 0; used to detect a
+ *     truncated file
  */
 record SegmentHeader(long salt, long firstZxid, long previousZxid, long previousSegment, long filledBytes) {
     static final int BYTES = 64;

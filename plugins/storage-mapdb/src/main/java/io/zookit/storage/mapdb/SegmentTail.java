@@ -16,12 +16,12 @@ import java.nio.ByteBuffer;
 final class SegmentTail {
     private final LogSegment segment;
     private final DiskVolume volume;
-    private final long capacity;
-    private final boolean isFilled;
     private final ByteBuffer lastBlock = ByteBuffer.allocate(DiskBlocks.BYTES);
     private final ByteBuffer lastFrameHeader =
             ByteBuffer.allocate(FrameLayout.HEADER_BYTES).limit(0);
     private long lastFrameOffset;
+    private long length;
+    private long capacity;
     private long end;
     private long syncedOffset;
 
@@ -29,29 +29,26 @@ final class SegmentTail {
      * Creates the tail of a segment.
      *
      * @param volume the file, opened for block writes
-     * @param capacity the length of the file, or the length to which it may grow
-     * @param isFilled whether the file is zero-filled up to its capacity
+     * @param length the length of the file
      * @param end the end offset of the frames; all data before it is synced
      * @param lastBlock the bytes that precede {@code end} in its block
      */
-    SegmentTail(
-            LogSegment segment, DiskVolume volume, long capacity, boolean isFilled, long end, ByteBuffer lastBlock) {
+    SegmentTail(LogSegment segment, DiskVolume volume, long length, long end, ByteBuffer lastBlock) {
         this.segment = segment;
         this.volume = volume;
-        this.capacity = capacity;
-        this.isFilled = isFilled;
+        this.length = length;
+        this.capacity = length;
         this.end = end;
         this.syncedOffset = end;
         this.lastBlock.put(lastBlock).flip();
     }
 
-    /** Returns the tail of a segment that was just created from a spare file. */
-    static SegmentTail ofNew(LogSegment segment, SpareFile spare) {
+    /** Returns the tail of a segment whose file has only the header. */
+    static SegmentTail ofNew(LogSegment segment, DiskVolume volume) {
         return new SegmentTail(
                 segment,
-                spare.volume(),
-                spare.bytes(),
-                spare.isFilled(),
+                volume,
+                DiskBlocks.BYTES,
                 SegmentHeader.BYTES,
                 segment.header().bytes());
     }
@@ -60,18 +57,13 @@ final class SegmentTail {
         return segment;
     }
 
-    boolean hasRoomFor(int paddedLength) {
-        return capacity - end >= paddedLength;
-    }
-
-    /** Returns whether the file was preallocated with zeros, rather than growing with each frame. */
-    boolean isFilled() {
-        return isFilled;
-    }
-
-    /** Returns whether the segment is more than half full, the point at which the next one is prepared. */
-    boolean isHalfFull() {
-        return end > capacity / 2;
+    /** Raises the capacity if a frame needs that, and returns false if the frame does not fit. */
+    boolean makeRoomFor(int paddedLength, SegmentSpace space) {
+        // In a file that is shorter than its header states, recovery would take a torn write for a truncation.
+        if (end + paddedLength > capacity && length >= segment.header().filledBytes()) {
+            capacity = space.capacityFor(end + paddedLength);
+        }
+        return end + paddedLength <= capacity;
     }
 
     /** Returns whether frames were written since the last fsync. */
@@ -86,7 +78,7 @@ final class SegmentTail {
 
     /** Appends a frame without syncing. */
     void write(FrameBuilder frame, long previousZxid) {
-        int length = frame.paddedLength();
+        int frameLength = frame.paddedLength();
         if (!frame.isEmpty()) {
             segment.index().note(frame.firstZxid(), end);
         }
@@ -95,10 +87,23 @@ final class SegmentTail {
         volume.putData(blocksOffset, blocks.duplicate());
         lastFrameHeader.clear().put(0, blocks, lastBlock.limit(), FrameLayout.HEADER_BYTES);
         lastFrameOffset = end;
-        end += length;
+        end += frameLength;
+        length = Math.max(length, DiskBlocks.roundUp(end));
         int within = DiskBlocks.within(end);
         lastBlock.clear().limit(within);
         lastBlock.put(0, blocks, (int) (end - within - blocksOffset), within);
+    }
+
+    /**
+     * Writes zeros after a small frame that has reached the last block of the file. Overwriting them changes no metadata, so the next syncs
+     * take about a third less time. Large frames would gain nothing from writing each block twice.
+     */
+    void preallocate() {
+        if (end - lastFrameOffset <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end) && length < capacity) {
+            long extended = Math.min(capacity, length + Zeros.CHUNK_BYTES);
+            Zeros.write(volume, length, extended);
+            length = extended;
+        }
     }
 
     void force() {
@@ -124,7 +129,7 @@ final class SegmentTail {
      * frames.
      */
     void releaseRoom() {
-        if (end < capacity) {
+        if (end < length) {
             volume.truncate(end);
         }
     }

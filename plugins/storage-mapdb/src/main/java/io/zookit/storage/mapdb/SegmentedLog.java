@@ -44,14 +44,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final Path directory;
     private final LogOptions options;
     private final ServerClock clock;
-    private final SpareSegments spares;
+    private final SegmentSpace space;
     private final LongSupplier salts;
     private final LogRecovery recovery;
     private final SnapshotGap snapshotGap;
     private final LogPlace place;
     private final RetiredLog retired;
     private final FrameBuilder frame = new FrameBuilder();
-    private final LogGrowthRate pace = new LogGrowthRate();
     private final LogFiles<LogSegment> segments;
     private final LogFailure failure;
 
@@ -70,7 +69,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     /**
      * Creates the log from the result of recovery.
      *
-     * @param spares the source of segment files; closed by this log
      * @param salts the source of random segment salts
      * @param found the result of recovery
      * @param snapshotGap tracks the <em>snapshot gap</em>: the transactions that are missing from the log because the
@@ -83,7 +81,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             Path directory,
             LogOptions options,
             ServerClock clock,
-            SpareSegments spares,
             LongSupplier salts,
             LogRecovery recovery,
             LogRecovery.Found found,
@@ -94,7 +91,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.directory = directory;
         this.options = options;
         this.clock = clock;
-        this.spares = spares;
+        this.space = new SegmentSpace(disk, directory, options);
         this.salts = salts;
         this.recovery = recovery;
         this.snapshotGap = snapshotGap;
@@ -105,10 +102,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.tail = found.tail();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
-        pace.fileBegins(clock.monotonicNanos(), tail == null ? 0 : tail.end());
         if (tail == null) {
             place.ends();
-            spares.request(0);
         } else {
             place.begins();
         }
@@ -173,13 +168,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             target.write(frame, chainZxid);
             needsSeal = true;
             if (options.forceSync()) {
+                target.preallocate();
                 force(target);
             }
             publish(target);
         } catch (RuntimeException e) {
             throw failure.record(e);
         }
-        lookAhead();
     }
 
     private void force(SegmentTail target) {
@@ -215,8 +210,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         if (current != null
                 && !gapAhead
                 && !current.segment().isDamaged()
-                && current.hasRoomFor(paddedLength)
-                && !(rollWanted && spares.isReady())) {
+                && !rollWanted
+                && current.makeRoomFor(paddedLength, space)) {
             return current;
         }
         finishTail();
@@ -240,38 +235,21 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     }
 
     private SegmentTail beginSegment(int paddedLength) {
-        SpareFile spare = spares.take(SegmentHeader.BYTES + (long) paddedLength);
-        DiskVolume volume = spare.volume();
+        DiskVolume volume = space.create(SegmentHeader.BYTES + (long) paddedLength);
         try {
             List<LogSegment> all = segments.all();
             long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
-            SegmentHeader header = new SegmentHeader(
-                    salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, spare.filledBytes());
+            SegmentHeader header =
+                    new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, 0);
             header.write(volume);
             volume.sync();
             Path path = directory.resolve(FileNames.of(FileNames.LOG, header.firstZxid()));
             recovery.nameSegment(volume, path);
             LogSegment segment = new LogSegment(path, header, SegmentHeader.BYTES);
-            pace.fileBegins(clock.monotonicNanos(), 0);
-            return SegmentTail.ofNew(segment, spare);
+            return SegmentTail.ofNew(segment, volume);
         } catch (RuntimeException e) {
             volume.close();
             throw e;
-        }
-    }
-
-    /**
-     * Requests preallocation of the next segment once the current one is half full or a roll (a switch to a new
-     * segment) is pending. If the current segment was not preallocated, also requests an early roll.
-     */
-    private void lookAhead() {
-        SegmentTail current = tail;
-        if (current == null || !pace.isCalm(clock.monotonicNanos(), current.isHalfFull())) {
-            return;
-        }
-        rollWanted |= !current.isFilled();
-        if (rollWanted || current.isHalfFull()) {
-            spares.request(pace.wantedBytes(clock.monotonicNanos(), current.end()));
         }
     }
 
@@ -283,11 +261,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             current.segment()
                     .damaged(LogRecovery.damaged(current.segment(), current.end(), "it was changed or deleted"));
         }
-        // The roll is deferred so that no write waits for it: a new segment starts with the first frame written after a
-        // preallocated file is ready. A fast-growing log preallocates nothing, but its segments fill up within seconds
-        // anyway.
-        rollWanted = tail != null;
-        lookAhead();
+        // A segment is named after its first record, so it starts with the next frame.
+        rollWanted = current != null;
     }
 
     @Override
@@ -313,7 +288,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private void truncate(long zxid) {
         List<LogSegment> all = segments.all();
-        LogTruncation truncation = new LogTruncation(disk, spares, recovery, salts);
+        LogTruncation truncation = new LogTruncation(disk, space, recovery, salts);
         int keptCount;
         try {
             keptCount = keptSegments(all, zxid, truncation);
@@ -418,18 +393,17 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         try {
             SegmentTail current = tail;
             frame.clear(current == null ? 0 : current.end());
-            if (current != null && !failure.hasOccurred() && needsSeal && current.hasRoomFor(frame.paddedLength())) {
+            if (current != null
+                    && !failure.hasOccurred()
+                    && needsSeal
+                    && current.makeRoomFor(frame.paddedLength(), space)) {
                 current.force();
                 current.write(frame, chainZxid);
                 current.force();
                 needsSeal = false;
             }
         } finally {
-            try {
-                closeTail();
-            } finally {
-                spares.close();
-            }
+            closeTail();
         }
     }
 

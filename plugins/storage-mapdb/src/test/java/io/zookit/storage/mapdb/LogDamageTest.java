@@ -169,8 +169,9 @@ final class LogDamageTest {
             storage.log().append(zxid, record(zxid));
             storage.log().sync();
         }
-        SimulatedDisk killed = disk.afterKill();
         Path file = Storages.logFile(1);
+        Storages.preallocate(disk, file, Storages.SEGMENT_BYTES);
+        SimulatedDisk killed = disk.afterKill();
         killed.content(file, Arrays.copyOf(disk.content(file), 4096));
         assertThrows(CorruptStorageException.class, () -> readAll(killed));
         killed.content(file, Arrays.copyOf(disk.content(file), 7000));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.spi.Setting;
 import io.zookit.spi.storage.SnapshotWriter;
@@ -141,7 +142,7 @@ final class MapdbStorageTest {
         try (Storage storage = create(data, log)) {
             StorageException refused = assertThrows(StorageException.class, storage::open);
             assertTrue(refused.getMessage().contains("with dataLogDir such files belong to"), refused.getMessage());
-            assertTrue(refused.getMessage().contains("log.* and any needed.* there"), refused.getMessage());
+            assertTrue(refused.getMessage().contains("log.* there"), refused.getMessage());
         }
         try (Storage storage = create(log, data)) {
             StorageException refused = assertThrows(StorageException.class, storage::open);
@@ -289,7 +290,7 @@ final class MapdbStorageTest {
 
     @Test
     void forcesCanBeSwitchedOff() {
-        LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, false, 1_000);
+        LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, Storages.SEGMENT_BYTES, false, 1_000);
         MapdbStorage storage = Storages.with(disk, options);
         storage.open();
         write(storage, 1);
@@ -306,7 +307,7 @@ final class MapdbStorageTest {
 
     @Test
     void withoutForcesALossOfPowerStillLeavesABeginning() {
-        LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, false, 1_000);
+        LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, Storages.SEGMENT_BYTES, false, 1_000);
         for (int seed = 0; seed < 200; seed++) {
             SimulatedDisk unforced = new SimulatedDisk();
             MapdbStorage storage = Storages.with(unforced, options);
@@ -334,7 +335,7 @@ final class MapdbStorageTest {
 
     @Test
     void tooLittleSpaceForTheNextLogFileIsReportedBeforeAnythingIsAcknowledged() {
-        disk.usableBytes(Storages.SEGMENT_BYTES - 1);
+        disk.usableBytes(DiskBlocks.BYTES - 1);
         MapdbStorage storage = Storages.openOn(disk);
         StorageException e = assertThrows(StorageException.class, () -> write(storage, 1));
         assertTrue(e.getMessage().contains("disk space for the next log segment in /log/mapdb-1"), e.getMessage());
@@ -355,7 +356,7 @@ final class MapdbStorageTest {
         MapdbStorageProvider provider = new MapdbStorageProvider();
         assertEquals("mapdb", provider.id());
         assertEquals(
-                java.util.List.of("preAllocSize", "forceSync", "fsync.warningthresholdms"),
+                java.util.List.of("preAllocSize", "txnLogSizeLimitInKb", "forceSync", "fsync.warningthresholdms"),
                 provider.settings().stream()
                         .flatMap(setting -> setting.aliases().stream())
                         .toList());

@@ -4,14 +4,16 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.disk.RealDisk;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
+import io.zookit.tck.SimulatedDisk;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Makes storages on a simulated disk. */
 final class Storages {
     static final Path DATA = Path.of("/data");
     static final Path LOG = Path.of("/log");
     static final int SEGMENT_BYTES = 8 * 1024;
-    static final LogOptions OPTIONS = new LogOptions(SEGMENT_BYTES, true, 1_000);
+    static final LogOptions OPTIONS = new LogOptions(SEGMENT_BYTES, SEGMENT_BYTES, true, 1_000);
 
     private Storages() {}
 
@@ -30,16 +32,7 @@ final class Storages {
 
     static MapdbStorage with(DiskCalls disk, LogOptions options, SnapshotFormat format) {
         return new MapdbStorage(
-                disk,
-                DATA,
-                LOG,
-                options,
-                format,
-                SnapshotFormat.RECORDS,
-                ServerClock.system(),
-                42,
-                Thread::new,
-                directory -> new InlineSpares(disk, directory, options.segmentBytes()));
+                disk, DATA, LOG, options, format, SnapshotFormat.RECORDS, ServerClock.system(), 42, Thread::new);
     }
 
     static MapdbStorage openOn(DiskCalls disk) {
@@ -48,24 +41,33 @@ final class Storages {
         return storage;
     }
 
-    /** In a directory of the machine, with the thread that prepares log files; not open yet. */
+    /** In a directory of the machine; not open yet. */
     static Storage inDirectory(Path directory) {
-        return inDirectory(directory, new RealDisk(true));
-    }
-
-    static Storage inDirectory(Path directory, DiskCalls disk) {
+        DiskCalls disk = new RealDisk(true);
         long segmentBytes = 64 * 1024;
         return new MapdbStorage(
                 disk,
                 directory,
                 directory,
-                new LogOptions(segmentBytes, true, 10_000),
+                new LogOptions(segmentBytes, segmentBytes, true, 10_000),
                 null,
                 SnapshotFormat.RECORDS,
                 ServerClock.system(),
                 1,
-                Thread::new,
-                place -> new BackgroundSpareSegments(disk, ServerClock.system(), place, segmentBytes, Thread::new));
+                Thread::new);
+    }
+
+    /** Makes a segment look as if release 1.2.0 had filled it with zeros in advance. */
+    static void preallocate(SimulatedDisk disk, Path file, int bytes) {
+        byte[] content = Arrays.copyOf(disk.content(file), bytes);
+        try (DiskVolume volume = DiskVolume.open(disk, file, DiskCalls.Access.READ)) {
+            SegmentHeader old = SegmentHeader.read(
+                    volume, FileNames.zxid(FileNames.LOG, file.getFileName().toString()));
+            new SegmentHeader(old.salt(), old.firstZxid(), old.previousZxid(), old.previousSegment(), bytes)
+                    .bytes()
+                    .get(content, 0, SegmentHeader.BYTES);
+        }
+        disk.content(file, content);
     }
 
     /** The path of a log file on the simulated disk. */

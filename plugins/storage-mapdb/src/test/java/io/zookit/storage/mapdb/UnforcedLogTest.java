@@ -5,7 +5,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tck.UnforcedLogContract;
 
 final class UnforcedLogTest extends UnforcedLogContract {
-    private static final LogOptions UNFORCED = new LogOptions(16 * 1024, false, 1_000);
+    private static final LogOptions UNFORCED = new LogOptions(16 * 1024, 16 * 1024, false, 1_000);
 
     @Override
     protected Storage newStorage(DiskCalls disk) {

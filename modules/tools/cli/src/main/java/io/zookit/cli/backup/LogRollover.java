@@ -19,14 +19,18 @@ import java.util.Optional;
 final class LogRollover {
     private static final int WRITES = 3;
 
+    /** A smaller file of {@code mapdb} is not worth the client connection that the writes need. */
+    private static final long KEPT_BYTES_MAX = 64L << 20;
+
     private LogRollover() {}
 
-    /** Returns the newest log file if it is in ZooKeeper's format, in which one file can fill the disk. */
+    /** Returns the newest log file if it is in ZooKeeper's format or large. */
     static Optional<Path> currentFile(DataLocation data) {
         return data.files().stream()
+                .filter(file -> file.getFileName().toString().startsWith("log."))
+                .max(Comparator.comparingLong(StoredData::zxidOf))
                 .filter(file -> file.resolveSibling("").endsWith("version-2")
-                        && file.getFileName().toString().startsWith("log."))
-                .max(Comparator.comparingLong(StoredData::zxidOf));
+                        || file.toFile().length() > KEPT_BYTES_MAX);
     }
 
     /** Sends deletes that the server logs and rejects. Returns the reason for a failure, or empty on success. */

@@ -56,10 +56,9 @@ import picocli.CommandLine.Parameters;
             "With PLACE, --reclaim requests the snapshot through the file snapshot-request in dataDir, and"
                     + " needs no superuser. If none is taken, it keeps the newest valid snapshot and its log, and exits"
                     + " with 1.",
-            "The storage files begins a new log file only after further writes, so --reclaim also sends"
+            "A server begins a new log file only after further writes, so --reclaim also sends"
                     + " writes that change nothing. If PLACE is a directory, or the server requires SASL, pass --server"
-                    + " and the client settings for them. The storage mapdb keeps its current log file, which has the"
-                    + " size preAllocSize."
+                    + " and the client settings for them. With PLACE, the storage mapdb keeps a current log file of up to 64 MB."
         },
         mixinStandardHelpOptions = true)
 public final class PurgeCommand extends ToolCommand {

@@ -1,0 +1,48 @@
+package io.zookit.storage.mapdb;
+
+import io.zookit.disk.DiskBlocks;
+import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFailure;
+import io.zookit.disk.UnfinishedFiles;
+import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Creates the files of log segments, and limits their growth. A segment stays below half of the free space, so that a truncation can copy it.
+ * The log thus continues in ever smaller files until the disk is full.
+ */
+record SegmentSpace(DiskCalls disk, Path directory, LogOptions options) {
+
+    /**
+     * Creates an empty file with a temporary name.
+     *
+     * @throws StorageException if the disk has no room for the given size, or the file cannot be created
+     */
+    DiskVolume create(long bytes) {
+        long required = DiskBlocks.roundUp(bytes);
+        long usable = usableBytes();
+        if (usable < required) {
+            throw new StorageException(
+                    "not enough disk space for the next log segment in " + directory + ": " + required
+                            + " bytes are required, " + usable + " are free; free some space",
+                    null);
+        }
+        return DiskVolume.open(
+                disk, UnfinishedFiles.of(directory.resolve("log.empty")), DiskCalls.Access.CREATE_BLOCKS);
+    }
+
+    /** Returns the size to which a segment may grow for now. It is less than the needed size if the segment is full. */
+    long capacityFor(long neededBytes) {
+        long limit = Math.min(options.segmentBytesMax(), usableBytes() / 2);
+        return DiskBlocks.roundUp(Math.min(neededBytes + options.growthBytes(), limit));
+    }
+
+    private long usableBytes() {
+        try {
+            return disk.usableBytes(directory);
+        } catch (IOException e) {
+            throw DiskFailure.of("get the free space of", directory, e);
+        }
+    }
+}
