@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
-    /** A busy server appends to the damaged file until a new one is ready, so one snapshot may not be enough. */
+    /** A busy server may append to the damaged file after a snapshot has started, so one snapshot may not be enough. */
     private static final int SNAPSHOTS_MAX = 3;
 
     private static final int READS_MAX = 5;
@@ -122,7 +122,7 @@ public final class Scrubber {
         return zxid;
     }
 
-    /** Reads the open log, which may defer a roll unless it has seen the damage itself. */
+    /** Reads the open log, so that it knows of the damage and leaves the file. */
     private void showDamageToTheLog() {
         List<Long> snapshots = storage.snapshots().zxids();
         try (LogReader reader = storage.log().read(snapshots.isEmpty() ? 0 : snapshots.get(0))) {

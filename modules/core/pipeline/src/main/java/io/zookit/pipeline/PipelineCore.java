@@ -157,7 +157,12 @@ public final class PipelineCore {
                 diskSpace,
                 parts.storage(),
                 growth,
-                new Snapshots.Hooks(log::requestRoll, log::syncedZxid, executor::schedule, consensus.snapshotTaken()),
+                new Snapshots.Hooks(
+                        log::requestRoll,
+                        log::zxidBeforeRoll,
+                        log::syncedZxid,
+                        executor::schedule,
+                        consensus.snapshotTaken()),
                 new SnapshotStatistics(server, loaded),
                 parts.workers(),
                 parts.random(),

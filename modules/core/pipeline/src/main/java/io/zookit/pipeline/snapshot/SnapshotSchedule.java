@@ -90,17 +90,12 @@ final class SnapshotSchedule {
     Reason reasonFromLog() {
         if (policy.isDue(transactionsWanted, loggedTransactions(), loggedBytes(), state.snapshotBytes())) {
             return Reason.LOG_GROWTH;
-        } else if (followsReplay() && disk.hasRoomForEarlySnapshot()) {
+        } else if (hasReplayed && policy.afterReplay() && disk.hasRoomForEarlySnapshot()) {
             return Reason.LOG_REPLAYED;
         } else if (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && disk.hasRoomForEarlySnapshot()) {
             return Reason.REPLAY_BUDGET;
         }
         return Reason.NONE;
-    }
-
-    /** Returns whether the next snapshot is the one that the policy requires after a replay. */
-    boolean followsReplay() {
-        return hasReplayed && policy.afterReplay();
     }
 
     /** Requests a snapshot that includes a zxid. Requests that arrive during a traversal share the next snapshot. */

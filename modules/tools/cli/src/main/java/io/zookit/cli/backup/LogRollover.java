@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Makes a running server begin a new log file after a snapshot. The server does so only with the second write that
- * follows, and a full disk may have stopped all writers. Another snapshot then makes the old file removable.
+ * Makes a running server begin a new log file after a snapshot. The server does so only with the next write,
+ * and a full disk may have stopped all writers. Another snapshot then makes the old file removable.
  */
 final class LogRollover {
     private static final int WRITES = 3;

@@ -9,6 +9,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.storage.TransactionLog;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The LOG stage. Appends each Disruptor batch to the transaction log, makes it durable with one sync, and only then
@@ -37,7 +38,11 @@ public final class LogStage implements EventHandler<LogEvent> {
     private final RecordRing records;
     private final AtomicBoolean rollRequested = new AtomicBoolean();
     private Sequence taken = new Sequence();
-    private long appendedZxid;
+
+    /** The end of the current file, or 0 if it is unknown. */
+    private final AtomicLong appendedZxid = new AtomicLong();
+
+    private volatile long rolledZxid;
     private volatile long syncedZxid;
 
     private int batchBytes;
@@ -65,9 +70,16 @@ public final class LogStage implements EventHandler<LogEvent> {
         metrics.gauge("sync_processor_request_queued", () -> batchSizes.values().sum());
     }
 
-    /** Requests a new log file after the next sync, so that old files can be purged whole. Thread-safe. */
+    /** Requests a new log file for the next batch, so that old files can be purged whole. Thread-safe. */
     public void requestRoll() {
         rollRequested.set(true);
+    }
+
+    /**
+     * Returns the last zxid before the requested log file, or 0 if it is unknown. It grows until the current batch ends. Thread-safe.
+     */
+    public long zxidBeforeRoll() {
+        return rollRequested.get() ? appendedZxid.get() : rolledZxid;
     }
 
     /** Discards all transactions that are not appended yet, because a storage operation has failed. Thread-safe. */
@@ -97,6 +109,9 @@ public final class LogStage implements EventHandler<LogEvent> {
             sync(sequence);
         }
         if (work != null) {
+            // A task may truncate the log.
+            appendedZxid.set(0);
+            rolledZxid = 0;
             stalls.begins(clock);
             work.run();
             stalls.ends();
@@ -106,6 +121,11 @@ public final class LogStage implements EventHandler<LogEvent> {
     private void append(LogEvent event) {
         if (batchTransactions == 0) {
             stalls.beginsWrite(event.zxid(), clock);
+            if (rollRequested.get()) {
+                rolledZxid = appendedZxid.get();
+                rollRequested.set(false);
+                log.roll();
+            }
         }
         byte[] record = event.record();
         if (record == null) {
@@ -114,7 +134,7 @@ public final class LogStage implements EventHandler<LogEvent> {
         } else {
             log.append(event.zxid(), record);
         }
-        appendedZxid = event.zxid();
+        appendedZxid.lazySet(event.zxid());
         batchBytes += event.length();
         batchTransactions++;
     }
@@ -131,11 +151,8 @@ public final class LogStage implements EventHandler<LogEvent> {
         stalls.endsWrite(ended);
         batchTransactions = 0;
         batchBytes = 0;
-        syncedZxid = appendedZxid;
+        syncedZxid = appendedZxid.get();
         taken.set(sequence);
-        consensus.logged(appendedZxid);
-        if (rollRequested.compareAndSet(true, false)) {
-            log.roll();
-        }
+        consensus.logged(syncedZxid);
     }
 }
