@@ -329,8 +329,9 @@ class RepairTest {
     void busyLeaderReplacesItsDamagedLog(Layout layout) throws IOException {
         try (Ensemble ensemble = filled(layout, 2)) {
             List<Server> members = List.of(ensemble.server(1), ensemble.server(2));
-            members.forEach(
-                    member -> member.set("repair.checkIntervalSeconds", 1).set("preAllocSize", 4_096));
+            members.forEach(member -> member.set("repair.checkIntervalSeconds", 1)
+                    .set("preAllocSize", 4_096)
+                    .set("storage.mapdb.txnLogSizeLimitInKb", null));
             ensemble.start(1, 2);
             Server leader = members.get(members.get(0).role() == Role.LEADING ? 0 : 1);
             znodes.write(leader, 50);

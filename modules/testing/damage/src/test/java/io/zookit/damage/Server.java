@@ -61,6 +61,7 @@ final class Server implements AutoCloseable {
                 .set("snapshot.afterRestart", false)
                 .set("storage.mapdb.snapshotFormat", layout.format)
                 .set("preAllocSize", 32)
+                .set("storage.mapdb.txnLogSizeLimitInKb", 32)
                 .set(
                         "storage.encrypted.keyFile",
                         Files.writeString(
