@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.DiskFile;
@@ -23,11 +24,15 @@ import org.mapdb.volume.Volume;
  * that names the file. Operations that neither the log nor a sorted table needs are unsupported.
  */
 final class DiskVolume extends Volume {
-    private final Path path;
+    /** The largest write of zeros. Its system call overhead is negligible, and it takes about as long as an fsync. */
+    static final int ZERO_CHUNK_BYTES = 256 * 1024;
+
     private final DiskFile file;
+    private Path path;
     private long knownLength;
     private boolean repeatsSecondPage;
     private ByteBuffer tableNode = ByteBuffer.allocate(0);
+    private ByteBuffer zeros = ByteBuffer.allocate(0);
 
     private DiskVolume(Path path, DiskFile file) {
         this.path = path;
@@ -49,6 +54,11 @@ final class DiskVolume extends Volume {
 
     Path path() {
         return path;
+    }
+
+    /** Records the file's new name for error messages. */
+    void renamedTo(Path name) {
+        path = name;
     }
 
     /**
@@ -231,7 +241,13 @@ final class DiskVolume extends Volume {
 
     @Override
     public void clear(long startOffset, long endOffset) {
-        Zeros.write(this, startOffset, endOffset);
+        for (long offset = startOffset; offset < endOffset; offset += ZERO_CHUNK_BYTES) {
+            int length = (int) Math.min(ZERO_CHUNK_BYTES, endOffset - offset);
+            if (zeros.capacity() < length) {
+                zeros = DiskBlocks.allocate(length);
+            }
+            putData(offset, zeros.slice(0, length));
+        }
     }
 
     @Override

@@ -200,7 +200,7 @@ final class LogRecovery {
             long lastZxid = frames.lastZxid();
             TailScan scan = frames.rest();
             if (scan.isTorn(end)) {
-                Zeros.write(volume, end, scan.nonZeroEnd());
+                volume.clear(end, scan.nonZeroEnd());
                 repairs.add(segment.path() + ": truncated " + (scan.nonZeroEnd() - end)
                         + " bytes of an unfinished write at offset " + end + ", after zxid " + Zxid.text(lastZxid));
             }
@@ -268,6 +268,7 @@ final class LogRecovery {
     void nameSegment(DiskVolume volume, Path path) {
         try {
             disk.rename(volume.path(), path);
+            volume.renamedTo(path);
             disk.forceDirectory(directory);
         } catch (IOException e) {
             throw DiskFailure.of("create", path, e);

@@ -100,8 +100,8 @@ final class SegmentTail {
      */
     void preallocate() {
         if (end - lastFrameOffset <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end) && length < capacity) {
-            long extended = Math.min(capacity, length + Zeros.CHUNK_BYTES);
-            Zeros.write(volume, length, extended);
+            long extended = Math.min(capacity, length + DiskVolume.ZERO_CHUNK_BYTES);
+            volume.clear(length, extended);
             length = extended;
         }
     }

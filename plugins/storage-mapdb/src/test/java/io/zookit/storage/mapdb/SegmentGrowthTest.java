@@ -91,7 +91,7 @@ final class SegmentGrowthTest {
             int calls = disk.calls();
             syncEach(storage, 1_000, 100);
             assertEquals(2_000, disk.calls() - calls);
-            assertEquals(2 * DiskBlocks.BYTES + Zeros.CHUNK_BYTES, disk.content(Storages.logFile(1)).length);
+            assertEquals(2 * DiskBlocks.BYTES + DiskVolume.ZERO_CHUNK_BYTES, disk.content(Storages.logFile(1)).length);
         }
     }
 
@@ -105,6 +105,17 @@ final class SegmentGrowthTest {
             String refusal = assertThrows(StorageException.class, () -> syncEach(storage, 1, 17_000))
                     .getMessage();
             assertTrue(refusal.contains("not enough disk space"), refusal);
+        }
+    }
+
+    @Test
+    void aFailedWriteNamesTheSegment() {
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 100);
+            disk.failFrom(1);
+            String failure = assertThrows(StorageException.class, () -> syncEach(storage, 1, 100))
+                    .getMessage();
+            assertTrue(failure.contains(Storages.logFile(1).toString()), failure);
         }
     }
 
