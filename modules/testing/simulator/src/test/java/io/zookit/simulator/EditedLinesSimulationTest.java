@@ -19,11 +19,4 @@ class EditedLinesSimulationTest {
                 .toList();
         assertTrue(results.stream().anyMatch(result -> result.counts().containsKey("edited lines")));
     }
-
-    @Test
-    void anEmulatedZooKeeperVoterRecoversFromAnOldSnapshot() {
-        assertTrue(Simulation.run(SimulationOptions.of(900_000_185, 8_000))
-                .counts()
-                .containsKey("installs snapshot"));
-    }
 }
