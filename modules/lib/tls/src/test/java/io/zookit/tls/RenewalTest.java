@@ -310,6 +310,8 @@ class RenewalTest {
         lists.register(root);
         X509Bundle app =
                 valid("app", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
+        X509Bundle revoked = valid("former", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
+        lists.revoke(revoked, inDays(-1));
         start(Map.of("ssl.crl", "true"));
         assertFalse(clients.rejectsAllClients());
         assertEquals(Optional.empty(), connect(app));
@@ -318,6 +320,8 @@ class RenewalTest {
         start(Map.of("ssl.crl", "true"));
         assertFalse(clients.rejectsAllClients());
         assertEquals(Optional.empty(), connect(app));
+        assertContains("was revoked", connect(revoked));
+        assertContains("cannot determine", connect(KeyFiles.issued("other", root)));
     }
 
     @Test
