@@ -21,7 +21,7 @@ conf="${ZOOBINDIR%/*}/conf" source=zoo.cfg
 [ -e "$conf/$source" ] || source=zoo_sample.cfg
 for file in "$conf"/{"$source",zookeeper-env.sh,java.env}; do
   if [ -e "$file" ] && [ ! -r "$file" ]; then
-    echo "Cannot read $file, which may select plugins. Run as a user with access to it: in an image, as user 1000 or with group 0." >&2
+    echo "Cannot read $file, which may select plugins. Run as a user with access to it: in an image, as user 1000 or with group 0 (--user UID:0 instead of ZOO_UID)." >&2
     exit 1
   fi
 done

@@ -310,7 +310,9 @@ class RenewalTest {
         lists.register(root);
         X509Bundle app =
                 valid("app", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
-        X509Bundle revoked = valid("former", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
+        X509Bundle revoked = valid("former", 9)
+                .addCrlDistributionPoint(lists.getCrlUri(root))
+                .buildIssuedBy(root);
         lists.revoke(revoked, inDays(-1));
         start(Map.of("ssl.crl", "true"));
         assertFalse(clients.rejectsAllClients());
