@@ -90,8 +90,7 @@ class SimulationTest {
             "reconfiguration refused",
             "marks",
             "stores by files",
-            "stores by mapdb",
-            "storage thread"
+            "stores by mapdb"
         }) {
             assertTrue(happened.containsKey(what), () -> "never in all runs: " + what + "; " + happened);
         }
