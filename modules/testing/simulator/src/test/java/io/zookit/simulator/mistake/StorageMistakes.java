@@ -47,7 +47,7 @@ public final class StorageMistakes {
                     List.of(new Edit(
                             MAPDB,
                             "LogRecovery",
-                            "Zeros.write(volume, end, scan.nonZeroEnd());",
+                            "volume.clear(end, scan.nonZeroEnd());",
                             "end = FrameLayout.padded((int) scan.nonZeroEnd());"))),
             entry(
                     Mutant.RECOVERY_SKIPS_A_TORN_RECORD,
