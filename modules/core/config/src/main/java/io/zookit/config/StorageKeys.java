@@ -30,7 +30,7 @@ final class StorageKeys {
                             number(1, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             65_536,
                             "The disk space that is preallocated for the transaction log at a time, from 4 to"
-                                    + " 1048576. mapdb uses at most 256.")
+                                    + " 1048576. mapdb uses about 4096 at most.")
                     .ofPlugin(),
             prefixed(
                             "fsync.warningthresholdms",

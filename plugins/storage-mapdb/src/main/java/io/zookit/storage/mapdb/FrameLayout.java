@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  *    8  int   mark         derived from the salt
  *   12  int   count        number of records; 0 in the frame that seals the log on a clean shutdown
  *   16  long  previousZxid zxid of the last record before this frame
- *   24  long  syncedOffset offset up to which the segment was synced when this frame was written
+ *   24  long  syncedOffset offset up to which the segment was synced when this frame was written, plus {@link #PREALLOCATED}
  *   32        records      each: long zxid, int length, bytes
  * </pre>
  * Frames start at multiples of 8. The padding and all bytes after the last frame are zero.
@@ -26,6 +26,9 @@ final class FrameLayout {
     static final int SYNCED_OFFSET = 24;
     static final int HEADER_BYTES = 32;
     static final int RECORD_HEADER_BYTES = Long.BYTES + Integer.BYTES;
+
+    /** Added to the synced offset of a frame whose space was synced in advance, so that a power failure cannot shorten the file within it. */
+    static final int PREALLOCATED = 1;
 
     private static final int ALIGNMENT = 8;
     private static final int CHUNK_BYTES = 64 * 1024;

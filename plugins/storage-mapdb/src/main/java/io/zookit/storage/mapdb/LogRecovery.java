@@ -52,6 +52,9 @@ final class LogRecovery {
     /** The valid frames of a segment, which end at {@code end}, and the data after them. */
     private record Frames(long end, long lastZxid, TailScan rest) {}
 
+    /** Of a segment with more than twice this size, only this last part is scanned. Readers validate the rest. */
+    static final int SCANNED_BYTES = 32 << 20;
+
     private final DiskCalls disk;
     private final Path directory;
     private final SnapshotStore snapshots;
@@ -70,7 +73,7 @@ final class LogRecovery {
     }
 
     /**
-     * Reads the headers of the recent segments and scans the last segment completely.
+     * Reads the headers of the recent segments and scans the last segment.
      *
      * @throws CorruptStorageException if synced data is corrupt or missing
      */
@@ -81,7 +84,9 @@ final class LogRecovery {
             LogSegment last = segments.get(segments.size() - 1);
             Frames frames = scan(last, removed);
             boolean hasRecords = frames.lastZxid() >= last.firstZxid();
-            if (!hasRecords) {
+            if (hasRecords) {
+                finishSplit(segments);
+            } else {
                 requirePredecessor(segments);
             }
             End end = openAfter(last, frames);
@@ -96,6 +101,31 @@ final class LogRecovery {
             removed = last;
         }
         return new Found(List.of(), null, 0);
+    }
+
+    /** If the last segment was {@linkplain LogTruncation split} from its predecessor, removes the frames that it replaces. */
+    void finishSplit(List<LogSegment> segments) {
+        SegmentHeader last = segments.get(segments.size() - 1).header();
+        long end = last.previousEnd();
+        if (end == 0 || segments.size() < 2) {
+            return;
+        }
+        LogSegment previous = segments.get(segments.size() - 2);
+        if (previous.firstZxid() != last.previousSegment() || !previous.hasHeader()) {
+            return;
+        }
+        try (DiskVolume volume = DiskVolume.open(disk, previous.path(), DiskCalls.Access.WRITE)) {
+            FrameCursor cursor = new FrameCursor(volume, previous.header(), end);
+            if (cursor.next(volume.length()) == FrameCursor.Step.FRAME && cursor.firstZxid() == last.firstZxid()) {
+                // After a crash of the process, the name of the last segment may not be durable yet.
+                disk.forceDirectory(directory);
+                volume.truncate(end);
+                previous.readableEnd(end);
+            }
+            volume.sync();
+        } catch (IOException e) {
+            throw DiskFailure.of("force", directory, e);
+        }
     }
 
     /** Checks the records before an empty last segment, while that segment still proves that they were synced. */
@@ -156,6 +186,13 @@ final class LogRecovery {
         long length = volume.length();
         FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
         long lastZxid = header.previousZxid();
+        if (length > 2L * SCANNED_BYTES) {
+            cursor.seek((length - SCANNED_BYTES) & -Long.BYTES);
+            // No torn write precedes a frame that was written after a sync.
+            boolean skips = cursor.resynchronize(length) && cursor.syncedOffset() >= cursor.offset();
+            lastZxid = skips ? cursor.previousZxid() : lastZxid;
+            cursor.seek(skips ? cursor.offset() : SegmentHeader.BYTES);
+        }
         long synced = 0;
         while (true) {
             if (cursor.next(length) != FrameCursor.Step.FRAME) {

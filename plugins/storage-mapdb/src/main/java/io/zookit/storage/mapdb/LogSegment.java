@@ -45,6 +45,14 @@ final class LogSegment implements LogFiles.Metadata {
         this.unverified = true;
     }
 
+    /** Returns a new view of the part before a frame, given the frame's offset and first zxid. */
+    LogSegment shortenedTo(long offset, long zxid) {
+        LogSegment shorter = new LogSegment(path, header(), offset);
+        shorter.gapEnd = Math.min(gapEnd, zxid);
+        shorter.damage = damage;
+        return shorter;
+    }
+
     boolean isLoaded() {
         return unloaded == null;
     }
@@ -79,6 +87,10 @@ final class LogSegment implements LogFiles.Metadata {
     @Override
     public Path path() {
         return path;
+    }
+
+    boolean hasHeader() {
+        return headerIfIntact() != null;
     }
 
     /** Returns the header, or throws a {@link StorageException} if it is damaged. */

@@ -1,14 +1,19 @@
 package io.zookit.storage.mapdb;
 
+import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.model.Zxid;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
  * Truncates a segment after one of its records. An in-place change could be interrupted halfway, so the retained
  * records are copied to a new file that atomically replaces the old one. A power failure leaves either the old or the
  * new file intact.
+ *
+ * <p>A segment that is large, or has no room for a copy, is <em>split</em> instead. Only the last retained frame is copied, into a new
+ * segment. {@link LogRecovery#finishSplit} then shortens the old file, also after a crash.
  */
 final class LogTruncation {
     /** The copy merges frames up to this size, because each frame is one write, which may bypass the page cache. */
@@ -35,7 +40,7 @@ final class LogTruncation {
     boolean contains(LogSegment segment, long zxid, long endZxid) {
         DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
         try {
-            FrameCursor cursor = new FrameCursor(volume, segment.header(), SegmentHeader.BYTES);
+            FrameCursor cursor = cursorBefore(segment, volume, zxid);
             long lastZxid = segment.previousZxid();
             while (nextFrame(segment, cursor)) {
                 if (cursor.previousZxid() >= zxid) {
@@ -61,37 +66,59 @@ final class LogTruncation {
     /**
      * Replaces a segment with a copy that ends at the given zxid.
      *
-     * @return the new segment, which the caller must open
+     * @return the segments that replace it, of which the caller must open the last
      */
-    LogSegment rewrite(LogSegment segment, long lastZxid) {
-        DiskVolume source = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
-        try {
-            // The retained frames fit into the size of the original. Add room for the empty frame that seals the copy.
-            DiskVolume target = space.create(segment.readableEnd() + FrameLayout.HEADER_BYTES);
-            try {
-                SegmentHeader old = segment.header();
+    List<LogSegment> rewrite(LogSegment segment, long lastZxid) {
+        try (DiskVolume source = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ)) {
+            FrameCursor cursor = cursorBefore(segment, source, lastZxid);
+            do {
+                if (!nextFrame(segment, cursor)) {
+                    throw LogRecovery.damaged(segment, cursor.offset(), "zxid " + Zxid.text(lastZxid) + " is missing");
+                }
+            } while (cursor.lastZxid() < lastZxid);
+            long offset = cursor.offset();
+            SegmentHeader old = segment.header();
+            if (cursor.firstZxid() == old.firstZxid()
+                    || (offset <= space.options().growthBytes()
+                            && space.hasFree(2 * cursor.end() + DiskBlocks.BYTES))) {
                 SegmentHeader header = new SegmentHeader(
-                        salts.getAsLong(), old.firstZxid(), old.previousZxid(), old.previousSegment(), 0);
-                Path path = segment.path();
-                header.write(target);
-                LogSegment replacement = new LogSegment(path, header, SegmentHeader.BYTES);
-                copy(segment, source, lastZxid, SegmentTail.ofNew(replacement, target));
-                target.sync();
-                recovery.nameSegment(target, path);
-                return replacement;
-            } finally {
-                target.close();
+                        salts.getAsLong(), old.firstZxid(), old.previousZxid(), old.previousSegment(), 0, 0);
+                return List.of(create(header, segment, cursor, SegmentHeader.BYTES, lastZxid));
             }
-        } finally {
-            source.close();
+            SegmentHeader header = new SegmentHeader(
+                    salts.getAsLong(), cursor.firstZxid(), cursor.previousZxid(), old.firstZxid(), 0, offset);
+            return List.of(
+                    segment.shortenedTo(offset, cursor.firstZxid()), create(header, segment, cursor, offset, lastZxid));
         }
     }
 
-    private static void copy(LogSegment segment, DiskVolume source, long lastZxid, SegmentTail target) {
-        FrameCursor cursor = new FrameCursor(source, segment.header(), SegmentHeader.BYTES);
+    /** Creates a segment with the records from an offset up to a zxid. The cursor must be at the frame of that zxid. */
+    private LogSegment create(SegmentHeader header, LogSegment source, FrameCursor cursor, long offset, long lastZxid) {
+        // Add room for the empty frame that seals the copy.
+        try (DiskVolume target = space.create(SegmentHeader.BYTES + cursor.end() - offset + FrameLayout.HEADER_BYTES)) {
+            Path path = source.path().resolveSibling(FileNames.of(FileNames.LOG, header.firstZxid()));
+            header.write(target);
+            LogSegment created = new LogSegment(path, header, SegmentHeader.BYTES);
+            SegmentTail tail = SegmentTail.ofNew(created, target);
+            cursor.seek(offset);
+            copy(source, cursor, lastZxid, tail);
+            target.sync();
+            recovery.nameSegment(target, path);
+            tail.publish();
+            return created;
+        }
+    }
+
+    private static FrameCursor cursorBefore(LogSegment segment, DiskVolume volume, long zxid) {
+        FrameCursor cursor = new FrameCursor(volume, segment.header(), SegmentHeader.BYTES);
+        cursor.seek(segment.index().startFor(zxid - 1, cursor, segment.readableEnd()));
+        return cursor;
+    }
+
+    private static void copy(LogSegment segment, FrameCursor cursor, long lastZxid, SegmentTail target) {
         FrameBuilder frame = new FrameBuilder();
         frame.clear(target.end());
-        long copiedZxid = segment.header().previousZxid();
+        long copiedZxid = target.segment().previousZxid();
         long previousZxid = copiedZxid;
         while (copiedZxid < lastZxid && nextFrame(segment, cursor)) {
             // A gap, or corrupt frames that were skipped, must remain visible between two frames.

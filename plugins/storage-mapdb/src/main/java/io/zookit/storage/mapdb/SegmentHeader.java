@@ -17,8 +17,10 @@ import java.util.zip.CRC32C;
  * @param previousSegment the first zxid of the previous segment, or 0 if there is none; used to detect a missing file
  * @param filledBytes the length to which an earlier release has preallocated the whole file, or else 0; used to detect a
  *     truncated file
+ * @param previousEnd the offset at which a truncation has split this segment from the previous one, or else 0
  */
-record SegmentHeader(long salt, long firstZxid, long previousZxid, long previousSegment, long filledBytes) {
+record SegmentHeader(
+        long salt, long firstZxid, long previousZxid, long previousSegment, long filledBytes, long previousEnd) {
     static final int BYTES = 64;
 
     private static final long MAGIC = 0x5a4f4f4b49544c47L; // "ZOOKITLG"
@@ -41,9 +43,10 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
     /** Returns the serialized header. */
     ByteBuffer bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        bytes.putLong(MAGIC).putInt(VERSION).putInt(0);
+        // Earlier releases ignore the two halves of previousEnd.
+        bytes.putLong(MAGIC).putInt(VERSION).putInt((int) (previousEnd >>> 32));
         bytes.putLong(salt).putLong(firstZxid).putLong(previousZxid).putLong(previousSegment);
-        bytes.putLong(filledBytes);
+        bytes.putLong(filledBytes).putInt((int) previousEnd);
         bytes.putInt(CRC_OFFSET, crc(bytes.array()));
         return bytes.clear();
     }
@@ -72,8 +75,14 @@ record SegmentHeader(long salt, long firstZxid, long previousZxid, long previous
                             + "; start the version that wrote the file",
                     null);
         }
+        long previousEnd = ((long) bytes.getInt(12) << 32) | Integer.toUnsignedLong(bytes.getInt(56));
         SegmentHeader header = new SegmentHeader(
-                bytes.getLong(16), bytes.getLong(24), bytes.getLong(32), bytes.getLong(40), bytes.getLong(48));
+                bytes.getLong(16),
+                bytes.getLong(24),
+                bytes.getLong(32),
+                bytes.getLong(40),
+                bytes.getLong(48),
+                previousEnd);
         if (header.firstZxid != nameZxid) {
             throw new CorruptStorageException(path + " begins with zxid " + FileNames.of("", header.firstZxid)
                     + ", which does not match the file name");

@@ -8,11 +8,20 @@ import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * Creates the files of log segments, and limits their growth. A segment stays below half of the free space, so that a truncation can copy it.
- * The log thus continues in ever smaller files until the disk is full.
- */
+/** Decides how much disk space log segments take, and creates their files. */
 record SegmentSpace(DiskCalls disk, Path directory, LogOptions options) {
+    /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
+    static final int RESERVE_BYTES = 4 << 20;
+
+    private static final int STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES;
+
+    /**
+     * Returns whether a step of preallocation ends at this length. Steps end one block before a round size, where an interrupted copy
+     * rarely stops.
+     */
+    static boolean endsAStep(long length) {
+        return (length + DiskBlocks.BYTES) % STEP_BYTES == 0;
+    }
 
     /**
      * Creates an empty file with a temporary name.
@@ -32,10 +41,18 @@ record SegmentSpace(DiskCalls disk, Path directory, LogOptions options) {
                 disk, UnfinishedFiles.of(directory.resolve("log.empty")), DiskCalls.Access.CREATE_BLOCKS);
     }
 
-    /** Returns the size to which a segment may grow for now. It is less than the needed size if the segment is full. */
-    long capacityFor(long neededBytes) {
-        long limit = Math.min(options.segmentBytesMax(), usableBytes() / 2);
-        return DiskBlocks.roundUp(Math.min(neededBytes + options.growthBytes(), limit));
+    /** Returns the length of a file after its next step of preallocation. It is not greater if no step is due. */
+    long preallocatedLength(long length, long framesEnd) {
+        if (length - framesEnd >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
+            return length;
+        }
+        long step = STEP_BYTES - (length + DiskBlocks.BYTES) % STEP_BYTES;
+        long limit = Math.min(framesEnd + options.growthBytes(), options.segmentBytesMax());
+        return DiskBlocks.roundUp(Math.min(length + step, limit));
+    }
+
+    boolean hasFree(long bytes) {
+        return usableBytes() >= bytes;
     }
 
     private long usableBytes() {

@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
  * or its new contents.
  */
 final class SegmentTail {
+    private static final int RESERVING_FRAME_BYTES_MAX = 64 * 1024;
+
     private final LogSegment segment;
     private final DiskVolume volume;
     private final ByteBuffer lastBlock = ByteBuffer.allocate(DiskBlocks.BYTES);
@@ -21,7 +23,11 @@ final class SegmentTail {
             ByteBuffer.allocate(FrameLayout.HEADER_BYTES).limit(0);
     private long lastFrameOffset;
     private long length;
-    private long capacity;
+    private long syncedLength;
+    // The last length that did not end a step of preallocation. A copy of the running server may have it.
+    private long unmarkedUntil;
+    // After a lack of space, preallocation pauses until the frames reach this offset.
+    private long preallocateFrom;
     private long end;
     private long syncedOffset;
 
@@ -37,7 +43,8 @@ final class SegmentTail {
         this.segment = segment;
         this.volume = volume;
         this.length = length;
-        this.capacity = length;
+        this.syncedLength = length;
+        this.unmarkedUntil = end == SegmentHeader.BYTES || SegmentSpace.endsAStep(length) ? end : length;
         this.end = end;
         this.syncedOffset = end;
         this.lastBlock.put(lastBlock).flip();
@@ -57,13 +64,10 @@ final class SegmentTail {
         return segment;
     }
 
-    /** Raises the capacity if a frame needs that, and returns false if the frame does not fit. */
-    boolean makeRoomFor(int paddedLength, SegmentSpace space) {
+    boolean hasRoomFor(int paddedLength, long segmentBytesMax) {
         // In a file that is shorter than its header states, recovery would take a torn write for a truncation.
-        if (end + paddedLength > capacity && length >= segment.header().filledBytes()) {
-            capacity = space.capacityFor(end + paddedLength);
-        }
-        return end + paddedLength <= capacity;
+        boolean mayGrow = length >= segment.header().filledBytes();
+        return end + paddedLength <= (mayGrow ? Math.max(length, segmentBytesMax) : length);
     }
 
     /** Returns whether frames were written since the last fsync. */
@@ -82,32 +86,54 @@ final class SegmentTail {
         if (!frame.isEmpty()) {
             segment.index().note(frame.firstZxid(), end);
         }
-        ByteBuffer blocks = frame.seal(segment.header(), end, lastBlock, previousZxid, syncedOffset);
+        boolean preallocated = syncedOffset == end && end >= unmarkedUntil && end + frameLength <= syncedLength;
+        long synced = preallocated ? end + FrameLayout.PREALLOCATED : syncedOffset;
+        ByteBuffer blocks = frame.seal(segment.header(), end, lastBlock, previousZxid, synced);
         long blocksOffset = end - lastBlock.limit();
         volume.putData(blocksOffset, blocks.duplicate());
         lastFrameHeader.clear().put(0, blocks, lastBlock.limit(), FrameLayout.HEADER_BYTES);
         lastFrameOffset = end;
         end += frameLength;
-        length = Math.max(length, DiskBlocks.roundUp(end));
+        extendTo(DiskBlocks.roundUp(end));
         int within = DiskBlocks.within(end);
         lastBlock.clear().limit(within);
         lastBlock.put(0, blocks, (int) (end - within - blocksOffset), within);
     }
 
     /**
-     * Writes zeros after a small frame that has reached the last block of the file. Overwriting them changes no metadata, so the next syncs
-     * take about a third less time. Large frames would gain nothing from writing each block twice.
+     * Appends one step of zeros after a small frame. Overwriting them changes no metadata, so the next syncs are faster. Large frames would
+     * gain nothing from writing each block twice.
+     *
+     * @param reserve whether to build up the reserve, instead of waiting until the frames reach the last block
      */
-    void preallocate() {
-        if (end - lastFrameOffset <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end) && length < capacity) {
-            long extended = Math.min(capacity, length + DiskVolume.ZERO_CHUNK_BYTES);
-            volume.clear(length, extended);
-            length = extended;
+    void preallocate(SegmentSpace space, boolean reserve) {
+        long frameBytes = end - lastFrameOffset;
+        boolean wanted = reserve
+                ? frameBytes <= RESERVING_FRAME_BYTES_MAX
+                : frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end);
+        long from = DiskBlocks.roundUp(length);
+        long extended = wanted && end >= preallocateFrom ? space.preallocatedLength(from, end) : from;
+        if (extended <= from) {
+            return;
+        }
+        if (space.hasFree(SegmentSpace.RESERVE_BYTES)) {
+            volume.clear(from, extended);
+            extendTo(extended);
+        } else {
+            preallocateFrom = end + DiskBlocks.BYTES;
+        }
+    }
+
+    private void extendTo(long newLength) {
+        if (newLength > length) {
+            length = newLength;
+            unmarkedUntil = SegmentSpace.endsAStep(length) ? unmarkedUntil : length;
         }
     }
 
     void force() {
         volume.sync();
+        syncedLength = length;
         syncedOffset = end;
     }
 

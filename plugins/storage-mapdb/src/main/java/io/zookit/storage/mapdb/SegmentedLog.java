@@ -39,6 +39,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentedLog.class);
     // A batch that grows beyond this size is synced early, which bounds the buffer.
     private static final int FRAME_BYTES_MAX = 16 << 20;
+    // Under heavy load, a segment ends sooner than this, and its reserve would be written in vain.
+    private static final long RESERVE_AFTER_NANOS = 10_000_000_000L;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -60,6 +62,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private @Nullable SegmentTail tail;
     // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
+    private long tailOpenedNanos;
     private boolean rollWanted;
     // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
@@ -100,6 +103,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.segments = new LogFiles<>(disk, retired, found.segments());
         this.failure = new LogFailure(directory);
         this.tail = found.tail();
+        this.tailOpenedNanos = clock.monotonicNanos();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
         if (tail == null) {
@@ -168,7 +172,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             target.write(frame, chainZxid);
             needsSeal = true;
             if (options.forceSync()) {
-                target.preallocate();
+                target.preallocate(space, clock.monotonicNanos() - tailOpenedNanos >= RESERVE_AFTER_NANOS);
                 force(target);
             }
             publish(target);
@@ -207,16 +211,19 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private SegmentTail tailFor(int paddedLength) {
         SegmentTail current = tail;
+        // On a full disk, only the reserve of the current segment has room.
+        rollWanted = rollWanted && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
         if (current != null
                 && !gapAhead
                 && !current.segment().isDamaged()
                 && !rollWanted
-                && current.makeRoomFor(paddedLength, space)) {
+                && current.hasRoomFor(paddedLength, options.segmentBytesMax())) {
             return current;
         }
         finishTail();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
+        tailOpenedNanos = clock.monotonicNanos();
         rollWanted = false;
         gapAhead = false;
         return begun;
@@ -240,7 +247,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             List<LogSegment> all = segments.all();
             long previousSegment = all.isEmpty() ? 0 : all.get(all.size() - 1).firstZxid();
             SegmentHeader header =
-                    new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, 0);
+                    new SegmentHeader(salts.getAsLong(), frame.firstZxid(), chainZxid, previousSegment, 0, 0);
             header.write(volume);
             volume.sync();
             Path path = directory.resolve(FileNames.of(FileNames.LOG, header.firstZxid()));
@@ -361,9 +368,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             LogRecovery.End end = recovery.openEnd(last, successor);
             if (end.lastZxid() != zxid) {
                 end.tail().close();
-                last = truncation.rewrite(last, zxid);
+                kept.remove(last);
+                kept.addAll(truncation.rewrite(last, zxid));
+                // Readers must learn of the change before a file becomes shorter.
+                segments.replace(kept);
+                recovery.finishSplit(kept);
+                last = kept.get(kept.size() - 1);
                 end = recovery.openEnd(last, null);
-                kept.set(keptCount - 1, last);
             }
             tail = end.tail();
             if (end.lastZxid() != zxid) {
@@ -396,7 +407,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             if (current != null
                     && !failure.hasOccurred()
                     && needsSeal
-                    && current.makeRoomFor(frame.paddedLength(), space)) {
+                    && current.hasRoomFor(frame.paddedLength(), options.segmentBytesMax())) {
                 current.force();
                 current.write(frame, chainZxid);
                 current.force();

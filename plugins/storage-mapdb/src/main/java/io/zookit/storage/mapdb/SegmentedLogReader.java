@@ -49,6 +49,9 @@ final class SegmentedLogReader implements LogReader {
             return advance();
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             LogSegment current = segment;
+            if (current != null && !log.contains(current)) {
+                throw log.changed();
+            }
             if (current != null && !current.isDamaged()) {
                 current.damaged(corrupt);
             }
@@ -126,6 +129,9 @@ final class SegmentedLogReader implements LogReader {
                 return null;
             }
             if (successor != null && successor.continues(passed)) {
+                if (successor.firstZxid() <= lastZxid && !log.contains(current)) {
+                    throw log.changed();
+                }
                 return open(successor);
             }
             StorageException failure = failureAt(current, frames, successor);

@@ -77,7 +77,12 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
         volume.getData(end, frame.array(), 0, (int) Math.min(frame.capacity(), length - end));
         int frameLength = frame.getInt(FrameLayout.LENGTH);
         boolean cutsRecords = frameLength > FrameLayout.HEADER_BYTES && FrameLayout.padded(frameLength) > length - end;
-        long durable = frame.getLong(FrameLayout.SYNCED_OFFSET) == end ? end : synced;
+        long stated = frame.getLong(FrameLayout.SYNCED_OFFSET);
+        if (stated == end + FrameLayout.PREALLOCATED) {
+            // A copy of a running server may have an earlier length of the file.
+            return cutsRecords && !SegmentSpace.endsAStep(length);
+        }
+        long durable = stated == end ? end : synced;
         return cutsRecords && length < Math.max(header.filledBytes(), DiskBlocks.roundUp(durable));
     }
 

@@ -20,8 +20,8 @@
  *       truncated and reported in {@code repairs()}.
  *   <li>A newest segment that is zeroed from some frame to its end, replaced by an older copy, or deleted. A separate
  *       log directory without any segment is detected.
- *   <li>A newest segment that is truncated between two frames. If its header records no preallocated length, also one
- *       that is truncated at or after the first 4 KB boundary in a frame.
+ *   <li>A newest segment that is truncated between two frames. Also one that is truncated at the end of a step of
+ *       preallocation, or at or after the first 4 KB boundary in a frame whose space was not preallocated.
  *   <li>A snapshot or value that is deleted, or a value that is replaced by an older copy.
  * </ul>
  */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The buffer of a frame is kept while it is needed, and no longer. */
 class FrameBuilderTest {
     private static final int LARGE_BYTES = 5 << 20;
-    private static final SegmentHeader SEGMENT = new SegmentHeader(17, 1, 0, 0, 0);
+    private static final SegmentHeader SEGMENT = new SegmentHeader(17, 1, 0, 0, 0, 0);
 
     private final FrameBuilder frame = new FrameBuilder();
 

@@ -7,18 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.SimulatedDisk;
+import io.zookit.tck.TestClock;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,10 +32,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a segment grows, and when the next one starts. */
 final class SegmentGrowthTest {
-    private final SimulatedDisk disk = new SimulatedDisk();
+    private static final int FIRST_STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES - DiskBlocks.BYTES;
+
+    private final TestClock clock = new TestClock(Instant.EPOCH);
+    private SimulatedDisk disk = new SimulatedDisk();
 
     private Storage open() {
-        Storage storage = Storages.with(disk, new LogOptions(1 << 20, Long.MAX_VALUE, true, 1_000));
+        LogOptions options = new LogOptions(8 << 20, Long.MAX_VALUE, true, 1_000);
+        Storage storage = new MapdbStorage(
+                disk, Storages.DATA, Storages.LOG, options, null, SnapshotFormat.RECORDS, clock, 42, Thread::new);
         storage.open();
         return storage;
     }
@@ -91,20 +102,111 @@ final class SegmentGrowthTest {
             int calls = disk.calls();
             syncEach(storage, 1_000, 100);
             assertEquals(2_000, disk.calls() - calls);
-            assertEquals(2 * DiskBlocks.BYTES + DiskVolume.ZERO_CHUNK_BYTES, disk.content(Storages.logFile(1)).length);
+            assertEquals(FIRST_STEP_BYTES, disk.content(Storages.logFile(1)).length);
         }
     }
 
     @Test
-    void lowDiskSpaceShrinksTheSegmentsUntilAFrameDoesNotFit() {
+    void onAFullDiskTheLogContinuesInItsReserve() {
         try (Storage storage = open()) {
-            disk.usableBytes(4 * DiskBlocks.BYTES);
-            syncEach(storage, 6, 3_000);
-            assertEquals(3, segments(storage));
-            syncEach(storage, 1, 16_000);
-            String refusal = assertThrows(StorageException.class, () -> syncEach(storage, 1, 17_000))
-                    .getMessage();
-            assertTrue(refusal.contains("not enough disk space"), refusal);
+            syncEach(storage, 1, 100);
+            clock.forward(Duration.ofSeconds(10));
+            syncEach(storage, 100, 100);
+            int reserved = FIRST_STEP_BYTES + SegmentSpace.RESERVE_BYTES;
+            assertEquals(reserved, disk.content(Storages.logFile(1)).length);
+
+            disk.usableBytes(0);
+            storage.log().roll();
+            syncEach(storage, 100, 40_000);
+            assertEquals(1, segments(storage));
+            assertEquals(reserved, disk.content(Storages.logFile(1)).length);
+
+            disk.usableBytes(SegmentSpace.RESERVE_BYTES);
+            syncEach(storage, 100, 100);
+            assertTrue(disk.content(Storages.logFile(1)).length > 4_000_000 + SegmentSpace.RESERVE_BYTES);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8192", "65536", "262144", "300000"})
+    void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
+        killAndCut(length);
+        String refusal = assertThrows(CorruptStorageException.class, this::open).getMessage();
+        assertTrue(refusal.contains("truncated to " + length + " bytes"), refusal);
+    }
+
+    @Test
+    void aCopyWithAnEarlierLengthOfTheFileOpens() {
+        killAndCut(FIRST_STEP_BYTES);
+        try (Storage storage = open()) {
+            assertRecords(84, storage);
+        }
+    }
+
+    private void killAndCut(int length) {
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 3_000);
+            clock.forward(Duration.ofSeconds(10));
+            syncEach(storage, 100, 3_000);
+            disk = disk.afterKill();
+        }
+        disk.content(Storages.logFile(1), Arrays.copyOf(disk.content(Storages.logFile(1)), length));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 100000000, 1", "3, 1100000, 2", "10, 100000000, 2"})
+    void aTruncationSplitsASegmentThatIsLargeOrHasNoRoomForACopy(int kept, long free, int expected) {
+        try (Storage storage = open()) {
+            syncEach(storage, kept + 1, 1_000_000);
+            disk.usableBytes(free);
+            storage.log().truncateAfter(kept);
+            assertEquals(expected, segments(storage));
+            assertRecords(kept, storage);
+            syncEach(storage, 2, 100);
+        }
+        try (Storage storage = open()) {
+            assertRecords(kept + 2, storage);
+            assertEquals(1, storage.log().unbrokenFrom());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000", "50000"})
+    void aReaderThatASplitOvertakesIsToldToRetry(int recordBytes) {
+        try (Storage storage = open()) {
+            syncEach(storage, 10, recordBytes);
+            try (LogReader reader = storage.log().read(0)) {
+                assertTrue(reader.next());
+                disk.usableBytes(2L * recordBytes);
+                storage.log().truncateAfter(5);
+                StorageException failure = assertThrows(StorageException.class, () -> {
+                    for (long zxid = 2; reader.next(); zxid++) {
+                        assertEquals(zxid, reader.zxid());
+                    }
+                });
+                assertTrue(failure.getMessage().endsWith("retry the read"), failure.getMessage());
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theStartOfALargeSegmentIsValidatedByItsReaders(@TempDir Path root) throws IOException {
+        Path parent = root.resolve("version-2");
+        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), parent, parent)) {
+            storage.open();
+            syncEach(storage, 17, LogRecovery.SCANNED_BYTES / 8);
+        }
+        Path segment = parent.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.LOG, 1));
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(1_000);
+            file.write(1);
+        }
+        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), parent, parent)) {
+            storage.open();
+            assertEquals(17, storage.log().lastZxid());
+            assertThrows(CorruptStorageException.class, () -> assertRecords(17, storage));
+            assertEquals(17, storage.log().unbrokenFrom());
         }
     }
 
@@ -144,7 +246,7 @@ final class SegmentGrowthTest {
         disk.content(file, Arrays.copyOf(disk.content(file), length));
         disk.open(file.resolveSibling("spare"), DiskCalls.Access.CREATE).close();
         try (Storage storage = open()) {
-            syncEach(storage, 5, 3_000);
+            syncEach(storage, 5, 5_000);
             assertEquals(expected, segments(storage));
             assertRecords(6, storage);
             assertFalse(disk.files().contains(file.resolveSibling("spare")));

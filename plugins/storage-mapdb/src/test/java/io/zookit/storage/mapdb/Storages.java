@@ -63,7 +63,7 @@ final class Storages {
         try (DiskVolume volume = DiskVolume.open(disk, file, DiskCalls.Access.READ)) {
             SegmentHeader old = SegmentHeader.read(
                     volume, FileNames.zxid(FileNames.LOG, file.getFileName().toString()));
-            new SegmentHeader(old.salt(), old.firstZxid(), old.previousZxid(), old.previousSegment(), bytes)
+            new SegmentHeader(old.salt(), old.firstZxid(), old.previousZxid(), old.previousSegment(), bytes, 0)
                     .bytes()
                     .get(content, 0, SegmentHeader.BYTES);
         }
