@@ -174,9 +174,6 @@ final class DiskThread {
         List<Runnable> pendingReports = List.copyOf(reports);
         reports.clear();
         pendingReports.forEach(owner::enter);
-        if (owner.storageThreadWaits()) {
-            queue.addLast(owner::stepStorageThread);
-        }
         next();
     }
 }

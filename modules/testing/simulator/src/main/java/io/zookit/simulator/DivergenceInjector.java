@@ -6,7 +6,6 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import io.zookit.tck.SteppedThreads;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,8 +27,7 @@ final class DivergenceInjector {
         if (zxid == 0) {
             return false;
         }
-        try (Storage storage =
-                server.site(new RandomStream(zxid), new SteppedThreads()).newStorage()) {
+        try (Storage storage = server.site(new RandomStream(zxid)).newStorage()) {
             storage.open();
             try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
                 storage.snapshots().read(zxid, new WrongCopy(writer));

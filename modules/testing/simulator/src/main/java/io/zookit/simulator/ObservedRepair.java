@@ -10,7 +10,6 @@ import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
-import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.StoredValue;
@@ -192,7 +191,7 @@ final class ObservedRepair {
         world.trace(server.id(), "is resynchronized by an operator", 0, 0);
         server.setsDataAside();
         server.crash(CrashMode.KEEPS_ALL);
-        SimulatedSite site = server.site(chance, new SteppedThreads());
+        SimulatedSite site = server.site(chance);
         try (DataRepair tool = new DataRepair(site.newStorage(), site, options(world))) {
             tool.open();
             var unused = tool.setAside();

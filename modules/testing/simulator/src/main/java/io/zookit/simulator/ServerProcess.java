@@ -13,7 +13,6 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.tck.SteppedThreads;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.membership.Membership;
 import java.util.ArrayDeque;
@@ -34,7 +33,6 @@ final class ServerProcess implements StorageListener {
     private final World world;
     private final SimulatedServer server;
     private final RandomStream chance;
-    private final SteppedThreads storageThreads = new SteppedThreads();
     private final ObservedRepair repair;
     private final StoredDataView storage;
     private final WitnessedStorage plugin;
@@ -73,7 +71,7 @@ final class ServerProcess implements StorageListener {
         this.server = server;
         this.chance = chance;
         SimulationOptions options = world.options;
-        repair = new ObservedRepair(world, server, this, server.site(chance.named("storage"), storageThreads));
+        repair = new ObservedRepair(world, server, this, server.site(chance.named("storage")));
         Storage opened = repair.storage();
         storage = new StoredDataView(opened);
         if (server.isTampered()) {
@@ -155,17 +153,6 @@ final class ServerProcess implements StorageListener {
     /** Returns the storage that the pipeline and the member use. */
     Storage plugin() {
         return plugin;
-    }
-
-    /** Returns whether a storage thread has pending work. */
-    boolean storageThreadWaits() {
-        return storageThreads.isWaiting();
-    }
-
-    /** Runs the pending work of a storage thread. */
-    void stepStorageThread() {
-        world.trace(server.id(), "storage thread", 0, 0);
-        storageThreads.step();
     }
 
     /** Called when all file calls of a task have reached the disk. */

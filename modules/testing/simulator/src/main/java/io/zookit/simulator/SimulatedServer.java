@@ -18,7 +18,6 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.SimulatedDisk;
-import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.StoredValue;
 import io.zookit.zab.membership.Membership;
 import java.io.IOException;
@@ -142,7 +141,7 @@ final class SimulatedServer implements ServerView {
     /** Checks that two further attempts to open the directory in use are both rejected. */
     private void startTwice() {
         for (int i = 0; i < 2; i++) {
-            try (Storage second = newStorage(disk, new RandomStream(incarnation), new SteppedThreads())) {
+            try (Storage second = newStorage(disk, new RandomStream(incarnation))) {
                 second.open();
             } catch (StorageException isInUse) {
                 continue;
@@ -151,8 +150,8 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    private Storage newStorage(SimulatedDisk on, RandomStream dice, SteppedThreads threads) {
-        return world.storages.create(storageId, on, new StorageClock(clock, storagePace), dice.random(), threads);
+    private Storage newStorage(SimulatedDisk on, RandomStream dice) {
+        return world.storages.create(storageId, on, new StorageClock(clock, storagePace), dice.random());
     }
 
     /**
@@ -172,8 +171,8 @@ final class SimulatedServer implements ServerView {
     }
 
     /** Returns the place of the storage for a process. */
-    SimulatedSite site(RandomStream dice, SteppedThreads threads) {
-        return new SimulatedSite(disk, () -> newStorage(disk, dice, threads), this::hasRoom);
+    SimulatedSite site(RandomStream dice) {
+        return new SimulatedSite(disk, () -> newStorage(disk, dice), this::hasRoom);
     }
 
     /** Returns whether the disk has room for a repair. */
@@ -432,7 +431,7 @@ final class SimulatedServer implements ServerView {
 
     private Storage offlineStorage(Storages storages, SimulatedDisk after) {
         StorageClock still = new StorageClock(clock, 0);
-        return storages.create(storageId, after, still, new SplittableRandom(id), new SteppedThreads());
+        return storages.create(storageId, after, still, new SplittableRandom(id));
     }
 
     private StoredDataView read(Storages storages, SimulatedDisk after) {

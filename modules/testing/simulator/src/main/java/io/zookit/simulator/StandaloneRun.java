@@ -8,7 +8,6 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.simulator.storage.SimulatedSite;
 import io.zookit.simulator.world.RandomStream;
-import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import java.util.List;
@@ -26,7 +25,7 @@ final class StandaloneRun implements AutoCloseable {
         this.server = server;
         zxid = server.storage().lastZxid();
         sessionId = chance.between(1, Integer.MAX_VALUE);
-        SimulatedSite site = server.site(chance, new SteppedThreads());
+        SimulatedSite site = server.site(chance);
         data = new DataRepair(site.newStorage(), site, new IntegrityOptions(0, true, true));
         data.open();
         data.recover(() -> data).runsStandalone();

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * disks.
  */
 public final class Storages {
-    /** Selects the {@code mapdb} plugin with block snapshots. It is not one of the {@link #ids}. */
+    /** Selects the {@code mapdb} plugin with block snapshots and one log file for each. It is not one of the {@link #ids}. */
     public static final String BLOCKS = "mapdb blocks";
 
     private final Map<String, Shipped> shipped = new TreeMap<>();
@@ -42,6 +42,7 @@ public final class Storages {
                 if (provider.id().equals("mapdb")) {
                     Map<String, String> blocks = new TreeMap<>(given);
                     blocks.put("snapshotFormat", "table");
+                    blocks.put("txnLogSizeLimitInKb", Integer.toString(Integer.MAX_VALUE));
                     shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
                     given.put("snapshotFormat", "records");
                 }
@@ -60,10 +61,8 @@ public final class Storages {
      * Creates an unopened storage.
      *
      * @param id the plugin id, or {@link #BLOCKS}
-     * @param threads creates the storage's threads
      */
-    public Storage create(
-            String id, SimulatedDisk disk, ServerClock clock, RandomGenerator random, ThreadFactory threads) {
+    public Storage create(String id, SimulatedDisk disk, ServerClock clock, RandomGenerator random) {
         Shipped wanted = shipped.get(id);
         if (wanted == null) {
             throw new IllegalArgumentException("there is no storage " + id);
@@ -75,7 +74,6 @@ public final class Storages {
                                 wanted.settings(),
                                 clock,
                                 random,
-                                threads,
                                 SimulatedSite.dataDirectory(generation),
                                 SimulatedSite.logDirectory(generation)),
                         disk);
@@ -83,16 +81,13 @@ public final class Storages {
 
     /** The plugin's context. */
     private record Surroundings(
-            Settings settings,
-            ServerClock clock,
-            RandomGenerator random,
-            ThreadFactory newThread,
-            Path dataDirectory,
-            Path logDirectory)
+            Settings settings, ServerClock clock, RandomGenerator random, Path dataDirectory, Path logDirectory)
             implements PluginContext {
         @Override
         public ThreadFactory threads(String role) {
-            return newThread;
+            return task -> {
+                throw new IllegalStateException("the simulator cannot schedule the storage thread " + role);
+            };
         }
     }
 }

@@ -10,7 +10,6 @@ import io.zookit.simulator.storage.Storages;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.SimulatedDisk;
-import io.zookit.tck.SteppedThreads;
 import io.zookit.wire.StoredValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -83,6 +82,6 @@ public final class PositionRules implements Supplier<List<String>> {
     }
 
     private Storage storage(SimulatedDisk disk) {
-        return storages.create("mapdb", disk, ServerClock.system(), new SplittableRandom(1), new SteppedThreads());
+        return storages.create("mapdb", disk, ServerClock.system(), new SplittableRandom(1));
     }
 }
