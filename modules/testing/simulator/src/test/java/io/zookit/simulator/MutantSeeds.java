@@ -133,8 +133,7 @@ public final class MutantSeeds {
             return ForkScenario.isPartOf(options) && ForkScenario.kindOf(options) == ForkScenario.Kind.RIVAL_COPY;
         }
         if (KeeperMistakes.has(mutant)) {
-            return KeeperScenario.isPartOf(options)
-                    && (mutant != Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER || KeeperScenario.isMixed(options));
+            return KeeperScenario.isPartOf(options);
         }
         boolean dataLost = options.faults().contains(Fault.WIPE);
         Deployment deployment = Deployment.of(options);
@@ -171,7 +170,6 @@ public final class MutantSeeds {
             case READ_ONLY_MODE_ACCEPTS_ANY_CLIENT -> deployment.readOnlyMode();
             case UNREAD_ANSWERS_WITHOUT_COMMON_BOUND -> StalledReaders.takePartIn(options.seed());
             case LEASE_WITHOUT_A_QUORUM -> options.faults().contains(Fault.OLD_LEADER);
-            case UNSYNCED_NOT_NOTED -> dataLost;
             // A learner slowly receives a long part of the log while the log is purged.
             case PURGE_NOT_NOTICED ->
                 dataLost

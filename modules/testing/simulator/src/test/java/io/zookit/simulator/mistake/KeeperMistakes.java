@@ -11,9 +11,7 @@ public final class KeeperMistakes {
             Mutant.FILTERED_LIST_SETS_NO_WATCH,
             List.of(new Edit("protocol-keeper", "FilteredList", "tree.watchChildren(path)", "ErrorCode.OK")),
             Mutant.RECURSIVE_REMOVE_MISSES_PROPOSED_CHILDREN,
-            List.of(new Edit("operation", "ExpansionView", "addExisting(path, changed, names);", "")),
-            Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
-            List.of(new Edit("member", "ExtensionSupport", "return !role.forwards()", "return true")));
+            List.of(new Edit("operation", "ExpansionView", "addExisting(path, changed, names);", "")));
 
     private KeeperMistakes() {}
 

@@ -48,9 +48,6 @@ final class MemberMistakes {
                             "                acceptedEpoch(),",
                             "                currentEpoch(),"))),
             entry(
-                    Mutant.UNSYNCED_NOT_NOTED,
-                    List.of(new Edit(ENSEMBLE, "StoredHistory", "save(UNSYNCED, text(unsynced));", ""))),
-            entry(
                     Mutant.COMMIT_FLOOR_FORGOTTEN,
                     List.of(new Edit(
                             ZAB,

@@ -13,6 +13,10 @@ public final class ScenarioMistakes {
                     new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true"),
                     new Edit("zab", "Looking", "!election.eligibility().state().mayLead()", "false"),
                     new Edit("zab", "Roles", "voting.mayLead()", "true")),
+            Mutant.UNSYNCED_NOT_NOTED,
+            List.of(new Edit("ensemble", "StoredHistory", "save(UNSYNCED, text(unsynced));", "")),
+            Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
+            List.of(new Edit("member", "ExtensionSupport", "return !role.forwards()", "return true")),
             Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
             List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", "")));
 
