@@ -41,12 +41,17 @@ record SegmentSpace(DiskCalls disk, Path directory, LogOptions options) {
                 disk, UnfinishedFiles.of(directory.resolve("log.empty")), DiskCalls.Access.CREATE_BLOCKS);
     }
 
-    /** Returns the length of a file after its next step of preallocation. It is not greater if no step is due. */
-    long preallocatedLength(long length, long framesEnd) {
+    /**
+     * Returns the length to which a file is preallocated next. It is not greater if no step is due.
+     *
+     * @param reserve whether the reserve is wanted. A short file then gets all of it, because a quiet log has too few syncs for single steps
+     */
+    long preallocatedLength(long length, long framesEnd, boolean reserve) {
         if (length - framesEnd >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
             return length;
         }
-        long step = STEP_BYTES - (length + DiskBlocks.BYTES) % STEP_BYTES;
+        boolean allSteps = reserve && length < 2 * STEP_BYTES;
+        long step = (allSteps ? RESERVE_BYTES : STEP_BYTES) - (length + DiskBlocks.BYTES) % STEP_BYTES;
         long limit = Math.min(framesEnd + options.growthBytes(), options.segmentBytesMax());
         return DiskBlocks.roundUp(Math.min(length + step, limit));
     }

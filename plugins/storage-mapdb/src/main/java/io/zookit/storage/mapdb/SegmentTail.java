@@ -101,7 +101,7 @@ final class SegmentTail {
     }
 
     /**
-     * Appends one step of zeros after a small frame. Overwriting them changes no metadata, so the next syncs are faster. Large frames would
+     * Appends zeros after a small frame. Overwriting them changes no metadata, so the next syncs are faster. Large frames would
      * gain nothing from writing each block twice.
      *
      * @param reserve whether to build up the reserve, instead of waiting until the frames reach the last block
@@ -112,11 +112,11 @@ final class SegmentTail {
                 ? frameBytes <= RESERVING_FRAME_BYTES_MAX
                 : frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end);
         long from = DiskBlocks.roundUp(length);
-        long extended = wanted && end >= preallocateFrom ? space.preallocatedLength(from, end) : from;
+        long extended = wanted && end >= preallocateFrom ? space.preallocatedLength(from, end, reserve) : from;
         if (extended <= from) {
             return;
         }
-        if (space.hasFree(SegmentSpace.RESERVE_BYTES)) {
+        if (space.hasFree(2L * SegmentSpace.RESERVE_BYTES)) {
             volume.clear(from, extended);
             extendTo(extended);
         } else {
