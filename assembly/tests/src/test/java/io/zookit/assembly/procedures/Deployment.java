@@ -175,7 +175,11 @@ final class Deployment implements AutoCloseable {
     }
 
     void stepEnded(Observation result) {
-        previousVoters = result.voters();
+        // A single voter that runs standalone keeps its stored membership.
+        if (!result.voters().containsValue(Voter.STANDALONE)
+                || !result.voters().keySet().equals(previousVoters.keySet())) {
+            previousVoters = result.voters();
+        }
     }
 
     /** Returns the voters under which the data was written before the current step. */
