@@ -20,13 +20,15 @@ final class MembershipProcedures {
     private static final int SERVERS_MAX = 5;
 
     private final Choices choices;
+    private final Set<Option> options;
     private final Plan plan;
     private boolean writeProtected;
 
     /** The members that still run the previous release. */
     private List<Integer> notUpgraded = List.of();
 
-    private MembershipProcedures(Choices choices) {
+    private MembershipProcedures(Choices choices, Set<Option> options) {
+        this.options = options;
         this.choices = choices;
         int voters = choices.any(List.of(1, 1, 3, 3, 3, 3, 3, 3, 3, 5));
         Layout first = Layout.of(voters, voters == 3 && choices.oneIn(4) ? 1 : 0, !choices.oneIn(3));
@@ -36,7 +38,7 @@ final class MembershipProcedures {
     static Procedure generate(long seed) {
         Choices choices = new Choices(seed);
         Set<Option> options = choices.options();
-        return new Procedure("membership " + seed, options, new MembershipProcedures(choices).steps());
+        return new Procedure("membership " + seed, options, new MembershipProcedures(choices, options).steps());
     }
 
     private List<Step> steps() {
@@ -186,11 +188,13 @@ final class MembershipProcedures {
         plan.configured = next;
         plan.running = next;
 
-        if (choices.oneIn(3)) {
-            SortedSet<Integer> removed = new TreeSet<>(previous.ids());
-            next.ids().forEach(removed::remove);
+        SortedSet<Integer> removed = new TreeSet<>(difference(previous, next));
+        boolean needsFullRestart = next.reconfigEnabled() && previous.reconfigEnabled() && !next.equals(previous);
+        // The removed servers would continue beside the remaining one, as in ZooKeeper.
+        boolean splits = Voter.isQuorum(removed, Voter.of(previous))
+                && !(needsFullRestart && options.contains(Option.STANDALONE_DISABLED));
+        if (choices.oneIn(3) && !splits) {
             List<Integer> order = choices.shuffled(next.ids());
-            boolean needsFullRestart = next.reconfigEnabled() && previous.reconfigEnabled() && !next.equals(previous);
             plan.add(
                     purpose + ": " + next + ", rolling restart of " + order,
                     Set.of(),
