@@ -24,7 +24,11 @@ public final class StorageMistakes {
                     List.of(new Edit(DISK, "ValueFiles", "disk.forceDirectory(directory);", ""))),
             entry(
                     Mutant.NEW_SEGMENT_WITHOUT_DIRECTORY_SYNC,
-                    List.of(new Edit(MAPDB, "LogRecovery", "disk.forceDirectory(directory);", ""))),
+                    List.of(new Edit(
+                            MAPDB,
+                            "LogRecovery",
+                            "renamedTo(path);\n            disk.forceDirectory(directory);",
+                            "renamedTo(path);"))),
             entry(
                     Mutant.TRUNCATION_WITHOUT_SYNC,
                     List.of(new Edit(
