@@ -63,6 +63,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
     private long tailOpenedNanos;
+    private boolean previousTailLasted;
     private boolean rollWanted;
     // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
@@ -172,13 +173,17 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             target.write(frame, chainZxid);
             needsSeal = true;
             if (options.forceSync()) {
-                target.preallocate(space, clock.monotonicNanos() - tailOpenedNanos >= RESERVE_AFTER_NANOS);
+                target.preallocate(space, previousTailLasted || hasTailLasted());
                 force(target);
             }
             publish(target);
         } catch (RuntimeException e) {
             throw failure.record(e);
         }
+    }
+
+    private boolean hasTailLasted() {
+        return clock.monotonicNanos() - tailOpenedNanos >= RESERVE_AFTER_NANOS;
     }
 
     private void force(SegmentTail target) {
@@ -223,6 +228,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         finishTail();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
+        previousTailLasted = current != null && hasTailLasted();
         tailOpenedNanos = clock.monotonicNanos();
         rollWanted = false;
         gapAhead = false;

@@ -128,6 +128,18 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"9, 252", "10, 4092"})
+    void aSegmentStartsWithTheReserveIfItsPredecessorHasLasted(int seconds, int kilobytes) {
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 100);
+            clock.forward(Duration.ofSeconds(seconds));
+            storage.log().roll();
+            syncEach(storage, 1, 100);
+            assertEquals(1024 * kilobytes, disk.content(Storages.logFile(2)).length);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"8192", "65536", "262144", "300000"})
     void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
         killAndCut(length);
