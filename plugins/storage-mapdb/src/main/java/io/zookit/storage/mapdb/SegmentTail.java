@@ -14,8 +14,6 @@ import java.nio.ByteBuffer;
  * or its new contents.
  */
 final class SegmentTail {
-    private static final int RESERVING_FRAME_BYTES_MAX = 64 * 1024;
-
     private final LogSegment segment;
     private final DiskVolume volume;
     private final ByteBuffer lastBlock = ByteBuffer.allocate(DiskBlocks.BYTES);
@@ -26,8 +24,6 @@ final class SegmentTail {
     private long syncedLength;
     // The last length that did not end a step of preallocation. A copy of the running server may have it.
     private long unmarkedUntil;
-    // After a lack of space, preallocation pauses until the frames reach this offset.
-    private long preallocateFrom;
     private long end;
     private long syncedOffset;
 
@@ -44,7 +40,7 @@ final class SegmentTail {
         this.volume = volume;
         this.length = length;
         this.syncedLength = length;
-        this.unmarkedUntil = end == SegmentHeader.BYTES || SegmentSpace.endsAStep(length) ? end : length;
+        this.unmarkedUntil = end == SegmentHeader.BYTES || Preallocator.endsAStep(length) ? end : length;
         this.end = end;
         this.syncedOffset = end;
         this.lastBlock.put(lastBlock).flip();
@@ -100,34 +96,21 @@ final class SegmentTail {
         lastBlock.put(0, blocks, (int) (end - within - blocksOffset), within);
     }
 
-    /**
-     * Appends zeros after a small frame. Overwriting them changes no metadata, so the next syncs are faster. Large frames would
-     * gain nothing from writing each block twice.
-     *
-     * @param reserve whether to build up the reserve, instead of waiting until the frames reach the last block
-     */
-    void preallocate(SegmentSpace space, boolean reserve) {
-        long frameBytes = end - lastFrameOffset;
-        boolean wanted = reserve
-                ? frameBytes <= RESERVING_FRAME_BYTES_MAX
-                : frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end);
-        long from = DiskBlocks.roundUp(length);
-        long extended = wanted && end >= preallocateFrom ? space.preallocatedLength(from, end, reserve) : from;
-        if (extended <= from) {
-            return;
-        }
-        if (space.hasFree(2L * SegmentSpace.RESERVE_BYTES)) {
-            volume.clear(from, extended);
-            extendTo(extended);
-        } else {
-            preallocateFrom = end + DiskBlocks.BYTES;
-        }
+    /** Returns the length of the file. */
+    long length() {
+        return length;
+    }
+
+    /** Extends the file with zeros, without syncing. */
+    void appendZeros(long newLength) {
+        volume.clear(DiskBlocks.roundUp(length), newLength);
+        extendTo(newLength);
     }
 
     private void extendTo(long newLength) {
         if (newLength > length) {
             length = newLength;
-            unmarkedUntil = SegmentSpace.endsAStep(length) ? unmarkedUntil : length;
+            unmarkedUntil = Preallocator.endsAStep(length) ? unmarkedUntil : length;
         }
     }
 

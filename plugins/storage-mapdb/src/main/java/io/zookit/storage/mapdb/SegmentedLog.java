@@ -39,14 +39,13 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentedLog.class);
     // A batch that grows beyond this size is synced early, which bounds the buffer.
     private static final int FRAME_BYTES_MAX = 16 << 20;
-    // Under heavy load, a segment ends sooner than this, and its reserve would be written in vain.
-    private static final long RESERVE_AFTER_NANOS = 10_000_000_000L;
 
     private final DiskCalls disk;
     private final Path directory;
     private final LogOptions options;
     private final ServerClock clock;
     private final SegmentSpace space;
+    private final Preallocator preallocator;
     private final LongSupplier salts;
     private final LogRecovery recovery;
     private final SnapshotGap snapshotGap;
@@ -62,8 +61,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private @Nullable SegmentTail tail;
     // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
-    private long tailOpenedNanos;
-    private boolean previousTailLasted;
     private boolean rollWanted;
     // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
@@ -96,6 +93,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.options = options;
         this.clock = clock;
         this.space = new SegmentSpace(disk, directory, options);
+        this.preallocator = new Preallocator(space, clock);
         this.salts = salts;
         this.recovery = recovery;
         this.snapshotGap = snapshotGap;
@@ -104,7 +102,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.segments = new LogFiles<>(disk, retired, found.segments());
         this.failure = new LogFailure(directory);
         this.tail = found.tail();
-        this.tailOpenedNanos = clock.monotonicNanos();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
         if (tail == null) {
@@ -169,21 +166,18 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             return;
         }
         try {
-            SegmentTail target = tailFor(frame.paddedLength());
+            int frameBytes = frame.paddedLength();
+            SegmentTail target = tailFor(frameBytes);
             target.write(frame, chainZxid);
             needsSeal = true;
             if (options.forceSync()) {
-                target.preallocate(space, previousTailLasted || hasTailLasted());
+                preallocator.frameWritten(target, frameBytes);
                 force(target);
             }
             publish(target);
         } catch (RuntimeException e) {
             throw failure.record(e);
         }
-    }
-
-    private boolean hasTailLasted() {
-        return clock.monotonicNanos() - tailOpenedNanos >= RESERVE_AFTER_NANOS;
     }
 
     private void force(SegmentTail target) {
@@ -228,8 +222,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         finishTail();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
-        previousTailLasted = current != null && hasTailLasted();
-        tailOpenedNanos = clock.monotonicNanos();
+        preallocator.segmentBegun(current != null);
         rollWanted = false;
         gapAhead = false;
         return begun;
@@ -396,6 +389,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private void endAt(long zxid) {
         snapshotGap.truncated(zxid);
+        preallocator.logTruncated();
         lastZxid = segments.isEmpty() ? 0 : zxid;
         chainZxid = zxid;
         needsSeal = true;

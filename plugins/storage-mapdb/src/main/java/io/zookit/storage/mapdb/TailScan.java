@@ -80,7 +80,7 @@ record TailScan(long nonZeroEnd, long witnessOffset) {
         long stated = frame.getLong(FrameLayout.SYNCED_OFFSET);
         if (stated == end + FrameLayout.PREALLOCATED) {
             // A copy of a running server may have an earlier length of the file.
-            return cutsRecords && !SegmentSpace.endsAStep(length);
+            return cutsRecords && !Preallocator.endsAStep(length);
         }
         long durable = stated == end ? end : synced;
         return cutsRecords && length < Math.max(header.filledBytes(), DiskBlocks.roundUp(durable));

@@ -3,7 +3,7 @@
  * recovery.
  *
  * <pre>
- *   MapdbStorage ── SegmentedLog ── LogRecovery, SegmentTail, SegmentSpace   log.&lt;zxid&gt;
+ *   MapdbStorage ── SegmentedLog ── LogRecovery, SegmentTail, Preallocator   log.&lt;zxid&gt;
  *        │               └──────── SegmentedLogReader
  *        ├───────── SnapshotFiles ─ SnapshotFileWriter, SnapshotFileReader snapshot.&lt;zxid&gt;
  *        └───────── ValueFiles                                            value.&lt;name&gt;

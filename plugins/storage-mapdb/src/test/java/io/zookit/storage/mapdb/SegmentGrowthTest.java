@@ -112,7 +112,7 @@ final class SegmentGrowthTest {
             syncEach(storage, 1, 100);
             clock.forward(Duration.ofSeconds(10));
             syncEach(storage, 1, 100);
-            int reserved = FIRST_STEP_BYTES + SegmentSpace.RESERVE_BYTES;
+            int reserved = FIRST_STEP_BYTES + Preallocator.RESERVE_BYTES;
             assertEquals(reserved, disk.content(Storages.logFile(1)).length);
 
             disk.usableBytes(0);
@@ -121,9 +121,9 @@ final class SegmentGrowthTest {
             assertEquals(1, segments(storage));
             assertEquals(reserved, disk.content(Storages.logFile(1)).length);
 
-            disk.usableBytes(2L * SegmentSpace.RESERVE_BYTES);
+            disk.usableBytes(2L * Preallocator.RESERVE_BYTES);
             syncEach(storage, 100, 100);
-            assertTrue(disk.content(Storages.logFile(1)).length > 4_000_000 + SegmentSpace.RESERVE_BYTES);
+            assertTrue(disk.content(Storages.logFile(1)).length > 4_000_000 + Preallocator.RESERVE_BYTES);
         }
     }
 
