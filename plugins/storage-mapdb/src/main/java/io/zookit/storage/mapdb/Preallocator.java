@@ -15,11 +15,13 @@ final class Preallocator {
     private static final int RESERVING_FRAME_BYTES_MAX = 64 * 1024;
     // Under heavy load, a segment ends sooner than this, and its reserve would be written in vain.
     private static final long RESERVE_AFTER_NANOS = 10_000_000_000L;
+    private static final long QUIET_NANOS = 1_000_000_000L;
 
     private final SegmentSpace space;
     private final LogOptions options;
     private final ServerClock clock;
     private long segmentOpenedNanos;
+    private long lastFrameNanos;
     private boolean previousSegmentLasted;
     // After a lack of space, preallocation pauses until the frames reach this offset.
     private long pausedUntil;
@@ -29,6 +31,7 @@ final class Preallocator {
         this.options = space.options();
         this.clock = clock;
         this.segmentOpenedNanos = clock.monotonicNanos();
+        this.lastFrameNanos = segmentOpenedNanos;
     }
 
     /**
@@ -40,8 +43,9 @@ final class Preallocator {
     }
 
     void segmentBegun(boolean hasPredecessor) {
-        previousSegmentLasted = hasPredecessor && hasSegmentLasted();
-        segmentOpenedNanos = clock.monotonicNanos();
+        long now = clock.monotonicNanos();
+        previousSegmentLasted = hasPredecessor && hasSegmentLasted(now);
+        segmentOpenedNanos = now;
         pausedUntil = 0;
     }
 
@@ -51,8 +55,11 @@ final class Preallocator {
 
     /** Extends the segment if a step is due. Without a reserve, that is when the frames reach the last block. */
     void frameWritten(SegmentTail tail, int frameBytes) {
+        long now = clock.monotonicNanos();
+        boolean quiet = now - lastFrameNanos >= QUIET_NANOS;
+        lastFrameNanos = now;
         long end = tail.end();
-        boolean reserve = previousSegmentLasted || hasSegmentLasted();
+        boolean reserve = previousSegmentLasted || hasSegmentLasted(now);
         boolean wanted = reserve
                 ? frameBytes <= RESERVING_FRAME_BYTES_MAX
                 : frameBytes <= DiskBlocks.BYTES && tail.length() == DiskBlocks.roundUp(end);
@@ -60,8 +67,8 @@ final class Preallocator {
         if (!wanted || end < pausedUntil || length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
             return;
         }
-        // A short file gets the whole reserve, because a quiet log has too few syncs for single steps.
-        boolean allSteps = reserve && length < 2 * STEP_BYTES;
+        // Single steps keep each sync short, but a quiet log has too few syncs for them.
+        boolean allSteps = reserve && quiet && length < RESERVE_BYTES / 2;
         long step = (allSteps ? RESERVE_BYTES : STEP_BYTES) - (length + DiskBlocks.BYTES) % STEP_BYTES;
         long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
         long extended = DiskBlocks.roundUp(Math.min(length + step, limit));
@@ -75,7 +82,7 @@ final class Preallocator {
         }
     }
 
-    private boolean hasSegmentLasted() {
-        return clock.monotonicNanos() - segmentOpenedNanos >= RESERVE_AFTER_NANOS;
+    private boolean hasSegmentLasted(long now) {
+        return now - segmentOpenedNanos >= RESERVE_AFTER_NANOS;
     }
 }

@@ -140,6 +140,23 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"999, 252", "1000, 4092"})
+    void aBusyLogBuildsItsReserveInSteps(int idleMillis, int kilobytes) {
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 100);
+            clock.forward(Duration.ofSeconds(10));
+            syncEach(storage, 1, 100);
+            storage.log().roll();
+            clock.forward(Duration.ofMillis(idleMillis));
+            syncEach(storage, 1, 100);
+            assertEquals(1024 * kilobytes, disk.content(Storages.logFile(3)).length);
+
+            syncEach(storage, 16, 100);
+            assertEquals(FIRST_STEP_BYTES + Preallocator.RESERVE_BYTES, disk.content(Storages.logFile(3)).length);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"8192", "65536", "262144", "300000"})
     void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
         killAndCut(length);
