@@ -156,6 +156,10 @@ public final class FaultRun implements AutoCloseable {
             if (plan.software() == Software.BUILD && schedule.timing() == Timing.CHECK) {
                 lines.add("repair.checkIntervalSeconds=1");
             }
+            if (plan.storage().equals("mapdb") && schedule.timing() == Timing.COMPARISON && disks.isPresent()) {
+                // With simulated syncs, ZooKeeper never waits for the real disk. Direct writes would.
+                lines.add("storage.mapdb.directWrites=no");
+            }
             if (schedule.has(Option.LONG_HEARTBEAT_TIMEOUT)) {
                 lines.add("consensus.zab.heartbeatTimeout=3000");
             }
