@@ -4,25 +4,22 @@ import io.zookit.disk.DiskBlocks;
 import io.zookit.spi.ServerClock;
 
 /**
- * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster. Large frames
- * would gain nothing from writing each block twice. Not thread-safe; used only by the log thread.
+ * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
+ * space. A token bucket limits the reserve's growth, so that a heavy load does not write each block twice. Not thread-safe; used only by the log thread.
  */
 final class Preallocator {
     /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
     static final int RESERVE_BYTES = 4 << 20;
 
     private static final int STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES;
-    private static final int RESERVING_FRAME_BYTES_MAX = 64 * 1024;
-    // Under heavy load, a segment ends sooner than this, and its reserve would be written in vain.
-    private static final long RESERVE_AFTER_NANOS = 10_000_000_000L;
-    private static final long QUIET_NANOS = 1_000_000_000L;
+    // The time in which the credit for a whole reserve accrues.
+    private static final long REFILL_NANOS = 1_000_000_000L;
 
     private final SegmentSpace space;
     private final LogOptions options;
     private final ServerClock clock;
-    private long segmentOpenedNanos;
     private long lastFrameNanos;
-    private boolean previousSegmentLasted;
+    private long creditBytes;
     // After a lack of space, preallocation pauses until the frames reach this offset.
     private long pausedUntil;
 
@@ -30,8 +27,7 @@ final class Preallocator {
         this.space = space;
         this.options = space.options();
         this.clock = clock;
-        this.segmentOpenedNanos = clock.monotonicNanos();
-        this.lastFrameNanos = segmentOpenedNanos;
+        this.lastFrameNanos = clock.monotonicNanos();
     }
 
     /**
@@ -42,47 +38,41 @@ final class Preallocator {
         return (length + DiskBlocks.BYTES) % STEP_BYTES == 0;
     }
 
-    void segmentBegun(boolean hasPredecessor) {
-        long now = clock.monotonicNanos();
-        previousSegmentLasted = hasPredecessor && hasSegmentLasted(now);
-        segmentOpenedNanos = now;
+    void tailReplaced() {
         pausedUntil = 0;
     }
 
-    void logTruncated() {
-        pausedUntil = 0;
-    }
-
-    /** Extends the segment if a step is due. Without a reserve, that is when the frames reach the last block. */
+    /** Extends the segment if a step is due. Without credit, that is when small frames reach the last block. */
     void frameWritten(SegmentTail tail, int frameBytes) {
         long now = clock.monotonicNanos();
-        boolean quiet = now - lastFrameNanos >= QUIET_NANOS;
+        long idleNanos = Math.min(now - lastFrameNanos, REFILL_NANOS);
         lastFrameNanos = now;
+        creditBytes = Math.min(creditBytes + idleNanos * RESERVE_BYTES / REFILL_NANOS, RESERVE_BYTES);
+
         long end = tail.end();
-        boolean reserve = previousSegmentLasted || hasSegmentLasted(now);
-        boolean wanted = reserve
-                ? frameBytes <= RESERVING_FRAME_BYTES_MAX
-                : frameBytes <= DiskBlocks.BYTES && tail.length() == DiskBlocks.roundUp(end);
         long length = DiskBlocks.roundUp(tail.length());
-        if (!wanted || end < pausedUntil || length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
+        boolean due =
+                creditBytes >= STEP_BYTES || (frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end));
+        if (!due || end < pausedUntil || length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
             return;
         }
-        // Single steps keep each sync short, but a quiet log has too few syncs for them.
-        boolean allSteps = reserve && quiet && length < RESERVE_BYTES / 2;
-        long step = (allSteps ? RESERVE_BYTES : STEP_BYTES) - (length + DiskBlocks.BYTES) % STEP_BYTES;
+        // Small steps keep each sync short, but a quiet log has too few syncs for them.
+        long bytes = idleNanos == REFILL_NANOS ? RESERVE_BYTES : Math.min(frameBytes, creditBytes);
+        long wanted = nextStepEnd(Math.min(length + bytes, end + RESERVE_BYTES));
         long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
-        long extended = DiskBlocks.roundUp(Math.min(length + step, limit));
+        long extended = DiskBlocks.roundUp(Math.min(wanted, limit));
         if (extended <= length) {
             return;
         }
         if (space.hasFree(2L * RESERVE_BYTES)) {
             tail.appendZeros(extended);
+            creditBytes = Math.max(creditBytes - (extended - length), 0);
         } else {
             pausedUntil = end + DiskBlocks.BYTES;
         }
     }
 
-    private boolean hasSegmentLasted(long now) {
-        return now - segmentOpenedNanos >= RESERVE_AFTER_NANOS;
+    private static long nextStepEnd(long offset) {
+        return offset + STEP_BYTES - (offset + DiskBlocks.BYTES) % STEP_BYTES;
     }
 }

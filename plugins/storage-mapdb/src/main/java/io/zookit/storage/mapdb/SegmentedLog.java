@@ -222,7 +222,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         finishTail();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
-        preallocator.segmentBegun(current != null);
         rollWanted = false;
         gapAhead = false;
         return begun;
@@ -389,7 +388,6 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private void endAt(long zxid) {
         snapshotGap.truncated(zxid);
-        preallocator.logTruncated();
         lastZxid = segments.isEmpty() ? 0 : zxid;
         chainZxid = zxid;
         needsSeal = true;
@@ -421,6 +419,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private void closeTail() {
         SegmentTail current = tail;
         tail = null;
+        preallocator.tailReplaced();
         if (current != null) {
             current.close();
         }

@@ -122,37 +122,36 @@ final class SegmentGrowthTest {
             assertEquals(reserved, disk.content(Storages.logFile(1)).length);
 
             disk.usableBytes(2L * Preallocator.RESERVE_BYTES);
+            clock.forward(Duration.ofSeconds(1));
             syncEach(storage, 100, 100);
             assertTrue(disk.content(Storages.logFile(1)).length > 4_000_000 + Preallocator.RESERVE_BYTES);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 252", "10, 4092"})
-    void aSegmentStartsWithTheReserveIfItsPredecessorHasLasted(int seconds, int kilobytes) {
+    @CsvSource({"0, 252, 252", "500, 252, 2044", "999, 252, 4092", "1000, 4348, 4348"})
+    void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
-            clock.forward(Duration.ofSeconds(seconds));
-            storage.log().roll();
-            syncEach(storage, 1, 100);
-            assertEquals(1024 * kilobytes, disk.content(Storages.logFile(2)).length);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"999, 252", "1000, 4092"})
-    void aBusyLogBuildsItsReserveInSteps(int idleMillis, int kilobytes) {
-        try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
-            clock.forward(Duration.ofSeconds(10));
             syncEach(storage, 1, 100);
             storage.log().roll();
             clock.forward(Duration.ofMillis(idleMillis));
             syncEach(storage, 1, 100);
-            assertEquals(1024 * kilobytes, disk.content(Storages.logFile(3)).length);
+            assertEquals(1024 * firstKilobytes, disk.content(Storages.logFile(2)).length);
 
-            syncEach(storage, 16, 100);
-            assertEquals(FIRST_STEP_BYTES + Preallocator.RESERVE_BYTES, disk.content(Storages.logFile(3)).length);
+            syncEach(storage, 20, 100);
+            assertEquals(1024 * laterKilobytes, disk.content(Storages.logFile(2)).length);
+        }
+    }
+
+    @Test
+    void largeFramesAtAModerateRateKeepTheReserve() {
+        try (Storage storage = open()) {
+            clock.forward(Duration.ofSeconds(1));
+            for (int i = 0; i < 6; i++) {
+                syncEach(storage, 1, 1_000_000);
+                clock.forward(Duration.ofMillis(300));
+            }
+            assertTrue(disk.content(Storages.logFile(1)).length > 6_000_000 + Preallocator.RESERVE_BYTES);
         }
     }
 
