@@ -49,7 +49,7 @@ final class StorageKeys {
                     "snapshot.afterRestart",
                     SWITCH,
                     true,
-                    "If the data is in version-2, takes a snapshot after a restart, as ZooKeeper does. Jobs that keep only the newest files rely on it."),
+                    "If the data is in version-2, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs that keep only the newest files rely on it."),
             prefixed(
                     "snapSizeLimitInKb",
                     number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),

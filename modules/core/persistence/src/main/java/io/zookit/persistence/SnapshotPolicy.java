@@ -10,7 +10,7 @@ package io.zookit.persistence;
  * @param logBytes the minimum number of bytes logged since the last snapshot
  * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  * @param logBytesLimit the number of logged bytes at which a snapshot is due regardless of the other conditions
- * @param afterReplay whether a snapshot is also due after the log was replayed
+ * @param afterReplay whether a snapshot is also due after the log was replayed or truncated
  */
 public record SnapshotPolicy(
         int transactions, long logBytes, boolean outgrowsData, long logBytesLimit, boolean afterReplay) {

@@ -18,7 +18,7 @@ final class SnapshotSchedule {
     enum Reason {
         NONE,
         LOG_GROWTH,
-        LOG_REPLAYED,
+        LOG_REOPENED,
         REPLAY_BUDGET,
         REQUEST,
         FREE_SPACE
@@ -51,8 +51,8 @@ final class SnapshotSchedule {
     /** The {@link ReplayBudget} for the newest snapshot, or for the recovered tree. */
     private ReplayBudget budget;
 
-    /** Whether transactions were replayed, and no snapshot has started since. */
-    private boolean hasReplayed;
+    /** Whether the log was replayed or truncated, and no snapshot has started since. */
+    private boolean wasLogReopened;
 
     /** @param usesBlocks whether the newest snapshot consists of blocks, which load faster */
     SnapshotSchedule(
@@ -70,7 +70,7 @@ final class SnapshotSchedule {
         this.random = random;
         this.transactionsWanted = drawNext();
         this.budget = recoveredBudget();
-        this.hasReplayed = logGrowth.transactions() > 0;
+        this.wasLogReopened = logGrowth.transactions() > 0;
     }
 
     /** Returns why a snapshot is due now. */
@@ -90,8 +90,8 @@ final class SnapshotSchedule {
     Reason reasonFromLog() {
         if (policy.isDue(transactionsWanted, loggedTransactions(), loggedBytes(), state.snapshotBytes())) {
             return Reason.LOG_GROWTH;
-        } else if (hasReplayed && policy.afterReplay() && disk.hasRoomForEarlySnapshot()) {
-            return Reason.LOG_REPLAYED;
+        } else if (wasLogReopened && policy.afterReplay() && disk.hasRoomForEarlySnapshot()) {
+            return Reason.LOG_REOPENED;
         } else if (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && disk.hasRoomForEarlySnapshot()) {
             return Reason.REPLAY_BUDGET;
         }
@@ -134,7 +134,7 @@ final class SnapshotSchedule {
         changesBefore = state.tree().changeCount();
         budget = new ReplayBudget(state.tree().nodeCount(), state.snapshotBytes());
         requestedZxid = NOT_REQUESTED;
-        hasReplayed = false;
+        wasLogReopened = false;
     }
 
     /** See {@link Snapshots#restart}. */
@@ -142,8 +142,13 @@ final class SnapshotSchedule {
         transactionsBefore = logGrowth.transactions() - replayed;
         bytesBefore = logGrowth.bytes() - replayedBytes;
         changesBefore = 0;
-        hasReplayed = replayed > 0;
+        wasLogReopened = replayed > 0;
         budget = recoveredBudget();
+    }
+
+    /** See {@link Snapshots#logTruncated}. */
+    void logTruncated() {
+        wasLogReopened |= loggedTransactions() > 0;
     }
 
     /** Returns the size of the log since the start of the newest snapshot. */

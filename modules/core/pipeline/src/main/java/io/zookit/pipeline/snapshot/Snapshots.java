@@ -286,6 +286,11 @@ public final class Snapshots implements AutoCloseable {
         recoveredZxid = state.tree().lastZxid();
     }
 
+    /** Treats a truncation like a restart. Both can add a log file, and a cleanup job may keep only the newest few. */
+    public void logTruncated() {
+        schedule.logTruncated();
+    }
+
     /**
      * Aborts the snapshot in progress, waits for its worker to end, and prevents new snapshots until {@link #resume} is
      * called. Called by the consensus thread.

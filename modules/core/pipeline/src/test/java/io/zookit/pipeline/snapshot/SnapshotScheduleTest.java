@@ -42,7 +42,7 @@ class SnapshotScheduleTest {
         // snapCount, replayed transactions, logged transactions, requested zxid, volume, reason
         "100, 0,        49,   , LARGE,   NONE",
         "100, 0,        100,  , SMALL,   LOG_GROWTH",
-        "100, 1,        0,    , LARGE,   LOG_REPLAYED",
+        "100, 1,        0,    , LARGE,   LOG_REOPENED",
         "100, 1,        0,    , SMALL,   NONE",
         "   , 1,        100,  , LARGE,   NONE",
         "   , 10000000, 0,    , LARGE,   REPLAY_BUDGET",
@@ -68,5 +68,17 @@ class SnapshotScheduleTest {
 
         schedule.started(0);
         assertEquals(Reason.NONE, schedule.reason(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, LOG_REOPENED", "false, NONE"})
+    void aTruncationCountsAsARestart(boolean afterRestart, Reason expected) {
+        SnapshotPolicy policy = SnapshotPolicy.ofZooKeeper(100, afterRestart);
+        SnapshotSchedule schedule = new SnapshotSchedule(state, log, policy, Volume.LARGE, () -> false, new Random(1));
+        log.add(100);
+        assertEquals(Reason.NONE, schedule.reason(0));
+
+        schedule.logTruncated();
+        assertEquals(expected, schedule.reason(0));
     }
 }
