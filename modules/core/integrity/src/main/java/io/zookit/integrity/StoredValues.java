@@ -205,7 +205,7 @@ public final class StoredValues {
         return remedyForDamage(options)
                 + (hasDiverged()
                         ? ""
-                        : ". If these files are a restored copy of a running server, accept them with zkTool.sh salvage --restored");
+                        : ". If these files are a restored copy of a running server, accept them with zkTool.sh salvage --restored CONFIG");
     }
 
     private String remedyForDamage(IntegrityOptions options) {
@@ -213,10 +213,10 @@ public final class StoredValues {
             return "The member serves no clients and does not vote. "
                     + (options.autoRepair()
                             ? "Once the other members have a leader that continues its history, it sets its data aside and copies theirs"
-                            : "Because repair.auto is false, stop it and run zkTool.sh resync");
+                            : "Because repair.auto is false, stop it and run zkTool.sh resync CONFIG");
         }
         return "Restore the damaged file from a current copy. If there is none, zkTool.sh "
                 + (options.isMember() ? "force-quorum" : "salvage")
-                + " continues with the readable data and keeps the old files";
+                + " CONFIG continues with the readable data and keeps the old files";
     }
 }

@@ -108,8 +108,8 @@ public final class LogPlace {
                         + ": the latest transactions would be missing. "
                         + (configured.equals(noted) ? "Check" : "Set dataLogDir=" + notedSetting() + " and check")
                         + " that the disk is mounted, or move the files log.* to " + log
-                        + ". If that log is lost, run zkTool.sh resync on a member of an ensemble, or zkTool.sh salvage on a standalone server."
-                        + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored,"
+                        + ". If that log is lost, run zkTool.sh resync CONFIG on a member of an ensemble, or zkTool.sh salvage CONFIG on a standalone server."
+                        + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored CONFIG,"
                         + " after deleting " + data.resolve(NAME) + " if it names the log of another server",
                 null);
     }

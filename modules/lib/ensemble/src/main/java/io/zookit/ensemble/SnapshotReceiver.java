@@ -83,7 +83,7 @@ final class SnapshotReceiver implements Incoming {
             if (history.newestSnapshot() > zxid) {
                 throw new StorageException(
                         storage.location() + ": there is a snapshot newer than the leader's, " + Zxid.text(zxid)
-                                + ". If the leader has the correct data, run zkTool.sh resync",
+                                + ". If the leader has the correct data, run zkTool.sh resync CONFIG",
                         null);
             }
             SnapshotWriter begun = bridge.beginSnapshot(zxid);

@@ -272,7 +272,7 @@ public final class StoredHistory {
         if (nothingStays && zxid != 0 && !hasSnapshot) {
             throw new StorageException(
                     storage.location() + ": cannot truncate the log after " + Zxid.text(zxid)
-                            + ", because the log has no earlier transactions. Run zkTool.sh resync",
+                            + ", because the log has no earlier transactions. Run zkTool.sh resync CONFIG",
                     null);
         }
         storage.log().truncateAfter(nothingStays ? 0 : zxid);
@@ -291,7 +291,7 @@ public final class StoredHistory {
         if (!storage.snapshots().deleteAfter(0)) {
             throw new StorageException(
                     storage.location()
-                            + ": the storage plugin cannot delete snapshots. They hold only sessions; run zkTool.sh resync"
+                            + ": the storage plugin cannot delete snapshots. They hold only sessions; run zkTool.sh resync CONFIG"
                             + " on this server and restart it",
                     null);
         }

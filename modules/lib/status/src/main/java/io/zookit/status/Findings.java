@@ -81,7 +81,7 @@ final class Findings {
                 + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
                 + " and serves no clients" + obstacle
                 + (integrity.equals("damaged")
-                        ? ". Only if its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored"
+                        ? ". Only if its files are a restored copy of a running server, stop it and run zkTool.sh salvage --restored CONFIG"
                         : "");
     }
 

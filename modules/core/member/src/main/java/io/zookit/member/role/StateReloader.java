@@ -72,6 +72,7 @@ public final class StateReloader {
             reload();
         } else {
             forwarder.discardProposalsAfter(lastZxid);
+            snapshots.logTruncated();
             consensus.stateReloaded();
         }
     }

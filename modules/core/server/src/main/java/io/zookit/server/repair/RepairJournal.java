@@ -42,8 +42,8 @@ record RepairJournal(String subdirectory, Map<String, byte[]> values) {
     }
 
     private static IOException malformed(Path file) {
-        return new IOException(
-                file + " is malformed. Delete it, list all members in the configuration, and run zkTool.sh resync");
+        return new IOException(file
+                + " is malformed. Delete it, list all members in the configuration, and run zkTool.sh resync CONFIG");
     }
 
     void write(Path dataDir) throws IOException {

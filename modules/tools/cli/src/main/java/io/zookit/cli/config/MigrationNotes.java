@@ -132,7 +132,7 @@ final class MigrationNotes {
         }
         if (usesFiles(config)) {
             add(
-                    "version-2 records where the log ends. After you restore files that were copied from a running server, accept them with zkTool.sh salvage --restored");
+                    "version-2 records where the log ends. After you restore files that were copied from a running server, accept them with zkTool.sh salvage --restored CONFIG");
         }
         if (config.autopurgePurgeIntervalHours() > 0 && !has("history.retentionHours") && !has("history.maxBytes")) {
             add("purging keeps a history, which takes more disk space. If a disk quota applies, set history.maxBytes");
