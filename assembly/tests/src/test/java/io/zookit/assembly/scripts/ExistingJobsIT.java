@@ -19,6 +19,8 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cleanup, backup and service scripts that were written for Apache ZooKeeper. */
 class ExistingJobsIT {
@@ -59,8 +61,9 @@ class ExistingJobsIT {
         }
     }
 
-    @Test
-    void stopEndsZooKeeperAndItsConvertedDirectoryIsReported() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stopEndsZooKeeperAndAConversionOutOfItsFolderIsReported(boolean outside) throws Exception {
         Path data = directory.resolve("data");
         String file = directory.resolve("zoo.cfg").toString();
         try (ApacheServer apache = ApacheServer.start(directory)) {
@@ -81,12 +84,25 @@ class ExistingJobsIT {
         String unconverted =
                 ToolRun.tool(directory, Map.of(), "check-config", file).text();
         assertTrue(unconverted.contains("would start") && !unconverted.contains("no longer updated"), unconverted);
-        ToolRun.tool(directory, Map.of(), "convert", "files:" + data, "mapdb:" + data)
-                .expect(0, "version-2 will no longer be updated");
-        ToolRun.tool(directory, Map.of(), "check-config", file).expect(0, "version-2 is no longer updated");
+        if (outside) {
+            Files.createDirectory(data.resolve("mapdb-1"));
+        }
+        String converted = ToolRun.tool(directory, Map.of(), "convert", "files:" + data, "mapdb:" + data)
+                .expect(0)
+                .text();
+        assertEquals(outside, converted.contains("version-2 will no longer be updated"), converted);
+        String checked = ToolRun.tool(directory, Map.of(), "check-config", file)
+                .expect(0)
+                .text();
+        assertEquals(outside, checked.contains("version-2 is no longer updated"), checked);
         try (Server server = Server.start(distribution, directory)) {
-            assertTrue(server.process().text().contains("version-2 is no longer updated"), server.process()::text);
-            Files.move(data.resolve("version-2"), data.resolve("version-2.converted"));
+            assertEquals(
+                    outside,
+                    server.process().text().contains("version-2 is no longer updated"),
+                    server.process()::text);
+            if (outside) {
+                Files.move(data.resolve("version-2"), data.resolve("version-2.converted"));
+            }
             create(server.connectString(), "/after");
         }
         ToolRun.tool(directory, Map.of(), "convert", "--set-aside", "mapdb:" + data, "files:" + data)
