@@ -19,7 +19,7 @@ record Advice(int server, String condition, List<String> instructions, String lo
     private static final Pattern SENTENCE = Pattern.compile("(?:(If [^,]*|To [^,]*|Otherwise),? )?([^;]*)(?:; (.*))?");
 
     private static final Pattern REFUSAL = Pattern.compile("write this server's id to the file|correct the server lines"
-            + "|(zkTool\\.sh \\S+) (continues with the readable data)");
+            + "|(zkTool\\.sh \\S+ CONFIG) (continues with the readable data)");
 
     /** Returns the alternatives for each member in the output of {@code status}. */
     static List<List<Advice>> in(String status) {
@@ -40,7 +40,7 @@ record Advice(int server, String condition, List<String> instructions, String lo
                         : new Advice(
                                 server,
                                 "",
-                                List.of("stop this server", "run " + found.group(1) + " CONFIG", "start it"),
+                                List.of("stop this server", "run " + found.group(1), "start it"),
                                 found.group(2)))
                 .distinct()
                 .toList();
