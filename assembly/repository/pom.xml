@@ -203,7 +203,7 @@
                                             <filetokenizer/>
                                             <replaceregex pattern="(Template plugin: )?storage-journal" replace="@NAME@" flags="g"/>
                                             <replacestring from="A storage plugin" to="An example plugin"/>
-                                            <replaceregex pattern="&lt;!-- Libraries that you add.*?--&gt;\s*" replace="@DEPENDENCIES@"/>
+                                            <replaceregex pattern="(&lt;dependencies&gt;\s*).*(&lt;/dependencies&gt;)" replace="\1@DEPENDENCIES@\2" flags="s"/>
                                             <replacestring from="modules/api/plugin-parent/pom.xml" to="repository/io/zookit/zookit-plugin-parent/${project.version}/zookit-plugin-parent-${project.version}.pom"/>
                                             <replacestring from="&lt;dependencies&gt;" to="&lt;repositories&gt;&lt;repository&gt;&lt;id&gt;zookit&lt;/id&gt;&lt;url&gt;@DOLLAR@{project.baseUri}../../repository&lt;/url&gt;&lt;/repository&gt;&lt;/repositories&gt;${line.separator}    &lt;dependencies&gt;"/>
                                             <replacestring from="@DOLLAR@" to="$"/>
