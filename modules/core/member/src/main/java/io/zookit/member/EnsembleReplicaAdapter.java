@@ -3,6 +3,7 @@ package io.zookit.member;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.model.Check;
 import io.zookit.persistence.SnapshotPreloader;
+import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.Snapshots;
@@ -55,6 +56,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private final OutstandingProposals proposals;
     private final MemoryAccount memory;
     private final Snapshots snapshots;
+    private final long recoveredSnapshotZxid;
     private final ClientPort port;
     private final SnapshotPreloader preloader;
     private final StateTaskQueue tasks;
@@ -72,27 +74,18 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private long receivedBytes;
     private final AtomicLong takenBytes = new AtomicLong();
 
-    EnsembleReplicaAdapter(
-            Member member,
-            PipelineParts parts,
-            StateThread stateThread,
-            LogThread logThread,
-            CommitStage commit,
-            OutstandingProposals proposals,
-            MemoryAccount memory,
-            Snapshots snapshots,
-            ClientPort port,
-            SnapshotPreloader preloader) {
+    EnsembleReplicaAdapter(Member member, PipelineCore core, SnapshotPreloader preloader) {
         this.member = member;
-        this.parts = parts;
-        this.stateThread = stateThread;
-        this.logThread = logThread;
+        this.parts = core.parts;
+        this.stateThread = core.stateThread;
+        this.logThread = core.log;
         this.log = logThread.queue();
-        this.commit = commit;
-        this.proposals = proposals;
-        this.memory = memory;
-        this.snapshots = snapshots;
-        this.port = port;
+        this.commit = core.commit;
+        this.proposals = core.proposals;
+        this.memory = core.memory;
+        this.snapshots = core.snapshots;
+        this.recoveredSnapshotZxid = core.recoveredSnapshotZxid;
+        this.port = core.port;
         this.preloader = preloader;
         this.tasks = stateThread.tasks();
         this.dispatch = new InlineDispatchPolicy(stateThread.executor());
@@ -104,6 +97,11 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     @Override
     public Storage storage() {
         return parts.storage();
+    }
+
+    @Override
+    public long recoveredSnapshotZxid() {
+        return recoveredSnapshotZxid;
     }
 
     /**

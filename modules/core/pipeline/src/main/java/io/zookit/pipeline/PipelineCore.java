@@ -108,6 +108,9 @@ public final class PipelineCore {
     public final DigestLog digests;
     public final Snapshots snapshots;
 
+    /** The zxid of the snapshot that was loaded at startup, or 0. */
+    public final long recoveredSnapshotZxid;
+
     // To the client.
     public final ReplyStage replies;
     public final ReadExecutor reads;
@@ -147,11 +150,13 @@ public final class PipelineCore {
         connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
 
         log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), stateThread::fail);
-        long snapshotZxid = recovered.snapshotZxid();
+        recoveredSnapshotZxid = recovered.snapshotZxid();
         // The time of the file may have been renewed.
         SnapshotAt loaded = new SnapshotAt(
-                snapshotZxid,
-                Math.min(parts.storage().snapshots().completedMillis(snapshotZxid), recovered.firstReplayedMillis()));
+                recoveredSnapshotZxid,
+                Math.min(
+                        parts.storage().snapshots().completedMillis(recoveredSnapshotZxid),
+                        recovered.firstReplayedMillis()));
         snapshots = new Snapshots(
                 server,
                 diskSpace,

@@ -90,6 +90,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     private Running assemble(EnsembleReplica replica) {
         StoredHistory history = new StoredHistory(replica.storage());
         history.finishInstallation();
+        history.recoveredFrom(replica.recoveredSnapshotZxid());
 
         StorageBridge bridge = new StorageBridge(replica, history, parts().loop(), this::dispatch);
         StateTransfer transfer = new StateTransfer(

@@ -50,8 +50,11 @@ public final class StoredHistory {
 
     private final Storage storage;
 
-    /** The first zxid of a log from which the state was recovered in place of a damaged snapshot, or 0. */
-    private volatile long wholeLogStart;
+    /** Set if recovery has skipped a damaged snapshot. */
+    private volatile @Nullable Fallback fallback;
+
+    /** The snapshot that recovery has loaded instead, or 0, and the first zxid of the log at that time. */
+    private record Fallback(long snapshotZxid, long firstZxid) {}
 
     /**
      * Creates a view of a storage.
@@ -362,11 +365,10 @@ public final class StoredHistory {
             return History.startingAt(newestSnapshot());
         }
         try {
-            wholeLogStart = replacesOnlySnapshot() ? storage.log().firstZxid() : 0;
             return recentHistory(afterZxid(), last);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             // Recovery has read the log after the snapshot, so the damage is in an older part.
-            long after = Math.min(newestSnapshot(), last);
+            long after = Math.min(baseSnapshot(), last);
             LOG.warn(
                     "An old part of the log is damaged: {}. The current data is complete; a learner that needs that part gets a snapshot",
                     damaged.getMessage());
@@ -380,7 +382,7 @@ public final class StoredHistory {
      */
     private History recentHistory(long afterZxid, long lastZxid) {
         long purgeable = purgeableZxid();
-        if (purgeable > afterZxid && purgeable < lastZxid) {
+        if (purgeable > afterZxid && purgeable < lastZxid && purgeable <= baseSnapshot()) {
             // A snapshot of Apache ZooKeeper may be named after a transaction that was truncated later.
             long logged = Zxid.epoch(purgeable) == Zxid.epoch(lastZxid) ? purgeable : next(purgeable - 1);
             if (logged >= purgeable && logged <= newestSnapshot()) {
@@ -402,16 +404,19 @@ public final class StoredHistory {
     }
 
     /**
-     * Returns whether the only snapshot is damaged, so that recovery has replayed the log on the initial state. A leader must then
-     * offer that whole log, because it cannot take a new snapshot before it has a quorum.
+     * Records the snapshot that recovery has loaded. If newer ones are damaged, a leader must offer the whole log after it,
+     * because it cannot take a new snapshot before it has a quorum. Call before {@link #read}.
      */
-    private boolean replacesOnlySnapshot() {
-        long first = storage.log().firstZxid();
-        return Zxid.follows(first, 0)
-                && newestSnapshot() >= first
-                && newestSnapshotExcept(Set.of(newestSnapshot())) == 0
-                && storage.log().precedingZxid() <= 0
-                && !isSound(newestSnapshot());
+    void recoveredFrom(long snapshotZxid) {
+        if (snapshotZxid < newestSnapshot()) {
+            fallback = new Fallback(snapshotZxid, storage.log().firstZxid());
+        }
+    }
+
+    /** Returns the snapshot after which the log is known to be complete, or 0. A purge may invalidate the fallback. */
+    private long baseSnapshot() {
+        Fallback used = fallback;
+        return used != null && used.firstZxid() == storage.log().firstZxid() ? used.snapshotZxid() : newestSnapshot();
     }
 
     /**
@@ -435,12 +440,12 @@ public final class StoredHistory {
             return first - 1;
         }
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
-        // from the newest snapshot and all records after it, so those are complete even where the log cannot prove it.
-        if (snapshots.isEmpty() || first == wholeLogStart) {
+        // from the base snapshot and all records after it, so those are complete even where the log cannot prove it.
+        long base = baseSnapshot();
+        if (base == 0 && !snapshots.contains(0L)) {
             return first == storage.log().firstZxid() ? 0 : first;
         }
-        long newest = snapshots.get(0);
-        return newest < first && isReadable(newest, first) ? newest : first;
+        return base < first && isReadable(base, first) ? base : first;
     }
 
     /** Returns whether the log leads from one zxid to another without a visible gap. */

@@ -227,6 +227,31 @@ class StoredHistoryTest {
     }
 
     @Test
+    void theWholeLogIsOfferedIfRecoverySkippedEverySnapshot() {
+        for (long epoch = 1; epoch <= 4; epoch++) {
+            log(epoch, 1, 2);
+            snapshot(Zxid.of(epoch, 2));
+        }
+        assertEquals(Zxid.of(2, 1), read().history().afterZxid());
+        history.recoveredFrom(0);
+        assertEquals(0, read().history().afterZxid());
+    }
+
+    @Test
+    void theLogAfterAnOlderSnapshotIsOfferedUntilItIsPurged() {
+        snapshot(Zxid.of(1, 9));
+        log(2, 1, 4);
+        snapshot(Zxid.of(2, 4));
+        log(3, 1, 2);
+        snapshot(Zxid.of(3, 2));
+        assertEquals(Zxid.of(2, 1), history.afterZxid());
+        history.recoveredFrom(Zxid.of(1, 9));
+        assertEquals(Zxid.of(1, 9), read().history().afterZxid());
+        storage.log().purgeBefore(Zxid.of(3, 1));
+        assertEquals(Zxid.of(3, 1), history.afterZxid());
+    }
+
+    @Test
     void aPurgedLogBeginsAtTheSnapshotBeforeItOrAtItsFirstRecord() {
         log(1, 1, 9);
         snapshot(Zxid.of(1, 9));

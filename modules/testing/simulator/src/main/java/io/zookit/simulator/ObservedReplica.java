@@ -45,6 +45,11 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
+    public long recoveredSnapshotZxid() {
+        return shipped.recoveredSnapshotZxid();
+    }
+
+    @Override
     public void logDeferred(long zxid, byte[] record) {
         trace("defers", zxid, 0);
         deferred++;

@@ -34,6 +34,14 @@ public interface EnsembleReplica extends Replica {
     Storage storage();
 
     /**
+     * Returns the zxid of the snapshot that was loaded at startup, or 0 if there was none. Newer snapshots were damaged, and
+     * the log after this zxid was complete. The default, {@link Long#MAX_VALUE}, stands for the newest snapshot.
+     */
+    default long recoveredSnapshotZxid() {
+        return Long.MAX_VALUE;
+    }
+
+    /**
      * Returns whether {@link #log} and {@link #afterLog} would accept a call without blocking. By checking this, a
      * consensus can continue its other work while the disk is stalled.
      */
