@@ -38,6 +38,12 @@ final class ReplicaOptions {
         return GatewayScenario.isPartOf(options) ? 2_048 << (int) (options.seed() % 7) : CHANGES_BYTES_MAX;
     }
 
+    /** Most runs take a snapshot after a restart, as a server does by default. */
+    private static SnapshotPolicy snapshots(SimulationOptions options) {
+        SnapshotPolicy policy = SnapshotPolicy.byTransactions(options.snapshotTransactions());
+        return options.seed() % 11 < 7 ? policy.withSnapshotAfterReplay() : policy;
+    }
+
     static NodeOptions of(SimulationOptions options, long serverId) {
         return new NodeOptions(
                 pipeline(options, serverId),
@@ -59,7 +65,7 @@ final class ReplicaOptions {
                 HANDSHAKE_MILLIS,
                 0,
                 0,
-                SnapshotPolicy.byTransactions(options.snapshotTransactions()),
+                snapshots(options),
                 RetentionPolicy.ofCount(SNAPSHOTS_RETAINED),
                 changesBytes(options),
                 false,
