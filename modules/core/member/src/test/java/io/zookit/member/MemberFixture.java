@@ -81,7 +81,7 @@ public final class MemberFixture {
             1_000,
             0,
             0,
-            SnapshotPolicy.byTransactions(100),
+            SnapshotPolicy.byTransactions(100).withSnapshotAfterReplay(),
             RetentionPolicy.KEEP_ALL,
             0,
             true,
