@@ -209,6 +209,7 @@ class RepairTest {
             member.start().awaitStatus("repair_obstacle=repair.auto");
             member.tool("resync", ensemble.addresses()).expect(3, member.dataDir.toString());
             member.stop();
+            member.tool("resync").expect(1, "specify their addresses with --server");
             member.tool("resync", ensemble.addresses()).expect(0, "The old data is kept");
             znodes.assertComplete(member.start());
             assertEquals(Role.FOLLOWING, member.role());

@@ -67,6 +67,10 @@ public final class ResyncCommand extends EnsembleCommand {
             repair.open();
             // Digests are compared only at a write, so those from before the last election prove nothing.
             EnsembleStatus status = ensemble.statusAfterWrites();
+            if (!status.standalone() && status.leader().isEmpty() && servers == null && !isEnsembleNamed()) {
+                throw refusal(describe(status) + " Nothing was changed. If " + file
+                        + " lacks the client ports of the other members, specify their addresses with --server.");
+            }
             requireLeader(status);
             if (servers == null && serverOptions().option().isEmpty() && isEnsembleNamed()) {
                 requireSameEnsemble(
