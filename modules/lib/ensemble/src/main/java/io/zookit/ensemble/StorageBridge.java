@@ -159,6 +159,7 @@ final class StorageBridge implements StorageEffects {
         values.cancel(ValueWriter.Value.COMMIT_FLOOR);
         store(() -> {
             values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
+            history.clearFallback();
             replica.setDataAside();
             if (history.unsynced() == Unsynced.DAMAGED) {
                 report(ZabNode::repairFailed);

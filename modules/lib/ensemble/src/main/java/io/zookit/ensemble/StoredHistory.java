@@ -290,6 +290,7 @@ public final class StoredHistory {
      * Called on the log thread.
      */
     void discard() {
+        clearFallback();
         storage.log().truncateAfter(0);
         if (!storage.snapshots().deleteAfter(0)) {
             throw new StorageException(
@@ -316,6 +317,7 @@ public final class StoredHistory {
      * to be committed, for history queries.
      */
     void retireLog(long snapshotZxid) {
+        clearFallback();
         long epoch = Zxid.epoch(storage.log().lastZxid());
         // A leader proposes transactions only after the history that it inherited is committed.
         long committed = Zxid.of(epoch, 0);
@@ -413,6 +415,11 @@ public final class StoredHistory {
         }
     }
 
+    /** Call before the history is replaced, because the log of another history may start with the same zxid. */
+    void clearFallback() {
+        fallback = null;
+    }
+
     /** Returns the snapshot after which the log is known to be complete, or 0. A purge may invalidate the fallback. */
     private long baseSnapshot() {
         Fallback used = fallback;
@@ -442,10 +449,13 @@ public final class StoredHistory {
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
         // from the base snapshot and all records after it, so those are complete even where the log cannot prove it.
         long base = baseSnapshot();
-        if (base == 0 && !snapshots.contains(0L)) {
-            return first == storage.log().firstZxid() ? 0 : first;
+        boolean isInitialState = base == 0 && !snapshots.contains(0L);
+        if (isInitialState ? first == storage.log().firstZxid() : base < first && isReadable(base, first)) {
+            return base;
         }
-        return base < first && isReadable(base, first) ? base : first;
+        // The log after a fallback may have been damaged since, and a later snapshot may cover that part.
+        long newest = newestSnapshot();
+        return newest > base && newest < first && isReadable(newest, first) ? newest : first;
     }
 
     /** Returns whether the log leads from one zxid to another without a visible gap. */

@@ -252,6 +252,17 @@ class StoredHistoryTest {
     }
 
     @Test
+    void theFallbackDoesNotApplyToAnotherHistory() {
+        log(2, 1, 4);
+        snapshot(Zxid.of(2, 4));
+        history.recoveredFrom(0);
+        history.discard();
+        snapshot(Zxid.of(1, 9));
+        log(2, 1, 4);
+        assertEquals(Zxid.of(1, 9), history.afterZxid());
+    }
+
+    @Test
     void aPurgedLogBeginsAtTheSnapshotBeforeItOrAtItsFirstRecord() {
         log(1, 1, 9);
         snapshot(Zxid.of(1, 9));

@@ -35,7 +35,7 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Returns the zxid of the snapshot that was loaded at startup, or 0 if there was none. Newer snapshots were damaged, and
-     * the log after this zxid was complete. The default, {@link Long#MAX_VALUE}, stands for the newest snapshot.
+     * the log after this zxid was complete. The default, {@link Long#MAX_VALUE}, means the newest snapshot.
      */
     default long recoveredSnapshotZxid() {
         return Long.MAX_VALUE;
