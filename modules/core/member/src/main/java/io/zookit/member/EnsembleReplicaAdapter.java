@@ -3,7 +3,6 @@ package io.zookit.member;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.model.Check;
 import io.zookit.persistence.SnapshotPreloader;
-import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.Snapshots;
@@ -74,18 +73,29 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private long receivedBytes;
     private final AtomicLong takenBytes = new AtomicLong();
 
-    EnsembleReplicaAdapter(Member member, PipelineCore core, SnapshotPreloader preloader) {
+    EnsembleReplicaAdapter(
+            Member member,
+            PipelineParts parts,
+            StateThread stateThread,
+            LogThread logThread,
+            CommitStage commit,
+            OutstandingProposals proposals,
+            MemoryAccount memory,
+            Snapshots snapshots,
+            ClientPort port,
+            SnapshotPreloader preloader) {
         this.member = member;
-        this.parts = core.parts;
-        this.stateThread = core.stateThread;
-        this.logThread = core.log;
+        this.parts = parts;
+        this.stateThread = stateThread;
+        this.logThread = logThread;
         this.log = logThread.queue();
-        this.commit = core.commit;
-        this.proposals = core.proposals;
-        this.memory = core.memory;
-        this.snapshots = core.snapshots;
-        this.recoveredSnapshotZxid = core.recoveredSnapshotZxid;
-        this.port = core.port;
+        this.commit = commit;
+        this.proposals = proposals;
+        this.memory = memory;
+        this.snapshots = snapshots;
+        // No snapshot has been written since the startup.
+        this.recoveredSnapshotZxid = snapshots.statistics().newest().zxid();
+        this.port = port;
         this.preloader = preloader;
         this.tasks = stateThread.tasks();
         this.dispatch = new InlineDispatchPolicy(stateThread.executor());

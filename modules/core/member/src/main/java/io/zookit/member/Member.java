@@ -218,7 +218,17 @@ public final class Member implements Replication {
                 : nowMillis -> {};
         timers = List.of(leases, tracker, core.reaper, readOnly, voters, divergence, mailbox, largeWrites);
         consensusMetrics = server.metrics().register(new ConsensusMetrics());
-        replica = new EnsembleReplicaAdapter(this, core, loader.preloader());
+        replica = new EnsembleReplicaAdapter(
+                this,
+                parts,
+                core.stateThread,
+                core.log,
+                core.commit,
+                core.proposals,
+                core.memory,
+                core.snapshots,
+                core.port,
+                loader.preloader());
     }
 
     /** Returns the role for the context of a member. */

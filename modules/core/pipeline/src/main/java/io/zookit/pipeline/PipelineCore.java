@@ -108,9 +108,6 @@ public final class PipelineCore {
     public final DigestLog digests;
     public final Snapshots snapshots;
 
-    /** The zxid of the snapshot that was loaded at startup, or 0. */
-    public final long recoveredSnapshotZxid;
-
     // To the client.
     public final ReplyStage replies;
     public final ReadExecutor reads;
@@ -150,13 +147,11 @@ public final class PipelineCore {
         connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
 
         log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), stateThread::fail);
-        recoveredSnapshotZxid = recovered.snapshotZxid();
+        long snapshotZxid = recovered.snapshotZxid();
         // The time of the file may have been renewed.
         SnapshotAt loaded = new SnapshotAt(
-                recoveredSnapshotZxid,
-                Math.min(
-                        parts.storage().snapshots().completedMillis(recoveredSnapshotZxid),
-                        recovered.firstReplayedMillis()));
+                snapshotZxid,
+                Math.min(parts.storage().snapshots().completedMillis(snapshotZxid), recovered.firstReplayedMillis()));
         snapshots = new Snapshots(
                 server,
                 diskSpace,
