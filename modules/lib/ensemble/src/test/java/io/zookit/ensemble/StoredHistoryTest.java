@@ -17,6 +17,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.mapdb.MapdbStorageProvider;
 import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
@@ -260,6 +261,36 @@ class StoredHistoryTest {
         snapshot(Zxid.of(1, 9));
         log(2, 1, 4);
         assertEquals(Zxid.of(1, 9), history.afterZxid());
+    }
+
+    @Test
+    void theFallbackEndsWhenALeadersSnapshotIsInstalled() {
+        log(2, 1, 4);
+        snapshot(Zxid.of(2, 4));
+        history.recoveredFrom(0);
+        history.retireLog(Zxid.of(2, 4));
+        log(2, 1, 4);
+        assertEquals(Zxid.of(2, 1), history.afterZxid());
+    }
+
+    @Test
+    void aNewerSnapshotIsUsedIfTheLogAfterTheFallbackHasAGap() {
+        snapshot(Zxid.of(1, 2));
+        log(1, 3, 4);
+        snapshot(Zxid.of(1, 4));
+        log(1, 7, 9);
+        snapshot(Zxid.of(1, 9));
+        log(3, 1, 2);
+        TransactionLog unproven = StateTransferTest.of(TransactionLog.class, (method, arguments) -> switch (method) {
+            case "unbrokenFrom" -> Zxid.of(3, 1);
+            case "firstZxid" -> storage.log().firstZxid();
+            case "read" -> storage.log().read((Long) arguments[0]);
+            default -> throw new AssertionError(method);
+        });
+        StoredHistory damaged = new StoredHistory(StateTransferTest.of(
+                Storage.class, (method, arguments) -> method.equals("log") ? unproven : storage.snapshots()));
+        damaged.recoveredFrom(Zxid.of(1, 2));
+        assertEquals(Zxid.of(1, 9), damaged.afterZxid());
     }
 
     @Test
