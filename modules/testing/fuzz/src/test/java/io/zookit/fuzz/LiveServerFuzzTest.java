@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LiveServerFuzzTest {
     private static final int CONNECTIONS = 8;
-    /** Rounds of each connection between two looks at the good client. */
-    private static final int FRAMES_BETWEEN = 2_000;
 
     private static final long HEAP_GROWTH_MAX = 24L << 20;
     private static final long SETTLE_NANOS = 20_000_000_000L;
@@ -71,13 +69,12 @@ class LiveServerFuzzTest {
         }
         try {
             long sent = 0;
-            for (long round = 0; sent < frames; round++) {
+            while (sent < frames) {
                 for (HostileClient client : hostile) {
                     sent += client.burst();
                 }
-                if (round % (FRAMES_BETWEEN / CONNECTIONS) == 0) {
-                    good.works();
-                }
+                // The good client sends no pings, so these requests also keep its session alive.
+                good.works();
             }
         } finally {
             for (HostileClient client : hostile) {
