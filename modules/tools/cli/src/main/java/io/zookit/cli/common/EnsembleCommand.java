@@ -64,12 +64,18 @@ public abstract class EnsembleCommand extends ToolCommand {
 
     /** Returns the leader, and refuses to continue if there is no ensemble with a quorum. */
     public static EnsembleStatus.Member requireLeader(EnsembleStatus status) {
+        return requireLeader(status, "");
+    }
+
+    /** Like {@link #requireLeader(EnsembleStatus)}, and appends a hint to the message if no leader was found. */
+    protected static EnsembleStatus.Member requireLeader(EnsembleStatus status, String hint) {
         if (status.standalone()) {
             throw EnsembleAccess.refusal("The server is standalone. This command requires an ensemble.");
         }
         return status.leader()
                 .filter(leader -> status.faultTolerance() != null)
-                .orElseThrow(() -> EnsembleAccess.refusal(describe(status) + " Nothing was changed."));
+                .orElseThrow(() -> EnsembleAccess.refusal(describe(status) + " Nothing was changed."
+                        + (status.leader().isEmpty() ? hint : "")));
     }
 
     /** Returns a member, and refuses to continue if there is none with this id. */

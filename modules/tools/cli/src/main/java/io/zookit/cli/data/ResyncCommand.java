@@ -67,11 +67,9 @@ public final class ResyncCommand extends EnsembleCommand {
             repair.open();
             // Digests are compared only at a write, so those from before the last election prove nothing.
             EnsembleStatus status = ensemble.statusAfterWrites();
-            if (!status.standalone() && status.leader().isEmpty() && servers == null && !isEnsembleNamed()) {
-                throw refusal(describe(status) + " Nothing was changed. If " + file
-                        + " lacks the client ports of the other members, specify their addresses with --server.");
-            }
-            requireLeader(status);
+            String hint = " If " + file
+                    + " lacks the client ports of the other members, specify their addresses with --server.";
+            requireLeader(status, servers == null && !isEnsembleNamed() ? hint : "");
             if (servers == null && serverOptions().option().isEmpty() && isEnsembleNamed()) {
                 requireSameEnsemble(
                         status, data.config(), new StoredValues(repair.storage().values(), file));
