@@ -89,13 +89,12 @@ class ToolIT {
         Path configuration = Server.writeConfiguration(directory, Ports.free());
         try (Running refused = Server.refused(DISTRIBUTION, directory, "plugin.storage=mapdb")) {
             assertEquals(3, refused.exitCode(), refused.text());
-            assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());
+            assertTrue(refused.text().contains("zkTool.sh convert files:PATH/zoo.cfg PATH/zoo.cfg"), refused.text());
         }
         String found = run(1, "zkTool.sh", "doctor", configuration.toString()).text();
         assertTrue(found.contains("FOUND") && found.contains("version-2"), found);
 
-        String data = directory.resolve("data").toString();
-        run(0, "zkTool.sh", "convert", "files:" + data, "mapdb:" + data);
+        run(0, "zkTool.sh", "convert", "files:" + configuration, configuration.toString());
         run(0, "zkTool.sh", "doctor", configuration.toString());
         run(0, "zkCleanup.sh", "--config", directory.toString(), "-n", "3");
         try (Server server = Server.start(DISTRIBUTION, directory);

@@ -34,7 +34,8 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
                                 + ", and the selected storage " + StorageSelection.name(config)
                                 + " has none. Starting would serve an empty tree, so this server does not start."
                                 + " Set plugin.storage=" + storage
-                                + ", or convert the data (bin/zkTool.sh convert), or move it out of the data directories to start empty.";
+                                + ", or convert the data (zkTool.sh convert " + storage
+                                + ":PATH/zoo.cfg PATH/zoo.cfg), or move it out of the data directories to start empty.";
                     case SOURCE_IN_PLACE ->
                         describe(storage)
                                 + " has been converted to another storage, whose data is missing. If the server has run on that copy, restore it."

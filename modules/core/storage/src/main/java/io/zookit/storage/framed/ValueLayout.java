@@ -59,7 +59,7 @@ final class ValueLayout {
                     "the values in " + calls.location() + " were written by a version of the plugin that "
                             + (overridesGet() ? "did not override" : "overrode")
                             + " get and put, and this version cannot read them."
-                            + " Install that version again. To change the format, give the plugin a new id and run zkTool.sh convert",
+                            + " Install that version again. To change the format, give the plugin a new id and run zkTool.sh convert OLD_CONFIG NEW_CONFIG",
                     null);
         }
     }

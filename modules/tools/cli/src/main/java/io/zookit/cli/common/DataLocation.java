@@ -179,7 +179,7 @@ public record DataLocation(String text, Config config, Config server) {
                     .endOfLog(new StoredValues(storage.values(), storage.location()));
             if (shortened.isPresent()) {
                 throw new CorruptStorageException(
-                        shortened.get().text() + ". Nothing was changed; see zkTool.sh verify");
+                        shortened.get().text() + ". Nothing was changed; see zkTool.sh verify " + text);
             }
             return opened;
         } catch (RuntimeException failure) {
