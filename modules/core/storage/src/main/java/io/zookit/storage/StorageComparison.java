@@ -116,6 +116,10 @@ public final class StorageComparison {
     }
 
     private String place(String storage) {
+        if (!StorageOwnership.isStandard(storage)) {
+            // It may need its settings, such as a key.
+            return storage + ":PATH/zoo.cfg";
+        }
         return storage + ":" + config.dataDir()
                 + (config.dataLogDir().equals(config.dataDir()) ? "" : "," + config.dataLogDir());
     }

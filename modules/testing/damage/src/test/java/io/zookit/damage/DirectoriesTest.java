@@ -148,6 +148,15 @@ class DirectoriesTest {
         write(server);
     }
 
+    @Test
+    void aStorageThatIsNotSelectedGetsItsSettingsFromTheFile() throws IOException {
+        Server server = written(Layout.ENCRYPTED).set(KEY, "files");
+        Path file = server.configFile();
+        ToolRun.with(StoragePlugins.on(server.disk), "convert", Layout.ENCRYPTED.storage + ":" + file, file)
+                .expect(0, "the old data is kept in");
+        assertEquals(znodes.count(), readByZooKeeper(server));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"mapdb-1", "version-2/mapdb-1"})
     void restoredFilesStopTheStartupWhateverTheirZxids(String folder) throws IOException {

@@ -20,6 +20,7 @@ import io.zookit.storage.Directories;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.LostLog;
 import io.zookit.storage.MapdbLayout;
+import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageLocks;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver;
@@ -93,16 +94,10 @@ public record DataLocation(String text, Config config, Config server) {
         return new DataLocation(text, builder.build());
     }
 
-    /** Returns the location of a storage with its default settings in the same directories. */
+    /** Returns the location of another storage in the same directories, with the same {@code storage.*} keys. */
     private DataLocation withStorage(String name, String storage) {
         return new DataLocation(
-                name,
-                Config.builder()
-                        .set("plugin.storage", storage)
-                        .dataDir(config.dataDir())
-                        .set("dataLogDir", config.dataLogDir().toAbsolutePath())
-                        .build(),
-                server);
+                name, StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir()), server);
     }
 
     /** Returns the location of the same storage, without its wrappers, in a subdirectory of each data directory. */
