@@ -1,6 +1,7 @@
 package io.zookit.history;
 
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
@@ -26,9 +27,9 @@ public final class History implements HistoryQueries {
     private static final int ATTEMPTS_MAX = 5;
 
     private final StorageArchive archive;
-    private final @Nullable IndexDirectory indexes;
     private final long committedZxid;
     private final QueryLimits limits;
+    private @Nullable IndexDirectory indexes;
     private @Nullable Timeline timeline;
 
     /**
@@ -205,9 +206,16 @@ public final class History implements HistoryQueries {
                     timeline = new Timeline(snapshots, new TreeSet<>(stored), log, limits);
                 }
                 return query.apply(timeline);
+            } catch (CorruptStorageException corrupt) {
+                if (indexes == null) {
+                    throw corrupt;
+                }
+                // An index may predate the damage. A scan reports it as a gap, with a warning.
+                indexes = null;
+                timeline = null;
             } catch (ArchivedLog.ChangedException changed) {
                 timeline = null;
-                if (attempt == ATTEMPTS_MAX) {
+                if (attempt >= ATTEMPTS_MAX) {
                     throw new HistoryException(
                             HistoryException.Reason.UNAVAILABLE,
                             "The log keeps changing: " + changed.getMessage() + ". Retry the query.");

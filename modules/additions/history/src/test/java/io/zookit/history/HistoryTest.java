@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -456,8 +457,9 @@ final class HistoryTest {
         assertEquals(1, history.warnings().size());
     }
 
-    @Test
-    void aCorruptSegmentIsAGap() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCorruptSegmentIsAGap(boolean indexed) throws IOException {
         log.create("/a", "1");
         log.storage.log().sync();
         log.set("/a", "FLIPPED");
@@ -468,9 +470,13 @@ final class HistoryTest {
         log.snapshot();
         log.set("/a", "3");
         Path first = files("", "log.").get(0);
+        if (indexed) {
+            assertEquals(23, changes(log.history(), "/a").size());
+        }
+        FileTime modified = Files.getLastModifiedTime(first);
         byte[] bytes = Files.readAllBytes(first);
         bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("FLIPPED")] ^= 1;
-        Files.write(first, bytes);
+        Files.setLastModifiedTime(Files.write(first, bytes), modified);
         History history = log.history();
         assertEquals(List.of("create /a +1", "gap", "setData /a -2+3"), changes(history, "/a"));
         assertEquals(1, history.warnings().size());

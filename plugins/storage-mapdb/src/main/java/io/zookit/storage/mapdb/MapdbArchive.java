@@ -105,13 +105,13 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
 
     private static final class Frames implements SegmentReader {
         private final DiskVolume volume;
-        private final long previousZxid;
+        private final SegmentPart range;
         private final FrameCursor cursor;
         private long length;
 
         Frames(DiskVolume volume, SegmentHeader header, SegmentPart range) {
             this.volume = volume;
-            this.previousZxid = range.previousZxid();
+            this.range = range;
             this.cursor = new FrameCursor(volume, header, range.start());
             this.length = Math.min(volume.length(), range.end());
         }
@@ -120,10 +120,11 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
         public boolean next() {
             while (!cursor.nextRecord()) {
                 FrameCursor.Step step = nextFrame();
-                if (step == FrameCursor.Step.END) {
+                // Only the last part may end with preallocated space.
+                if (step == FrameCursor.Step.END && (range.isLast() || cursor.offset() == length)) {
                     return false;
                 }
-                if (step == FrameCursor.Step.BAD) {
+                if (step != FrameCursor.Step.FRAME) {
                     throw new CorruptStorageException(
                             volume.path() + " is corrupt at offset " + cursor.offset() + ": " + cursor.problem());
                 }
@@ -159,7 +160,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
 
         @Override
         public long previousZxid() {
-            return previousZxid;
+            return range.previousZxid();
         }
 
         @Override

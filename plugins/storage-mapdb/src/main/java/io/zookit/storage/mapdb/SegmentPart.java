@@ -59,6 +59,10 @@ record SegmentPart(long fileZxid, long salt, long previousZxid, long start, long
         return parts;
     }
 
+    boolean isLast() {
+        return end == Long.MAX_VALUE;
+    }
+
     private Segment toSegment(long firstZxid, long endOffset, String version) {
         return new Segment(
                 firstZxid,

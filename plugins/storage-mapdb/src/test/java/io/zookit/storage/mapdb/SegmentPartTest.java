@@ -20,6 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Divides a segment into the parts that history queries index. */
 final class SegmentPartTest {
@@ -116,12 +118,13 @@ final class SegmentPartTest {
         }
     }
 
-    @Test
-    void corruptionAffectsOnlyItsPart() {
+    @ParameterizedTest
+    @ValueSource(bytes = {0, 1})
+    void corruptionAffectsOnlyItsPart(byte filler) {
         try (Storage storage = open()) {
             append(storage, 30, new byte[RECORD_BYTES]);
             byte[] content = disk.content(FILE);
-            content[RECORD_BYTES] ^= 1;
+            Arrays.fill(content, SegmentHeader.BYTES, RECORD_BYTES, filler);
             disk.content(FILE, content);
             List<Segment> parts = parts(storage);
             assertThrows(CorruptStorageException.class, () -> assertContiguous(storage, parts));
