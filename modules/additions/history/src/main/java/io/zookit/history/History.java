@@ -5,6 +5,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.HistoryException;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.StorageArchive;
+import io.zookit.spi.storage.UnreadableStorageException;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -206,9 +207,9 @@ public final class History implements HistoryQueries {
                     timeline = new Timeline(snapshots, new TreeSet<>(stored), log, limits);
                 }
                 return query.apply(timeline);
-            } catch (CorruptStorageException corrupt) {
+            } catch (CorruptStorageException | UnreadableStorageException damaged) {
                 if (indexes == null) {
-                    throw corrupt;
+                    throw damaged;
                 }
                 // An index may predate the damage. A scan reports it as a gap, with a warning.
                 indexes = null;
