@@ -6,7 +6,7 @@
 
     <groupId>io.zookit</groupId>
     <artifactId>zookit</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
     <packaging>pom</packaging>
     <name>Zookit</name>
     <description>A ZooKeeper-compatible coordination server, assembled from plugins.</description>
@@ -67,7 +67,7 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
+        <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
 
         <!-- The profile "java-17" overrides this. -->
         <zookit.failOnWarning>false</zookit.failOnWarning>

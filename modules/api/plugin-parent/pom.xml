@@ -7,7 +7,7 @@
     <!-- No parent, because the rules of Zookit's own build do not apply to plugins. -->
     <groupId>io.zookit</groupId>
     <artifactId>zookit-plugin-parent</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
     <packaging>pom</packaging>
     <name>Zookit modules: plugin-parent</name>
     <description>The parent POM of a plugin. It adds the SPI and the contract tests, and builds target/plugin.</description>
@@ -15,8 +15,8 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-        <project.build.outputTimestamp>2027-01-01T00:00:00Z</project.build.outputTimestamp>
-        <zookit.version>1.2.0</zookit.version>
+        <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
+        <zookit.version>1.3.0</zookit.version>
     </properties>
 
     <profiles>

@@ -21,7 +21,7 @@ final class BuildNumber implements ITypeConverter<Integer> {
     private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c", "7470459");
 
     /** The builds of the releases that have a version of their own. */
-    private static final Map<String, Integer> VERSIONS = Map.of("1.0.0", 5, "1.1.0", 6, "1.2.0", 7);
+    private static final Map<String, Integer> VERSIONS = Map.of("1.0.0", 5, "1.1.0", 6, "1.2.0", 7, "1.3.0", 8);
 
     @Override
     public Integer convert(String argument) throws IOException {

@@ -118,7 +118,17 @@ class UpgradeStepsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 2", "550ac27, 1", "8E8A143, 2", "9e86e2ca, 3", "7470459, 4", "1.0.0, 5", "1.1.0, 6", "1.2.0, 7"})
+    @CsvSource({
+        "2, 2",
+        "550ac27, 1",
+        "8E8A143, 2",
+        "9e86e2ca, 3",
+        "7470459, 4",
+        "1.0.0, 5",
+        "1.1.0, 6",
+        "1.2.0, 7",
+        "1.3.0, 8"
+    })
     void aBuildIsNamedByNumberCommitOrVersion(String argument, int build) throws IOException {
         assertEquals(build, new BuildNumber().convert(argument));
     }
