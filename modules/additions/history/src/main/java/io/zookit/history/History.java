@@ -200,28 +200,45 @@ public final class History implements HistoryQueries {
     private <T> T query(Function<Timeline, T> query) {
         for (int attempt = 1; ; attempt++) {
             try {
-                if (timeline == null) {
-                    SnapshotStore snapshots = archive.snapshots();
-                    NavigableSet<Long> stored = new TreeSet<>(snapshots.zxids()).headSet(committedZxid, true);
-                    ArchivedLog log = new ArchivedLog(archive, indexes, committedZxid, limits.checkpoint());
-                    timeline = new Timeline(snapshots, new TreeSet<>(stored), log, limits);
-                }
-                return query.apply(timeline);
-            } catch (CorruptStorageException | UnreadableStorageException damaged) {
-                if (indexes == null) {
-                    throw damaged;
-                }
-                // An index may predate the damage. A scan reports it as a gap, with a warning.
-                indexes = null;
-                timeline = null;
+                return queryOrScan(query);
             } catch (ArchivedLog.ChangedException changed) {
                 timeline = null;
-                if (attempt >= ATTEMPTS_MAX) {
+                if (attempt == ATTEMPTS_MAX) {
                     throw new HistoryException(
                             HistoryException.Reason.UNAVAILABLE,
                             "The log keeps changing: " + changed.getMessage() + ". Retry the query.");
                 }
             }
         }
+    }
+
+    /** Deletes the indexes and repeats the query if they predate damage to the log. A scan reports that as a gap, with a warning. */
+    private <T> T queryOrScan(Function<Timeline, T> query) {
+        try {
+            return query.apply(timeline());
+        } catch (CorruptStorageException | UnreadableStorageException damaged) {
+            if (indexes == null) {
+                throw damaged;
+            }
+            long indexedEnd = timeline == null ? 0 : timeline.lastZxid();
+            indexes.retain(List.of());
+            indexes = null;
+            timeline = null;
+            // The caller may have checked that the history is current, and would take an earlier end for the present.
+            if (timeline().lastZxid() < indexedEnd) {
+                throw damaged;
+            }
+            return query.apply(timeline());
+        }
+    }
+
+    private Timeline timeline() {
+        if (timeline == null) {
+            SnapshotStore snapshots = archive.snapshots();
+            NavigableSet<Long> stored = new TreeSet<>(snapshots.zxids()).headSet(committedZxid, true);
+            ArchivedLog log = new ArchivedLog(archive, indexes, committedZxid, limits.checkpoint());
+            timeline = new Timeline(snapshots, new TreeSet<>(stored), log, limits);
+        }
+        return timeline;
     }
 }

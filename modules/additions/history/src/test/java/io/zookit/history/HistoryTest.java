@@ -10,6 +10,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.Zxid;
+import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.HistoryException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -473,13 +474,41 @@ final class HistoryTest {
         if (indexed) {
             assertEquals(23, changes(log.history(), "/a").size());
         }
-        FileTime modified = Files.getLastModifiedTime(first);
-        byte[] bytes = Files.readAllBytes(first);
-        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("FLIPPED")] ^= 1;
-        Files.setLastModifiedTime(Files.write(first, bytes), modified);
+        corruptKeepingTime(first, "FLIPPED");
         History history = log.history();
         assertEquals(List.of("create /a +1", "gap", "setData /a -2+3"), changes(history, "/a"));
         assertEquals(1, history.warnings().size());
+    }
+
+    @Test
+    void damageThatAnIndexHasHiddenDoesNotMakeAnEarlierStateCurrent() throws IOException {
+        log.create("/a", "1");
+        log.storage.log().sync();
+        log.set("/a", "FLIPPED");
+        for (int i = 0; i < 20; i++) {
+            log.set("/a", "2");
+            log.storage.log().sync();
+        }
+        log.snapshot();
+        long last = log.set("/a", "3");
+        log.storage.log().sync();
+        for (Path snapshot : files("", "snapshot.")) {
+            Files.delete(snapshot);
+        }
+        assertEquals(last, log.history().end().zxid());
+        corruptKeepingTime(files("", "log.").get(0), "FLIPPED");
+
+        History history = log.history();
+        assertEquals(last, history.end().zxid());
+        assertThrows(CorruptStorageException.class, () -> history.read("/a", true, null));
+        assertTrue(log.history().end().zxid() < last);
+    }
+
+    private static void corruptKeepingTime(Path file, String text) throws IOException {
+        FileTime modified = Files.getLastModifiedTime(file);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
+        Files.setLastModifiedTime(Files.write(file, bytes), modified);
     }
 
     @Test
