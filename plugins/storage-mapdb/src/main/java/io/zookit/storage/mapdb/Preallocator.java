@@ -5,21 +5,29 @@ import io.zookit.spi.ServerClock;
 
 /**
  * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
- * space. A token bucket limits the reserve's growth, so that a heavy load does not write each block twice. Not thread-safe; used only by the log thread.
+ * space. The zeros get only the bandwidth that the frames leave of a rate, so that a heavy load does not write each block twice.
+ * Not thread-safe; used only by the log thread.
  */
 final class Preallocator {
     /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
     static final int RESERVE_BYTES = 4 << 20;
 
     private static final int STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES;
-    // The time in which the credit for a whole reserve accrues.
-    private static final long REFILL_NANOS = 1_000_000_000L;
+    // Frames and zeros share a rate, so a log that grows at up to half of it keeps its reserve.
+    private static final long BYTES_PER_SECOND = 8 << 20;
+    // This rate costs throughput, so it applies only if another program could fill the disk within seconds.
+    private static final long LOW_SPACE_BYTES_PER_SECOND = 26 << 20;
+    private static final long LOW_SPACE_BYTES = 8L << 30;
+    private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final SegmentSpace space;
     private final LogOptions options;
     private final ServerClock clock;
     private long lastFrameNanos;
+    // Negative under a heavy load, so that its short pauses earn no zeros.
     private long creditBytes;
+    private long bytesPerSecond = BYTES_PER_SECOND;
+    private long bytesSinceSpaceCheck;
     // After a lack of space, preallocation pauses until the frames reach this offset.
     private long pausedUntil;
 
@@ -45,9 +53,9 @@ final class Preallocator {
     /** Extends the segment if a step is due. Without credit, that is when small frames reach the last block. */
     void frameWritten(SegmentTail tail, int frameBytes) {
         long now = clock.monotonicNanos();
-        long idleNanos = Math.min(now - lastFrameNanos, REFILL_NANOS);
+        long idleNanos = Math.min(now - lastFrameNanos, SECOND_NANOS);
         lastFrameNanos = now;
-        creditBytes = Math.min(creditBytes + idleNanos * RESERVE_BYTES / REFILL_NANOS, RESERVE_BYTES);
+        updateCredit(idleNanos, frameBytes);
 
         long end = tail.end();
         long length = DiskBlocks.roundUp(tail.length());
@@ -57,7 +65,7 @@ final class Preallocator {
             return;
         }
         // Small steps keep each sync short, but a quiet log has too few syncs for them.
-        long bytes = idleNanos == REFILL_NANOS ? RESERVE_BYTES : Math.min(frameBytes, creditBytes);
+        long bytes = idleNanos == SECOND_NANOS ? RESERVE_BYTES : Math.max(Math.min(frameBytes, creditBytes), 0);
         long wanted = nextStepEnd(Math.min(length + bytes, end + RESERVE_BYTES));
         long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
         long extended = DiskBlocks.roundUp(Math.min(wanted, limit));
@@ -66,10 +74,20 @@ final class Preallocator {
         }
         if (space.hasFree(2L * RESERVE_BYTES)) {
             tail.appendZeros(extended);
-            creditBytes = Math.max(creditBytes - (extended - length), 0);
+            creditBytes -= extended - length;
         } else {
             pausedUntil = end + DiskBlocks.BYTES;
         }
+    }
+
+    private void updateCredit(long idleNanos, int frameBytes) {
+        bytesSinceSpaceCheck += frameBytes;
+        if (bytesSinceSpaceCheck >= STEP_BYTES) {
+            bytesSinceSpaceCheck = 0;
+            bytesPerSecond = space.hasFree(LOW_SPACE_BYTES) ? BYTES_PER_SECOND : LOW_SPACE_BYTES_PER_SECOND;
+        }
+        long earnedBytes = idleNanos * bytesPerSecond / SECOND_NANOS - frameBytes;
+        creditBytes = Math.max(Math.min(creditBytes + earnedBytes, RESERVE_BYTES), -RESERVE_BYTES);
     }
 
     private static long nextStepEnd(long offset) {

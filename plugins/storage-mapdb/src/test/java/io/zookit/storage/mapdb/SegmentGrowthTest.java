@@ -129,7 +129,7 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 252, 252", "500, 252, 2044", "999, 252, 4092", "1000, 4348, 4348"})
+    @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "1000, 4348, 4348"})
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
             syncEach(storage, 1, 100);
@@ -140,6 +140,22 @@ final class SegmentGrowthTest {
 
             syncEach(storage, 20, 100);
             assertEquals(1024 * laterKilobytes, disk.content(Storages.logFile(2)).length);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 4, true", "8, 6, false", "7, 6, true", "7, 13, true", "7, 20, false"})
+    void aFasterLogKeepsItsReserveIfTheFreeSpaceIsLow(long freeGigabytes, int megabytesPerSecond, boolean kept) {
+        try (Storage storage = open()) {
+            int frames = 160;
+            clock.forward(Duration.ofSeconds(1));
+            for (int i = 0; i < frames; i++) {
+                disk.usableBytes((freeGigabytes << 30) + (1 << 20));
+                syncEach(storage, 1, 100_000);
+                clock.forward(Duration.ofNanos(100_000_000 / megabytesPerSecond));
+            }
+            long reserve = disk.content(Storages.logFile(1)).length - 100_000L * frames;
+            assertTrue(kept ? reserve > 3_500_000 : reserve < 1_000_000, reserve + " bytes are preallocated");
         }
     }
 
