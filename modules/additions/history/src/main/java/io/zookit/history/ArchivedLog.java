@@ -41,6 +41,9 @@ final class ArchivedLog {
     private final List<SegmentSummary.Run> runs = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
+    /** The last readable zxid before each corruption in a closed segment. */
+    private final List<Long> corruptAfter = new ArrayList<>();
+
     /** The records that cannot be decoded, by their last zxid. */
     private final NavigableMap<Long, Skipped> skipped = new TreeMap<>();
 
@@ -72,6 +75,8 @@ final class ArchivedLog {
                 afterCorruption = true;
                 if (closed) {
                     warnings.add(corruption);
+                    corruptAfter.add(
+                            runs.isEmpty() ? 0 : runs.get(runs.size() - 1).last());
                 }
             }
             if (!entry.summary().runs().isEmpty()) {
@@ -146,6 +151,11 @@ final class ArchivedLog {
     List<String> warnings() {
         return Stream.concat(warnings.stream(), skipped.values().stream().map(Skipped::warning))
                 .toList();
+    }
+
+    /** Returns whether records start to be corrupt in {@code (after, last]}. */
+    boolean isCorruptBetween(long after, long last) {
+        return corruptAfter.stream().anyMatch(zxid -> after <= zxid && zxid < last);
     }
 
     /** Fails if a record after a zxid cannot be decoded. */

@@ -135,7 +135,8 @@ public final class History implements HistoryQueries {
     public DeletedSubtree lastDeletion(String path, @Nullable Moment before, long pauseMillis) {
         Scope scope = new Scope(path, true, false);
         return query(current -> {
-            DeletionFinder finder = find(current, scope, before, pauseMillis);
+            long end = searchEnd(current, before);
+            DeletionFinder finder = find(current, scope, end, pauseMillis);
             Deletion deletion = finder.result();
             if (deletion == null) {
                 throw new HistoryException(
@@ -150,20 +151,27 @@ public final class History implements HistoryQueries {
                                 + finder.advice());
             }
             current.requireUnbroken(deletion.firstZxid(), deletion.lastZxid());
+            if (current.log().isCorruptBetween(deletion.lastZxid(), end)) {
+                throw new HistoryException(
+                        HistoryException.Reason.NOT_FOUND,
+                        "This server's log is corrupt after the last readable deletion of " + path
+                                + " and may hide a later one, so nothing was restored. Use another member, or restore that deletion"
+                                + " with --deletion " + Zxid.text(deletion.lastZxid()) + ".");
+            }
             return new DeletedZnodes(current, path, deletion, false).collect(true);
         });
     }
 
     @Override
     public List<Deletion> deletions(String path, @Nullable Moment before, long pauseMillis) {
-        return query(current ->
-                find(current, new Scope(path, true, false), before, pauseMillis).deletions());
+        return query(current -> find(current, new Scope(path, true, false), searchEnd(current, before), pauseMillis)
+                .deletions());
     }
 
     @Override
     public RankedDeletions rankedDeletions(String path, @Nullable Moment before, long pauseMillis) {
-        return query(current ->
-                find(current, new Scope(path, true, false), before, pauseMillis).ranked());
+        return query(current -> find(current, new Scope(path, true, false), searchEnd(current, before), pauseMillis)
+                .ranked());
     }
 
     @Override
@@ -190,11 +198,16 @@ public final class History implements HistoryQueries {
         });
     }
 
-    private static DeletionFinder find(Timeline timeline, Scope scope, @Nullable Moment before, long pauseMillis) {
-        long last = before == null ? timeline.lastZxid() : timeline.boundOf(before.previous());
+    private static DeletionFinder find(Timeline timeline, Scope scope, long end, long pauseMillis) {
         DeletionFinder finder = new DeletionFinder(scope, pauseMillis);
-        timeline.log().replay(scope, 0, Math.min(last, timeline.lastZxid()), finder);
+        timeline.log().replay(scope, 0, end, finder);
         return finder;
+    }
+
+    private static long searchEnd(Timeline timeline, @Nullable Moment before) {
+        return before == null
+                ? timeline.lastZxid()
+                : Math.min(timeline.boundOf(before.previous()), timeline.lastZxid());
     }
 
     private <T> T query(Function<Timeline, T> query) {

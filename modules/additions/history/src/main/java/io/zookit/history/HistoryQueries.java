@@ -64,7 +64,7 @@ public interface HistoryQueries {
     /**
      * Finds the last deletion of a subtree. A deletion is a series of deletes by one session. If the path itself was
      * never deleted, finds the deletion among its descendants. Fails with the command that restores all of them if
-     * several deletions may be meant.
+     * several deletions may be meant. Also fails if corruption of the log may hide a later deletion.
      *
      * @param before only deletes before this moment are considered; {@code null} for all
      * @param pauseMillis the longest pause between two deletes of one deletion; after a longer pause, a new deletion

@@ -504,6 +504,38 @@ final class HistoryTest {
         assertTrue(log.history().end().zxid() < last);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletionBeforeCorruptionDoesNotPassForTheLast(boolean indexed) throws IOException {
+        log.create("/a", "outdated");
+        long first = log.delete("/a");
+        log.storage.log().sync();
+        log.create("/a", "FLIPPED");
+        for (int i = 0; i < 20; i++) {
+            log.set("/a", "2");
+            log.storage.log().sync();
+        }
+        log.delete("/a");
+        log.snapshot();
+        log.create("/b", "1");
+        long later = log.delete("/b");
+        if (indexed) {
+            log.history().range();
+        }
+        corruptKeepingTime(files("", "log.").get(0), "FLIPPED");
+
+        History history = log.history();
+        String refusal = assertThrows(HistoryException.class, () -> history.lastDeletion("/a", null, 0))
+                .getMessage();
+        assertTrue(refusal.endsWith("--deletion " + Zxid.text(first) + "."), refusal);
+        assertEquals(first, history.deletion("/a", first, 0).deletion().lastZxid());
+        Moment beforeCorruption = Moment.ofZxid(first + 1);
+        assertEquals(
+                first,
+                history.lastDeletion("/a", beforeCorruption, 0).deletion().lastZxid());
+        assertEquals(later, history.lastDeletion("/b", null, 0).deletion().lastZxid());
+    }
+
     private static void corruptKeepingTime(Path file, String text) throws IOException {
         FileTime modified = Files.getLastModifiedTime(file);
         byte[] bytes = Files.readAllBytes(file);
