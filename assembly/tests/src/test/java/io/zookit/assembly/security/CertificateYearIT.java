@@ -2,6 +2,7 @@ package io.zookit.assembly.security;
 
 import static io.zookit.assembly.fixture.GeneratedEnsemble.OPERATOR;
 import static io.zookit.assembly.fixture.GeneratedEnsemble.documented;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -64,13 +65,22 @@ class CertificateYearIT {
     @ValueSource(strings = {"OPENSSL", "JDK"})
     void aFailureIsToleratedWheneverStatusSaysSo(String provider, @TempDir Path directory) throws Exception {
         assumeTrue(Running.program("faketime").isPresent(), "needs faketime");
+        // Without the semaphore of this process, commands leak their own, which are named after their pids. One fails
+        // if its pid recurs.
+        String script = "printenv LD_PRELOAD FAKETIME_SHARED; read -r line";
+        try (Running owner =
+                Running.start(directory, Map.of(), List.of("faketime", "-m", "-f", "+0", "sh", "-c", script))) {
+            passYear(provider, directory, owner.awaitLine("libfaketime"), owner.awaitLine("faketime_sem"));
+            owner.type("\n");
+            assertEquals(0, owner.exitCode(), owner::text);
+        }
+    }
+
+    private static void passYear(String provider, Path directory, String library, String semaphore) throws Exception {
         Path clock = Files.writeString(directory.resolve("clock"), "+0d");
-        String library = ToolRun.of(
-                        directory, Map.of(), List.of("faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"))
-                .expect(0)
-                .text();
         Map<String, String> variables = Map.of(
                 "LD_PRELOAD", library,
+                "FAKETIME_SHARED", semaphore,
                 "FAKETIME_TIMESTAMP_FILE", clock.toString(),
                 "FAKETIME_CACHE_DURATION", "1",
                 "FAKETIME_DONT_FAKE_MONOTONIC", "1",
