@@ -154,6 +154,11 @@ final class TrackedLog implements TransactionLog {
     }
 
     @Override
+    public synchronized void preallocate() {
+        log().preallocate();
+    }
+
+    @Override
     public synchronized void roll() {
         log().roll();
     }

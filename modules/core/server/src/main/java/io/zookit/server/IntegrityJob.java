@@ -10,6 +10,7 @@ import io.zookit.server.repair.DirectorySite;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the durable position of the log, renews the {@link NeededFiles}, and runs the {@link Scrubber} slowly enough that clients
- * do not notice it. While a member waits for its repair, reads its files again.
+ * Records the durable position of the log, preallocates an idle log, renews the {@link NeededFiles}, and runs the {@link Scrubber} slowly
+ * enough that clients do not notice it. While a member waits for its repair, reads its files again.
  */
 final class IntegrityJob implements BackgroundJob.Task {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
@@ -56,6 +57,7 @@ final class IntegrityJob implements BackgroundJob.Task {
 
     private volatile boolean stopped;
     private long nextSaveMillis;
+    private long zxidAtLastSave;
     private long nextCheckMillis;
     private long sliceEndMillis;
     private int failures;
@@ -118,7 +120,24 @@ final class IntegrityJob implements BackgroundJob.Task {
     private void saveIfDue() {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
             repair.savePosition(node.isStandalone());
+            preallocateIfIdle();
             nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
+        }
+    }
+
+    private void preallocateIfIdle() {
+        TransactionLog log = repair.storage().log();
+        try {
+            long previousZxid = zxidAtLastSave;
+            zxidAtLastSave = log.lastZxid();
+            if (zxidAtLastSave == previousZxid) {
+                log.preallocate();
+            }
+        } catch (StorageException failure) {
+            LOG.error(
+                    "Cannot preallocate the transaction log: {}. The next write may stop the server."
+                            + " Check the disk, and restart",
+                    failure.getMessage());
         }
     }
 

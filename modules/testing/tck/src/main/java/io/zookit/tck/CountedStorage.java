@@ -160,6 +160,11 @@ record CountedStorage(Storage given, CallCount count) implements Storage {
             }
 
             @Override
+            public void preallocate() {
+                counted(false, log::preallocate);
+            }
+
+            @Override
             public void roll() {
                 counted(false, log::roll);
             }

@@ -6,7 +6,7 @@ import io.zookit.spi.ServerClock;
 /**
  * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
  * space. The zeros get only the bandwidth that the frames leave of a rate, so that a heavy load does not write each block twice.
- * Not thread-safe; used only by the log thread.
+ * Not thread-safe.
  */
 final class Preallocator {
     /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
@@ -53,31 +53,40 @@ final class Preallocator {
     /** Extends the segment if a step is due. Without credit, that is when small frames reach the last block. */
     void frameWritten(SegmentTail tail, int frameBytes) {
         long now = clock.monotonicNanos();
-        long idleNanos = Math.min(now - lastFrameNanos, SECOND_NANOS);
+        updateCredit(Math.min(now - lastFrameNanos, SECOND_NANOS), frameBytes);
         lastFrameNanos = now;
-        updateCredit(idleNanos, frameBytes);
 
         long end = tail.end();
         long length = DiskBlocks.roundUp(tail.length());
         boolean due =
                 creditBytes >= STEP_BYTES || (frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end));
-        if (!due || end < pausedUntil || length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2)) {
-            return;
+        if (due && end >= pausedUntil) {
+            // Small steps keep each sync short, but they must exceed the frame for the reserve to grow.
+            extend(tail, Math.max(Math.min(2L * frameBytes, creditBytes), 0));
         }
-        // Small steps keep each sync short, but a quiet log has too few syncs for them.
-        long bytes = idleNanos == SECOND_NANOS ? RESERVE_BYTES : Math.max(Math.min(frameBytes, creditBytes), 0);
+    }
+
+    /** Appends the rest of the reserve to an idle segment. Returns whether it was extended. */
+    boolean restoreReserve(SegmentTail tail) {
+        return extend(tail, RESERVE_BYTES);
+    }
+
+    private boolean extend(SegmentTail tail, long bytes) {
+        long end = tail.end();
+        long length = DiskBlocks.roundUp(tail.length());
         long wanted = nextStepEnd(Math.min(length + bytes, end + RESERVE_BYTES));
         long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
         long extended = DiskBlocks.roundUp(Math.min(wanted, limit));
-        if (extended <= length) {
-            return;
+        if (length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2) || extended <= length) {
+            return false;
         }
-        if (space.hasFree(2L * RESERVE_BYTES)) {
-            tail.appendZeros(extended);
-            creditBytes -= extended - length;
-        } else {
+        if (!space.hasFree(2L * RESERVE_BYTES)) {
             pausedUntil = end + DiskBlocks.BYTES;
+            return false;
         }
+        tail.appendZeros(extended);
+        creditBytes -= extended - length;
+        return true;
     }
 
     private void updateCredit(long idleNanos, int frameBytes) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Appends frames (record batches) to the newest log segment. Not thread-safe; used only by the log thread.
+ * Appends frames (record batches) to the newest log segment. Not thread-safe.
  *
  * <p>Only whole blocks are written, so a partially filled last block is rewritten with the next frame. The rewrite does
  * not change the bytes that were already synced, so they survive a power failure whether a sector ends up with its old

@@ -33,12 +33,13 @@ import org.slf4j.LoggerFactory;
  *       truncation fails.
  * </ul>
  *
- * <p>Unless noted otherwise, fields are used only by the log thread, which must not be interrupted.
+ * <p>Unless noted otherwise, fields are used only by one writing thread at a time, which must not be interrupted.
  */
 final class SegmentedLog implements TransactionLog, AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(SegmentedLog.class);
     // A batch that grows beyond this size is synced early, which bounds the buffer.
     private static final int FRAME_BYTES_MAX = 16 << 20;
+    private static final long IDLE_NANOS = 1_000_000_000L;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -55,7 +56,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private final LogFiles<LogSegment> segments;
     private final LogFailure failure;
 
-    /** Written by the log thread and read by any thread. */
+    /** Written by the writing thread and read by any thread. */
     private volatile long lastZxid;
 
     private @Nullable SegmentTail tail;
@@ -66,6 +67,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private boolean gapAhead;
     // Set if the log has changed since it was opened, so that close() must seal it with an empty frame.
     private boolean needsSeal;
+    private long forcedNanos;
 
     /**
      * Creates the log from the result of recovery.
@@ -180,10 +182,29 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         }
     }
 
+    @Override
+    public void preallocate() {
+        SegmentTail current = tail;
+        // A server that has logged nothing leaves its files as it found them.
+        if (current == null || !needsSeal || !options.forceSync() || failure.hasOccurred()) {
+            return;
+        }
+        // To the caller, a slow sync looks like an idle log.
+        boolean isIdle = frame.isEmpty() && clock.monotonicNanos() - forcedNanos >= IDLE_NANOS;
+        try {
+            if (isIdle && !current.segment().isDamaged() && preallocator.restoreReserve(current)) {
+                force(current);
+            }
+        } catch (RuntimeException e) {
+            throw failure.record(e);
+        }
+    }
+
     private void force(SegmentTail target) {
         long start = clock.monotonicNanos();
         target.force();
-        long millis = (clock.monotonicNanos() - start) / 1_000_000;
+        forcedNanos = clock.monotonicNanos();
+        long millis = (forcedNanos - start) / 1_000_000;
         if (millis > options.syncWarningMillis()) {
             LOGGER.warn(
                     "Slow fsync of the transaction log took {} ms and delays all writes. Put {} on a dedicated disk."

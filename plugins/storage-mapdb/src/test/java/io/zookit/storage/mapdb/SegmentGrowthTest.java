@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,11 @@ final class SegmentGrowthTest {
             storage.log().append(storage.log().lastZxid() + 1, new byte[bytes]);
             storage.log().sync();
         }
+    }
+
+    private void preallocateAfterAPause(Storage storage) {
+        clock.forward(Duration.ofSeconds(1));
+        storage.log().preallocate();
     }
 
     private static int segments(Storage storage) {
@@ -110,14 +116,14 @@ final class SegmentGrowthTest {
     void onAFullDiskTheLogContinuesInItsReserve() {
         try (Storage storage = open()) {
             syncEach(storage, 1, 100);
-            clock.forward(Duration.ofSeconds(10));
-            syncEach(storage, 1, 100);
+            preallocateAfterAPause(storage);
             int reserved = FIRST_STEP_BYTES + Preallocator.RESERVE_BYTES;
             assertEquals(reserved, disk.content(Storages.logFile(1)).length);
 
             disk.usableBytes(0);
             storage.log().roll();
             syncEach(storage, 100, 40_000);
+            preallocateAfterAPause(storage);
             assertEquals(1, segments(storage));
             assertEquals(reserved, disk.content(Storages.logFile(1)).length);
 
@@ -129,7 +135,7 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "1000, 4348, 4348"})
+    @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "60000, 252, 4092"})
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
             syncEach(storage, 1, 100);
@@ -156,6 +162,52 @@ final class SegmentGrowthTest {
             }
             long reserve = disk.content(Storages.logFile(1)).length - 100_000L * frames;
             assertTrue(kept ? reserve > 3_500_000 : reserve < 1_000_000, reserve + " bytes are preallocated");
+        }
+    }
+
+    @Test
+    void anIdleLogRestoresItsReserveOnce() {
+        try (Storage storage = open()) {
+            syncEach(storage, 6, 1_000_000);
+            clock.forward(Duration.ofMillis(999));
+            storage.log().preallocate();
+            assertTrue(disk.content(Storages.logFile(1)).length < 6_010_000);
+            preallocateAfterAPause(storage);
+            assertTrue(disk.content(Storages.logFile(1)).length > 6_000_000 + Preallocator.RESERVE_BYTES);
+            assertTrue(disk.isForced());
+
+            int calls = disk.calls();
+            preallocateAfterAPause(storage);
+            assertEquals(calls, disk.calls());
+        }
+    }
+
+    @Test
+    void aLogThatWasNotWrittenIsNotPreallocated() {
+        try (Storage storage = open()) {
+            preallocateAfterAPause(storage);
+            syncEach(storage, 1, 5_000);
+        }
+        try (Storage storage = open()) {
+            int calls = disk.calls();
+            preallocateAfterAPause(storage);
+            assertEquals(calls, disk.calls());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2", "9", "17"})
+    void aPowerCutWhileAnIdleLogIsPreallocatedLosesNothing(int call) {
+        try (Storage storage = open()) {
+            syncEach(storage, 3, 5_000);
+            disk.cutPowerAt(call);
+            assertThrows(StorageException.class, () -> preallocateAfterAPause(storage));
+            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
+            disk = disk.afterPowerLoss(new Random(call));
+        }
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 100);
+            assertRecords(4, storage);
         }
     }
 
@@ -190,7 +242,7 @@ final class SegmentGrowthTest {
     private void killAndCut(int length) {
         try (Storage storage = open()) {
             syncEach(storage, 1, 3_000);
-            clock.forward(Duration.ofSeconds(10));
+            preallocateAfterAPause(storage);
             syncEach(storage, 100, 3_000);
             disk = disk.afterKill();
         }

@@ -7,8 +7,8 @@ import java.util.Arrays;
  * Stores transactions in zxid order. A record is opaque to the log, except for its header.
  *
  * <p>Only one thread at a time calls {@link #append}, {@link #sync}, {@link #roll}, {@link #truncateAfter}, {@link #retire} and {@link #leaveFile}: the
- * server's log-writing thread, or the startup thread until the log-writing thread starts. {@link #read},
- * {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} must be thread-safe.
+ * server's log-writing thread, or the startup thread until the log-writing thread starts. A background thread calls
+ * {@link #preallocate} between those calls. {@link #read}, {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} must be thread-safe.
  */
 public interface TransactionLog {
     /** Returns the zxid of the oldest record, or 0 if the log is empty. */
@@ -126,6 +126,14 @@ public interface TransactionLog {
     default void leaveFile(long snapshotZxid) {
         retire(snapshotZxid, snapshotZxid);
     }
+
+    /**
+     * Preallocates disk space for later records, if the storage does that. By default, does nothing. While the log is
+     * idle, a background thread calls this every few seconds, never concurrently with another method that writes.
+     *
+     * @throws StorageException if the space cannot be written
+     */
+    default void preallocate() {}
 
     /** Starts a new file with the next record, if the storage uses files. Called when a snapshot starts. */
     void roll();

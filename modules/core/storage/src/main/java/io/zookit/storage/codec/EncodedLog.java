@@ -83,6 +83,11 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
     }
 
     @Override
+    public void preallocate() {
+        stored.preallocate();
+    }
+
+    @Override
     public void roll() {
         stored.roll();
     }

@@ -89,6 +89,11 @@ record GuardedLog(TransactionLog given, CallGuard guard) implements TransactionL
     }
 
     @Override
+    public void preallocate() {
+        guard.run(given::preallocate);
+    }
+
+    @Override
     public void roll() {
         guard.run(given::roll);
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The failure state of a transaction log. After a failed write, fsync, truncation or retirement, the contents of the
- * disk are unknown, so the log rejects all further writes. Used only by the log thread.
+ * disk are unknown, so the log rejects all further writes. Not thread-safe.
  */
 public final class LogFailure {
     private final Path directory;
