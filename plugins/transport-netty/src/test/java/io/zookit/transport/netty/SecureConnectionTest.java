@@ -452,7 +452,8 @@ class SecureConnectionTest {
             }
             assertEquals(0, arrived.get());
             lists.answer();
-            all.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            // The tests run without the optimizing compiler, so TLS transfers only a few megabytes per second.
+            all.get(10L * PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
             sending.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
