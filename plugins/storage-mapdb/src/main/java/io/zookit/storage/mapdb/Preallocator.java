@@ -2,6 +2,7 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskBlocks;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.storage.StorageException;
 
 /**
  * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
@@ -18,6 +19,7 @@ final class Preallocator {
     // This rate costs throughput, so it applies only if another program could fill the disk within seconds.
     private static final long LOW_SPACE_BYTES_PER_SECOND = 26 << 20;
     private static final long LOW_SPACE_BYTES = 8L << 30;
+    private static final long FREE_BYTES_MIN = 2L * RESERVE_BYTES;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final SegmentSpace space;
@@ -80,11 +82,19 @@ final class Preallocator {
         if (length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2) || extended <= length) {
             return false;
         }
-        if (!space.hasFree(2L * RESERVE_BYTES)) {
+        if (!space.hasFree(FREE_BYTES_MIN)) {
             pausedUntil = end + DiskBlocks.BYTES;
             return false;
         }
-        tail.appendZeros(extended);
+        try {
+            tail.appendZeros(extended);
+        } catch (StorageException failure) {
+            if (space.hasFree(FREE_BYTES_MIN)) {
+                throw failure;
+            }
+            // Another program has filled the disk since the check. The zeros are optional, and no frame was touched.
+            tail.reloadLength();
+        }
         creditBytes -= extended - length;
         return true;
     }

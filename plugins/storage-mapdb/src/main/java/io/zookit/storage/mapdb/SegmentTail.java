@@ -107,6 +107,11 @@ final class SegmentTail {
         extendTo(newLength);
     }
 
+    /** Takes the length from the file, after {@link #appendZeros} has written only some of the zeros. */
+    void reloadLength() {
+        extendTo(volume.length());
+    }
+
     private void extendTo(long newLength) {
         if (newLength > length) {
             length = newLength;

@@ -16,6 +16,9 @@ import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,9 +42,13 @@ final class SegmentGrowthTest {
     private SimulatedDisk disk = new SimulatedDisk();
 
     private Storage open() {
+        return open(disk);
+    }
+
+    private Storage open(DiskCalls calls) {
         LogOptions options = new LogOptions(8 << 20, Long.MAX_VALUE, true, 1_000);
         Storage storage = new MapdbStorage(
-                disk, Storages.DATA, Storages.LOG, options, null, SnapshotFormat.RECORDS, clock, 42, Thread::new);
+                calls, Storages.DATA, Storages.LOG, options, null, SnapshotFormat.RECORDS, clock, 42, Thread::new);
         storage.open();
         return storage;
     }
@@ -208,6 +215,55 @@ final class SegmentGrowthTest {
         try (Storage storage = open()) {
             syncEach(storage, 1, 100);
             assertRecords(4, storage);
+        }
+    }
+
+    /** Returns a view of the disk that has no free space once a planned failure has occurred. Only that call fails. */
+    private DiskCalls fullAfterAFailure() {
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("usableBytes") && disk.hasFailed() && disk.isFailing()) {
+                disk.stopFailing();
+                disk.usableBytes(0);
+            }
+            try {
+                return method.invoke(disk, arguments);
+            } catch (InvocationTargetException failure) {
+                throw failure.getCause();
+            }
+        };
+        return (DiskCalls)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {DiskCalls.class}, handler);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2", "9", "16"})
+    void aDiskThatFillsDuringPreallocationDoesNotFailTheLog(int call) {
+        try (Storage storage = open(fullAfterAFailure())) {
+            syncEach(storage, 3, 5_000);
+            disk.failFrom(call);
+            preallocateAfterAPause(storage);
+            int length = disk.content(Storages.logFile(1)).length;
+            assertTrue(length < Preallocator.RESERVE_BYTES);
+
+            syncEach(storage, 10, 5_000);
+            assertEquals(length, disk.content(Storages.logFile(1)).length);
+            disk.usableBytes(Long.MAX_VALUE);
+            syncEach(storage, 5, 1_000_000);
+            disk = disk.afterPowerLoss(new Random(call));
+        }
+        try (Storage storage = open()) {
+            assertRecords(18, storage);
+        }
+    }
+
+    @Test
+    void aWriteErrorDuringPreallocationFailsTheLogIfSpaceIsFree() {
+        try (Storage storage = open()) {
+            syncEach(storage, 3, 5_000);
+            disk.failFrom(2);
+            assertThrows(StorageException.class, () -> preallocateAfterAPause(storage));
+            disk.stopFailing();
+            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
         }
     }
 
