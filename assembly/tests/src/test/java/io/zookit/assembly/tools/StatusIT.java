@@ -89,6 +89,10 @@ class StatusIT {
 
             ensemble.member(2).kill();
             status(first).expect(2, "UNAVAILABLE");
+            // The diagnosis starts as "electing", so two reports agree only once it is final.
+            Waiting.until(
+                    () -> String.valueOf(admin(adminPort).get("problems")).contains("No quorum"),
+                    () -> "a missing quorum in " + admin(adminPort));
             Map<String, Object> outage = awaitStates(first, "leaderless", "down", "down");
             assertNull(outage.get("fault_tolerance"));
             assertNull(Documents.list(outage, "elections").get(0).get("duration_millis"));
