@@ -3,6 +3,8 @@ package io.zookit.storage.mapdb;
 import io.zookit.disk.DiskBlocks;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.StorageException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
@@ -13,13 +15,13 @@ final class Preallocator {
     /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
     static final int RESERVE_BYTES = 4 << 20;
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(Preallocator.class);
     private static final int STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES;
     // Frames and zeros share a rate, so a log that grows at up to half of it keeps its reserve.
     private static final long BYTES_PER_SECOND = 8 << 20;
     // This rate costs throughput, so it applies only if another program could fill the disk within seconds.
     private static final long LOW_SPACE_BYTES_PER_SECOND = 26 << 20;
     private static final long LOW_SPACE_BYTES = 8L << 30;
-    private static final long FREE_BYTES_MIN = 2L * RESERVE_BYTES;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final SegmentSpace space;
@@ -32,6 +34,7 @@ final class Preallocator {
     private long bytesSinceSpaceCheck;
     // After a lack of space, preallocation pauses until the frames reach this offset.
     private long pausedUntil;
+    private boolean failing;
 
     Preallocator(SegmentSpace space, ServerClock clock) {
         this.space = space;
@@ -68,7 +71,7 @@ final class Preallocator {
         }
     }
 
-    /** Appends the rest of the reserve to an idle segment. Returns whether it was extended. */
+    /** Appends the rest of the reserve to an idle segment. Returns whether the segment needs a sync. */
     boolean restoreReserve(SegmentTail tail) {
         return extend(tail, RESERVE_BYTES);
     }
@@ -82,18 +85,24 @@ final class Preallocator {
         if (length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2) || extended <= length) {
             return false;
         }
-        if (!space.hasFree(FREE_BYTES_MIN)) {
+        if (!space.hasFree(2L * RESERVE_BYTES)) {
             pausedUntil = end + DiskBlocks.BYTES;
             return false;
         }
         try {
             tail.appendZeros(extended);
+            failing = false;
         } catch (StorageException failure) {
-            if (space.hasFree(FREE_BYTES_MIN)) {
-                throw failure;
+            // The free space does not show every quota, and can change at any time. A faulty disk also fails the next
+            // sync.
+            if (!failing) {
+                LOGGER.warn(
+                        "Cannot preallocate the transaction log: {}. The server stops if a transaction does not fit."
+                                + " Check the free space and the quota",
+                        failure.getMessage());
             }
-            // Another program has filled the disk since the check. The zeros are optional, and no frame was touched.
-            tail.reloadLength();
+            failing = true;
+            tail.recoverFromFailedZeros();
         }
         creditBytes -= extended - length;
         return true;

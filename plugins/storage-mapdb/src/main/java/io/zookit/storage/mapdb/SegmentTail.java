@@ -5,6 +5,7 @@ import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends frames (record batches) to the newest log segment. Not thread-safe.
@@ -20,6 +21,8 @@ final class SegmentTail {
     private final ByteBuffer lastFrameHeader =
             ByteBuffer.allocate(FrameLayout.HEADER_BYTES).limit(0);
     private long lastFrameOffset;
+    // The blocks of the last frame, until it is synced. They share the buffer of the FrameBuilder.
+    private @Nullable ByteBuffer unsyncedBlocks;
     private long length;
     private long syncedLength;
     // The last length that did not end a step of preallocation. A copy of the running server may have it.
@@ -89,6 +92,7 @@ final class SegmentTail {
         volume.putData(blocksOffset, blocks.duplicate());
         lastFrameHeader.clear().put(0, blocks, lastBlock.limit(), FrameLayout.HEADER_BYTES);
         lastFrameOffset = end;
+        unsyncedBlocks = blocks;
         end += frameLength;
         extendTo(DiskBlocks.roundUp(end));
         int within = DiskBlocks.within(end);
@@ -107,9 +111,15 @@ final class SegmentTail {
         extendTo(newLength);
     }
 
-    /** Takes the length from the file, after {@link #appendZeros} has written only some of the zeros. */
-    void reloadLength() {
+    /**
+     * Continues after {@link #appendZeros} has failed. The last frame is written again unless it is synced, because NFS can report the loss of
+     * a cached write to a later write, and then not to fsync. All earlier frames must be synced.
+     */
+    void recoverFromFailedZeros() {
         extendTo(volume.length());
+        if (unsyncedBlocks != null) {
+            volume.putData(lastFrameOffset - DiskBlocks.within(lastFrameOffset), unsyncedBlocks.duplicate());
+        }
     }
 
     private void extendTo(long newLength) {
@@ -121,6 +131,7 @@ final class SegmentTail {
 
     void force() {
         volume.sync();
+        unsyncedBlocks = null;
         syncedLength = length;
         syncedOffset = end;
     }

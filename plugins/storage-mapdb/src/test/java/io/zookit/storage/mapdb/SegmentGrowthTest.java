@@ -16,9 +16,6 @@ import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,46 +215,49 @@ final class SegmentGrowthTest {
         }
     }
 
-    /** Returns a view of the disk that has no free space once a planned failure has occurred. Only that call fails. */
-    private DiskCalls fullAfterAFailure() {
-        InvocationHandler handler = (proxy, method, arguments) -> {
-            if (method.getName().equals("usableBytes") && disk.hasFailed() && disk.isFailing()) {
-                disk.stopFailing();
-                disk.usableBytes(0);
-            }
-            try {
-                return method.invoke(disk, arguments);
-            } catch (InvocationTargetException failure) {
-                throw failure.getCause();
-            }
-        };
-        return (DiskCalls)
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {DiskCalls.class}, handler);
+    @ParameterizedTest
+    @CsvSource({"258048, false", "300000, false", "2000000, false", "4000000, false", "2000000, true"})
+    void anIdleLogAtItsQuotaStaysWritable(long quota, boolean losesCache) {
+        QuotaDisk limited = new QuotaDisk(disk, losesCache);
+        try (Storage storage = open(limited.calls())) {
+            syncEach(storage, 1, 100);
+            limited.fileBytesMax(quota);
+            preallocateAfterAPause(storage);
+            assertEquals(1, limited.refusals());
+            syncEach(storage, 10, 5_000);
+
+            limited.fileBytesMax(Long.MAX_VALUE);
+            preallocateAfterAPause(storage);
+            assertTrue(disk.content(Storages.logFile(1)).length > Preallocator.RESERVE_BYTES);
+            disk = disk.afterPowerLoss(0, new Random(quota));
+        }
+        try (Storage storage = open()) {
+            assertRecords(11, storage);
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"1", "2", "9", "16"})
-    void aDiskThatFillsDuringPreallocationDoesNotFailTheLog(int call) {
-        try (Storage storage = open(fullAfterAFailure())) {
-            syncEach(storage, 3, 5_000);
-            disk.failFrom(call);
-            preallocateAfterAPause(storage);
-            int length = disk.content(Storages.logFile(1)).length;
-            assertTrue(length < Preallocator.RESERVE_BYTES);
-
-            syncEach(storage, 10, 5_000);
-            assertEquals(length, disk.content(Storages.logFile(1)).length);
-            disk.usableBytes(Long.MAX_VALUE);
-            syncEach(storage, 5, 1_000_000);
-            disk = disk.afterPowerLoss(new Random(call));
+    @CsvSource({"false", "true"})
+    void aBusyLogKeepsEveryRecordThatFitsIntoItsQuota(boolean losesCache) {
+        QuotaDisk limited = new QuotaDisk(disk, losesCache);
+        limited.fileBytesMax(1_050_000);
+        try (Storage storage = open(limited.calls())) {
+            for (int i = 0; i < 10; i++) {
+                clock.forward(Duration.ofSeconds(1));
+                syncEach(storage, 1, 100_000);
+            }
+            assertTrue(limited.refusals() > 0);
+            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100_000));
+            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
+            disk = disk.afterKill();
         }
         try (Storage storage = open()) {
-            assertRecords(18, storage);
+            assertRecords(10, storage);
         }
     }
 
     @Test
-    void aWriteErrorDuringPreallocationFailsTheLogIfSpaceIsFree() {
+    void aFaultyDiskFailsTheLogDuringPreallocation() {
         try (Storage storage = open()) {
             syncEach(storage, 3, 5_000);
             disk.failFrom(2);
