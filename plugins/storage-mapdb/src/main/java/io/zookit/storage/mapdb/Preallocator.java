@@ -71,7 +71,7 @@ final class Preallocator {
         }
     }
 
-    /** Appends the rest of the reserve to an idle segment. Returns whether the segment needs a sync. */
+    /** Appends the rest of the reserve to an idle segment. Returns whether it was extended. */
     boolean restoreReserve(SegmentTail tail) {
         return extend(tail, RESERVE_BYTES);
     }
@@ -93,19 +93,19 @@ final class Preallocator {
             tail.appendZeros(extended);
             failing = false;
         } catch (StorageException failure) {
-            // The free space does not show every quota, and can change at any time. A faulty disk also fails the next
-            // sync.
+            // The free space does not show every quota, and can change at any time.
+            // Each frame is checked by its own write and fsync.
             if (!failing) {
                 LOGGER.warn(
                         "Cannot preallocate the transaction log: {}. The server stops if a transaction does not fit."
-                                + " Check the free space and the quota",
+                                + " Check the free space, the quota and the disk",
                         failure.getMessage());
             }
             failing = true;
             tail.recoverFromFailedZeros();
         }
         creditBytes -= extended - length;
-        return true;
+        return tail.length() > length;
     }
 
     private void updateCredit(long idleNanos, int frameBytes) {

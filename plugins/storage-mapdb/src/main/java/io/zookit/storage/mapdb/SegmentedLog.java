@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A segment is created only after the previous segment is synced. It gets its final name after its header is
  *       synced, and the directory is synced before its first frame is written.
  *   <li>A failed write or fsync is fatal. The contents of the disk are then unknown, so every later append, sync or
- *       truncation fails. The only exception is a write of preallocated zeros.
+ *       truncation fails. Only a failed write of preallocated zeros is not fatal.
  * </ul>
  *
  * <p>Unless noted otherwise, fields are used only by one writing thread at a time, which must not be interrupted.

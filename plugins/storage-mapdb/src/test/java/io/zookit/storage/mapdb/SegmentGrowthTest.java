@@ -257,6 +257,29 @@ final class SegmentGrowthTest {
     }
 
     @Test
+    void aLiveCopyThatEndsWhereTheQuotaEndedIsNotDamaged() {
+        int quota = 73 * DiskBlocks.BYTES;
+        QuotaDisk limited = new QuotaDisk(disk, false);
+        try (Storage storage = open(limited.calls())) {
+            syncEach(storage, 1, 100);
+            limited.fileBytesMax(quota);
+            preallocateAfterAPause(storage);
+            int forces = disk.forces();
+            preallocateAfterAPause(storage);
+            assertEquals(forces, disk.forces());
+
+            limited.fileBytesMax(Long.MAX_VALUE);
+            preallocateAfterAPause(storage);
+            syncEach(storage, 4, 100_000);
+            disk = disk.afterKill();
+        }
+        disk.content(Storages.logFile(1), Arrays.copyOf(disk.content(Storages.logFile(1)), quota));
+        try (Storage storage = open()) {
+            assertRecords(3, storage);
+        }
+    }
+
+    @Test
     void aFaultyDiskFailsTheLogDuringPreallocation() {
         try (Storage storage = open()) {
             syncEach(storage, 3, 5_000);
