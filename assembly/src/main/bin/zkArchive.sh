@@ -6,7 +6,7 @@
 # server with a standard storage, a temporary data directory and a free loopback port. The new archive replaces the old one once it is
 # complete, and zkServer.sh uses it as long as it matches.
 #
-# Exit codes: 0 success, or another process is building the archive; 1 failure.
+# Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.
 
 # Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
 if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
@@ -23,8 +23,13 @@ set -uo pipefail
 script="$(readlink -f "${BASH_SOURCE[0]}" 2> /dev/null || echo "${BASH_SOURCE[0]}")"
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 set +u
+config_anywhere=yes
 . "$ZOOBINDIR/zkEnv.sh" || exit
 set -u
+if [ $# -gt 0 ]; then
+  echo "Unexpected argument $1. Usage: zkArchive.sh [--config DIR]" >&2
+  exit 2
+fi
 
 archive="$ZOOKEEPER_PREFIX/classes.jsa"
 case "$archive" in

@@ -18,6 +18,7 @@ if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
 previous=""
 for argument in "$@"; do
   case "$argument" in
+    --config=?*) ZOOCFGDIR="${argument#*=}" ;;
     -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "${BASH_SOURCE[0]}" ;;
   esac
   [ "$previous" != --config ] || ZOOCFGDIR="$argument"

@@ -27,7 +27,14 @@ esac
 ZOOKEEPER_PREFIX="${ZOOBINDIR%/*}"
 ZOOKEEPER_PREFIX="${ZOOKEEPER_PREFIX:-/}"
 
-if [ $# -gt 1 ] && [ "$1" = "--config" ]; then
+# A script whose program has the option --config FILE sets config_may_be_file.
+if [ $# -gt 1 ] && [ "$1" = "--config" ] && { [ -d "$2" ] || [ -z "${config_may_be_file:-}" ]; }; then
+  if [ ! -e "$2" ]; then
+    echo "WARNING: --config $2: there is no such directory, so no settings are read from it." >&2
+  elif [ ! -d "$2" ]; then
+    echo "--config $2: expected the directory that contains zoo.cfg" >&2
+    exit 2
+  fi
   ZOOCFGDIR="$2"
   shift 2
 fi

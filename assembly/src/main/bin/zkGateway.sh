@@ -15,7 +15,7 @@ done
 ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
 
 # shellcheck source=/dev/null
-. "$ZOOBINDIR/zkEnv.sh" || exit
+config_may_be_file=yes . "$ZOOBINDIR/zkEnv.sh" || exit
 use_utf8
 
 # A restarted member may have a new address, so names are cached only briefly.

@@ -34,6 +34,8 @@ esac
 fits_heap=yes config_anywhere=yes
 . "$ZOOBINDIR/zkEnv.sh" || exit
 verb="${1:-}"
+# Wrappers of ZooKeeper's script may pass further arguments, which it accepts.
+[ $# -le 2 ] || echo "WARNING: these arguments have no effect: ${*:3}" >&2
 
 if [ -n "${2:-}" ]; then
   case "$2" in

@@ -493,6 +493,7 @@ if [[ "$directory" == \~* && ! -d "$directory/ca" ]]; then
   directory="$HOME${directory#\~}"
 fi
 ca="$directory/ca"
+[[ -z "$in_place" || "${words[0]}" == ensemble || -e "$ca/in-place" ]] || fail 2 "--in-place applies only to the command ensemble."
 work="$(mktemp -d)"
 trap 'rm -rf "$work" ${output:+"$output"}' EXIT
 case "${words[0]}:${#words[@]}" in

@@ -91,7 +91,7 @@ configure() {
     echo "The shadow was not started, because the member's settings could not be read completely." >&2
     exit 1
   fi
-  JVMFLAGS="$properties" "$bin/zkTool.sh" --config "$directory" shadow init --distribution "${bin%/*}" --dir "$directory" "${arguments[@]}" || exit
+  ZOOCFGDIR="$directory" JVMFLAGS="$properties" "$bin/zkTool.sh" shadow init --distribution "${bin%/*}" --dir "$directory" "${arguments[@]}" || exit
   # Later commands need the same heap, Kerberos configuration and revocation checks.
   # shellcheck disable=SC2016
   printf 'ZK_SERVER_HEAP="${ZK_SERVER_HEAP:-%s}"\nJVMFLAGS=%q" ${JVMFLAGS:-}"\n' \
