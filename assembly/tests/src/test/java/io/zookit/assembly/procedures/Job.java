@@ -32,6 +32,12 @@ record Job(Kind kind, String prepare, String change) {
     private static final String DATA_FILES = "\\( -name 'log.*' -o -name 'snapshot.*' \\)";
     private static final String OLDEST_FIRST = "-printf '%T@ %p\\n' | sort -n | cut -d' ' -f2-";
 
+    /** Leaves what a slow copy of a running server has: logs and snapshots that are older than the other files. */
+    static final Job RESTORE_OF_A_SLOW_COPY = new Job(
+            Kind.INEXACT_RESTORE,
+            ARCHIVE,
+            "find $DIR/version-2 -type f " + DATA_FILES + " -delete; " + UNPACK + " --skip-old-files");
+
     static final List<Job> ALL = List.of(
             new Job(Kind.RESTORE, ARCHIVE, "rm -rf $DIR/version-2; " + UNPACK),
             new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -type f -mtime +7 -delete"),
@@ -77,6 +83,11 @@ record Job(Kind kind, String prepare, String change) {
                     Kind.TIGHT_PURGE,
                     "",
                     "find $DIR/version-2 -type f " + OLDEST_FIRST + " | head -n -6 | xargs rm -f"));
+
+    /** Returns whether the backup includes all of {@code version-2}, as opposed to the files that it names. */
+    boolean savesAllFiles() {
+        return kind == Kind.RESTORE || prepare.equals(ARCHIVE);
+    }
 
     @Override
     public String toString() {

@@ -19,14 +19,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs a {@link Job} on Zookit, and reads the trees that it serves after a restart. Unless the result is the intended one, the job also runs
- * on ZooKeeper for comparison. If data is missing, it is put back, so that the procedure can continue.
+ * on ZooKeeper for comparison. After a restore, all servers must serve, if necessary after the remedy that they print. If data is missing, it
+ * is put back, so that the procedure can continue.
  */
 final class JobStep implements Procedure.Action {
     /** How long members may take to serve before they count as refusing. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Pattern REMEDY_FOR_A_COPY =
+            Pattern.compile("restored copy [^.]* with zkTool\\.sh (.*?) CONFIG");
 
     private final Job job;
     private final boolean busy;
@@ -35,7 +42,10 @@ final class JobStep implements Procedure.Action {
     private final Set<Option> options;
 
     /** @param trees one for each server that serves */
-    private record Outcome(boolean commandsSucceeded, List<Tree> trees) {}
+    private record Outcome(boolean commandsSucceeded, List<Tree> trees) {
+        /** The operator has seen the error, and has no backup to restore. */
+        static final Outcome BACKUP_FAILED = new Outcome(false, List.of());
+    }
 
     /** @param busy whether a client writes during a backup or purge. For other jobs, the servers are killed instead of stopped */
     JobStep(Job job, boolean busy, Layout layout, Set<Option> options) {
@@ -50,7 +60,9 @@ final class JobStep implements Procedure.Action {
     public void applyTo(Deployment deployment) throws Exception {
         Outcome outcome = new Run(deployment).run();
         String report = this + " in " + deployment.migration(ids.get(0)) + ": Zookit " + outcome;
-        if (!isAsIntended(outcome) || !outcome.commandsSucceeded()) {
+        if (outcome == Outcome.BACKUP_FAILED) {
+            assertTrue(!job.savesAllFiles() && deployment.migration(ids.get(0)).usesMapdb(), report);
+        } else if (!isAsIntended(outcome) || !outcome.commandsSucceeded()) {
             Path home = deployment.host(ids.get(0)).member().data().getParent();
             Outcome reference = runOnZooKeeper(Files.createTempDirectory(home.getParent(), "reference"));
             report += ", ZooKeeper " + reference;
@@ -95,7 +107,7 @@ final class JobStep implements Procedure.Action {
         return outcome.trees().equals(Collections.nCopies(ids.size(), intended()));
     }
 
-    /** The usual jobs must work. After the others a server may refuse, but it serves no other tree than the intended one or ZooKeeper's. */
+    /** The usual jobs must work. After the others, a server has the intended tree or ZooKeeper's. It may refuse only if files were lost. */
     private boolean isAcceptable(Outcome outcome, Outcome reference) {
         if (job.kind() == Kind.PURGE
                 || (isAsIntended(reference)
@@ -103,6 +115,16 @@ final class JobStep implements Procedure.Action {
                                 || job.kind() == Kind.TIGHT_PURGE
                                 || (job.kind() == Kind.RESTORE && !busy)))) {
             return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
+        }
+        if (intended() == Tree.BACKUP) {
+            // ZooKeeper's members refuse an old currentEpoch beside newer logs, from which a standalone ZooKeeper
+            // serves every write.
+            List<Tree> ofZooKeeper =
+                    job.kind() == Kind.INEXACT_RESTORE && reference.trees().isEmpty()
+                            ? List.of(Tree.CURRENT)
+                            : reference.trees();
+            return isAsIntended(outcome)
+                    || (!outcome.trees().contains(Tree.PARTIAL) && ofZooKeeper.containsAll(outcome.trees()));
         }
         // After a loss, the times of the snapshots decide how much remains.
         return outcome.trees().stream()
@@ -166,10 +188,10 @@ final class JobStep implements Procedure.Action {
             writes.backupStarts();
             boolean saved = busy ? writes.writeDuring(() -> shell(job.prepare())) : whileStopped(job.prepare());
             // Operators ignore the complaint that files have changed during a complete copy.
-            if (!saved && !(busy && job.kind() == Kind.RESTORE)) {
+            if (!saved && !(busy && job.savesAllFiles())) {
                 deployment.stopAll();
                 keepCopies();
-                return new Outcome(false, List.of());
+                return Outcome.BACKUP_FAILED;
             }
             writes.writeBatch();
             return changeWhileStopped();
@@ -213,18 +235,15 @@ final class JobStep implements Procedure.Action {
 
         private Outcome startAndRead(boolean succeeded) throws Exception {
             deployment.start(ids);
-            Waiting.within(
-                    STARTUP_TIMEOUT,
-                    () -> 2 * deployment.running().size() <= ids.size()
-                            || members.stream()
-                                    .noneMatch(member ->
-                                            member.lives() && member.mode().isEmpty()));
-            List<Tree> trees = new ArrayList<>();
-            for (Member member : members) {
-                if (!member.mode().isEmpty()) {
-                    trees.add(writes.treeOf(member));
-                }
+            if (intended() == Tree.BACKUP && !deployment.isReference()) {
+                deployment.awaitUnlessStuck(STARTUP_TIMEOUT, this::hasSettled);
+                acceptRefusedCopies();
+                awaitAll();
+                return new Outcome(succeeded, treesOf(members));
             }
+            Waiting.within(STARTUP_TIMEOUT, this::hasSettled);
+            List<Tree> trees = treesOf(
+                    members.stream().filter(member -> !member.mode().isEmpty()).toList());
             assertTrue(
                     trees.size() == ids.size()
                             || deployment.isReference()
@@ -233,6 +252,42 @@ final class JobStep implements Procedure.Action {
                                             || member.process().text().contains("ERROR")),
                     "a server that does not serve exits or logs an error");
             return new Outcome(succeeded, trees);
+        }
+
+        private List<Tree> treesOf(List<Member> servers) throws Exception {
+            List<Tree> trees = new ArrayList<>();
+            for (Member server : servers) {
+                trees.add(writes.treeOf(server));
+            }
+            return trees;
+        }
+
+        /** Returns whether all running servers serve, or too few run for a quorum. */
+        private boolean hasSettled() {
+            return 2 * deployment.running().size() <= ids.size()
+                    || members.stream()
+                            .noneMatch(member -> member.lives() && member.mode().isEmpty());
+        }
+
+        /** Stops each server that does not serve and prints a command for restored copies, runs that command, and starts the servers. */
+        private void acceptRefusedCopies() throws Exception {
+            Map<Integer, String> commands = new TreeMap<>();
+            for (Member member : members) {
+                Matcher remedy = REMEDY_FOR_A_COPY.matcher(member.process().text());
+                if (member.mode().isEmpty() && remedy.find()) {
+                    commands.put(member.id(), remedy.group(1));
+                }
+            }
+            deployment.stop(commands.keySet());
+            for (int id : commands.keySet()) {
+                Host host = deployment.host(id);
+                List<String> arguments =
+                        new ArrayList<>(List.of(commands.get(id).split(" ")));
+                arguments.addAll(List.of(host.member().configuration().toString(), "--yes"));
+                System.out.print(
+                        host.runTool(arguments.toArray(String[]::new)).expect(0).text());
+            }
+            deployment.start(commands.keySet());
         }
 
         private List<Path> volumes() {

@@ -273,6 +273,10 @@ final class Migration {
         }
     }
 
+    boolean usesMapdb() {
+        return live == Format.MAPDB;
+    }
+
     @Override
     public String toString() {
         return live.storage;
