@@ -410,7 +410,7 @@ class SecureConnectionTest {
     /** What arrives while a certificate is being checked has to wait in the sockets. */
     @Test
     void aClientThatSendsMuchBeforeItIsTrustedIsNotRead() throws Exception {
-        int much = 64 << 20;
+        int much = 8 << 20;
         AtomicLong arrived = new AtomicLong();
         CompletableFuture<Void> all = new CompletableFuture<>();
         Dialogue counting = new Dialogue((connection, bytes) -> {
@@ -432,6 +432,8 @@ class SecureConnectionTest {
             InetSocketAddress address = transport("ssl.crl", "true").startSecure(ANY, -1, counting);
             Socket client = eager.getSocketFactory().createSocket(address.getAddress(), address.getPort());
             clients.add(client);
+            // An automatically sized buffer could take most of the data.
+            client.setSendBufferSize(64 * 1024);
             AtomicLong sent = new AtomicLong();
             CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> {
                 byte[] block = new byte[64 * 1024];
@@ -452,8 +454,7 @@ class SecureConnectionTest {
             }
             assertEquals(0, arrived.get());
             lists.answer();
-            // The tests run without the optimizing compiler, so TLS transfers only a few megabytes per second.
-            all.get(10L * PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            all.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
             sending.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
