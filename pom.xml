@@ -69,6 +69,10 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2027-01-03T00:00:00Z</project.build.outputTimestamp>
 
+        <!-- The output of a test, including the logs of its servers, goes to target/*-reports/CLASS-output.txt. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+        <!-- Whether each class of unit tests is listed when it runs. Failures, and the totals of each module, are always printed. -->
+        <zookit.printEachClass>false</zookit.printEachClass>
         <!-- The profile "java-17" overrides this. -->
         <zookit.failOnWarning>false</zookit.failOnWarning>
         <!-- The profile "coverage" sets this JVM option of the tests. -->
@@ -550,8 +554,9 @@
                              distribution. -->
                         <useModulePath>false</useModulePath>
                         <trimStackTrace>false</trimStackTrace>
-                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                        <argLine>@{zookit.coverageAgent} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR</argLine>
                         <excludedGroups>${zookit.excludedTags}</excludedGroups>
+                        <printSummary>${zookit.printEachClass}</printSummary>
                         <!-- Tests use file names that are not ASCII, and a container often has no locale. -->
                         <environmentVariables>
                             <LC_ALL>C.UTF-8</LC_ALL>
@@ -749,6 +754,7 @@
                 <zookit.excludedTags>full,soak</zookit.excludedTags>
                 <zookit.includedITs>**/*IT</zookit.includedITs>
                 <zookit.distributionTags>premerge</zookit.distributionTags>
+                <zookit.printEachClass>true</zookit.printEachClass>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
                 <zookit.differential.operations>10000</zookit.differential.operations>
@@ -867,6 +873,7 @@
                 <zookit.excludedTags>soak</zookit.excludedTags>
                 <zookit.includedITs>**/*IT</zookit.includedITs>
                 <zookit.distributionTags/>
+                <zookit.printEachClass>true</zookit.printEachClass>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>270</zookit.sim.seeds>
                 <fuzz.executions>2000000</fuzz.executions>
@@ -881,6 +888,7 @@
                 <zookit.excludedTags/>
                 <zookit.includedITs>**/*IT</zookit.includedITs>
                 <zookit.distributionTags/>
+                <zookit.printEachClass>true</zookit.printEachClass>
                 <zookit.jit>${zookit.optimizingJit}</zookit.jit>
                 <zookit.sim.seeds>1500</zookit.sim.seeds>
                 <zookit.sim.fresh>true</zookit.sim.fresh>

@@ -128,7 +128,6 @@
                             <goal>test</goal>
                         </goals>
                         <configuration>
-                            <redirectTestOutputToFile>true</redirectTestOutputToFile>
                             <includes>
                                 <include>**/CoverageFuzzTest.java</include>
                             </includes>
