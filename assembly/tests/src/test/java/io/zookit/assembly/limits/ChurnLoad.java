@@ -29,11 +29,11 @@ import org.apache.zookeeper.data.Id;
  */
 final class ChurnLoad {
     private static final int CLIENTS = 8;
-    private static final int STEPS_MAX = 200;
     private static final int LARGE_BYTES = 200_000;
     private static final String TEMPORARY = "/temporary";
 
     private final ProductionEnsemble ensemble;
+    private final int stepsPerSessionMax;
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
     private final List<Future<?>> clients = new ArrayList<>();
     private final LongAdder requests = new LongAdder();
@@ -42,8 +42,9 @@ final class ChurnLoad {
     private final LongAdder expiredSessions = new LongAdder();
     private volatile boolean running;
 
-    ChurnLoad(ProductionEnsemble ensemble) throws Exception {
+    ChurnLoad(ProductionEnsemble ensemble, int stepsPerSessionMax) throws Exception {
         this.ensemble = ensemble;
+        this.stepsPerSessionMax = stepsPerSessionMax;
         try (Client client = ensemble.connect(ensemble.servers())) {
             client.zk().create(TEMPORARY, new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             for (int i = 0; i < CLIENTS; i++) {
@@ -146,7 +147,7 @@ final class ChurnLoad {
     private void work(ZooKeeper zk, String value, Random random) throws Exception {
         zk.create(newPath(), new byte[0], newAcl(), CreateMode.EPHEMERAL);
         zk.addWatch(newPath(), event -> {}, AddWatchMode.PERSISTENT_RECURSIVE);
-        for (int steps = random.nextInt(STEPS_MAX); steps > 0 && running; steps--) {
+        for (int steps = random.nextInt(stepsPerSessionMax); steps > 0 && running; steps--) {
             requests.add(step(zk, value, random));
         }
         if (random.nextInt(10) == 0) {

@@ -30,9 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
-@EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
 class EnduranceIT {
-    private static final int REQUESTS_PER_PHASE = 8_000;
     /** Each third of the run must see every member lead. */
     private static final int ROUNDS_MIN = 9;
 
@@ -44,8 +42,28 @@ class EnduranceIT {
     private final Map<Integer, List<Map<Resource, Long>>> samples = new TreeMap<>();
     private final StringBuilder table = new StringBuilder("round\tsessions\tinterrupted\texpired\trequests\tserver");
 
+    /**
+     * The shape of a run, which ends when it has reached both minimums.
+     *
+     * @param cyclesPerRound the cycles between two samples; each freezes the leader, and then moves the leadership
+     * @param requestsPerPhase the requests before and after the elections of a cycle
+     */
+    private record Workload(
+            int stepsPerSessionMax, int cyclesPerRound, int requestsPerPhase, int sessionsMin, Duration durationMin) {}
+
     @Test
+    @EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
     void resourcesLevelOff() throws Exception {
+        check(new Workload(200, 1, 8_000, 0, Duration.ofMinutes(Long.getLong("zookit.endurance.minutes"))));
+    }
+
+    /** Has the sessions and elections of an hour, so it finds their leaks, but none that depend on time. */
+    @Test
+    void resourcesLevelOffWithShortSessions() throws Exception {
+        check(new Workload(20, 8, 700, 7_000, Duration.ZERO));
+    }
+
+    private void check(Workload workload) throws Exception {
         ProductionEnsemble ensemble = new ProductionEnsemble(directory);
         try {
             ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
@@ -55,7 +73,7 @@ class EnduranceIT {
             ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
                     + DigestAuthenticationProvider.generateDigest("super:secret"));
             ensemble.start();
-            run(ensemble, Duration.ofMinutes(Long.getLong("zookit.endurance.minutes")));
+            run(ensemble, workload);
             ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
         } finally {
             ensemble.stop();
@@ -63,21 +81,20 @@ class EnduranceIT {
         assertEquals(List.of(), growingResources(), table::toString);
     }
 
-    private void run(ProductionEnsemble ensemble, Duration duration) throws Exception {
+    private void run(ProductionEnsemble ensemble, Workload workload) throws Exception {
         List.of(Resource.values()).forEach(resource -> table.append('\t').append(resource));
         Random seeds = new Random(1);
-        ChurnLoad load = new ChurnLoad(ensemble);
-        long deadline = System.nanoTime() + duration.toNanos();
+        ChurnLoad load = new ChurnLoad(ensemble, workload.stepsPerSessionMax());
+        long deadline = System.nanoTime() + workload.durationMin().toNanos();
         try {
-            for (int round = 0; round < ROUNDS_MIN || System.nanoTime() < deadline; round++) {
+            for (int round = 0;
+                    round < ROUNDS_MIN || load.sessions() < workload.sessionsMin() || System.nanoTime() < deadline;
+                    round++) {
                 load.start(seeds);
-                load.awaitRequests(REQUESTS_PER_PHASE);
-                freezeLeader(ensemble, load);
-                int next = ProductionEnsemble.IDS.get(round % ProductionEnsemble.IDS.size());
-                if (leader(ensemble) != next) {
-                    ensemble.run("zkTool.sh move-leader $SERVERS $ID", next);
+                for (int cycle = 0; cycle < workload.cyclesPerRound(); cycle++) {
+                    int nextLeader = ProductionEnsemble.IDS.get((round + cycle) % ProductionEnsemble.IDS.size());
+                    runCycle(ensemble, load, workload.requestsPerPhase(), nextLeader);
                 }
-                load.awaitRequests(REQUESTS_PER_PHASE);
                 load.pause();
                 sample(
                         ensemble,
@@ -95,17 +112,28 @@ class EnduranceIT {
         }
     }
 
-    /** Stops the leader's process until the others serve under a new one. */
-    private static void freezeLeader(ProductionEnsemble ensemble, ChurnLoad load) throws Exception {
+    private static void runCycle(ProductionEnsemble ensemble, ChurnLoad load, int requestsPerPhase, int nextLeader)
+            throws Exception {
+        load.awaitRequests(requestsPerPhase);
+        freezeLeader(ensemble, load, requestsPerPhase / 5);
+        if (leader(ensemble) != nextLeader) {
+            ensemble.run("zkTool.sh move-leader $SERVERS $ID", nextLeader);
+        }
+        load.awaitRequests(requestsPerPhase);
+    }
+
+    /** Stops the leader's process until the others have served this many requests under a new one. */
+    private static void freezeLeader(ProductionEnsemble ensemble, ChurnLoad load, int requests) throws Exception {
         int leader = leader(ensemble);
         ensemble.run("kill -STOP " + ensemble.pid(leader), leader);
-        load.awaitRequests(REQUESTS_PER_PHASE / 5);
+        load.awaitRequests(requests);
         ensemble.run("kill -CONT " + ensemble.pid(leader), leader);
     }
 
     private static int leader(ProductionEnsemble ensemble) throws Exception {
-        ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
-        String status = ensemble.shell("zkTool.sh status --json $SERVERS").text();
+        // The exit code is 0 only if the ensemble is healthy.
+        String status = ensemble.await("zkTool.sh status --json $SERVERS", 0, "\"leader\"")
+                .text();
         Matcher leader = LEADER.matcher(status);
         assertTrue(leader.find(), status);
         return Integer.parseInt(leader.group(1));
