@@ -100,12 +100,12 @@ final class Availability {
         if (!deployment.readOnlyMode()) {
             faults.remove(SingleFault.MEMBER_ISOLATED);
         }
-        return new RandomStream(options.seed()).named("single fault").of(faults);
+        return options.choice("single fault").of(faults);
     }
 
-    /** Returns whether this run injects a single fault. */
+    /** Returns whether this run injects a single fault, or the outage of {@link TwinScenario}. */
     boolean injectsFault() {
-        return world.options.seed() >= Deployment.FIRST_SEED
+        return (world.options.has(Feature.SINGLE_FAULT) || world.options.has(Feature.TWINS))
                 && world.checkers.members().now().voters().size() >= 3;
     }
 
@@ -153,7 +153,7 @@ final class Availability {
         SimulatedServer victim = chance.of(otherVoters(leader));
         List<Probe> healthy =
                 probes(server -> server != victim && process(server).node().upstream() != victim.id());
-        if (Ensemble.hasSmallHistory(world.options)) {
+        if (world.options.has(Feature.SMALL_HISTORY)) {
             writeLargeValues(victim);
         }
         rule = "L12";
@@ -178,7 +178,7 @@ final class Availability {
     private void writeLargeValues(SimulatedServer delayed) {
         rule = "L20";
         List<Probe> writer = probes(SimulatedServer::leads);
-        if (!Ensemble.usesObserverMasters(world.options)) {
+        if (!world.options.has(Feature.OBSERVER_MASTERS)) {
             process(delayed).pause(1_000L * Ensemble.TICK_MILLIS / 4);
             for (int i = 0; i < LARGE_WRITES; i++) {
                 complete(writer, probe -> probe.writeBytes(Ensemble.SMALL_LINK_BYTES_MAX + 1), DELAYED_MICROS_MAX);

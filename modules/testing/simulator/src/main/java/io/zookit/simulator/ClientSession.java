@@ -35,7 +35,7 @@ final class ClientSession {
         this.world = world;
         this.timeoutMillis = timeoutMillis;
         chance = world.chance.named("session " + client);
-        changesTimeout = world.options.seed() >= Deployment.FIRST_SEED && chance.percent(CHANGES_TIMEOUT_PERCENT);
+        changesTimeout = chance.percent(CHANGES_TIMEOUT_PERCENT);
         allowsReadOnly = world.deployment.readOnlyMode() && chance.percent(ALLOWS_READ_ONLY_PERCENT);
     }
 

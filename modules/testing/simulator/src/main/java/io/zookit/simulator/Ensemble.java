@@ -1,7 +1,6 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.world.RandomStream;
 import io.zookit.wire.ServerLine;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
@@ -64,31 +63,17 @@ final class Ensemble {
         return new Membership(0, members, new TreeMap<>(), new TreeMap<>());
     }
 
-    static boolean usesObserverMasters(SimulationOptions options) {
-        return options.seed() >= Failovers.FIRST_SEED
-                && new RandomStream(options.seed()).named("observer masters").coin();
-    }
-
-    static boolean hasSmallHistory(SimulationOptions options) {
-        FixedFeatures fixed = options.fixed();
-        if (fixed != null) {
-            return fixed.smallHistory();
-        }
-        return options.seed() >= Deployment.FIRST_SEED
-                && new RandomStream(options.seed()).named("small history").percent(30);
-    }
-
     static ZabSettings settings(long id, SimulationOptions options) {
         ZabSettings settings = ZabSettings.of(id, TICK_MILLIS, INIT_LIMIT_TICKS, SYNC_LIMIT_TICKS)
                 .withNotifications(NOTIFICATION_MILLIS_MIN, NOTIFICATION_MILLIS_MAX)
                 .withHistory(
                         options.historyTransactions(),
-                        hasSmallHistory(options) ? SMALL_HISTORY_BYTES_MAX : HISTORY_BYTES_MAX,
+                        options.has(Feature.SMALL_HISTORY) ? SMALL_HISTORY_BYTES_MAX : HISTORY_BYTES_MAX,
                         options.logSyncTransactions())
                 .withHeartbeatTimeout(Failovers.heartbeatTimeoutMillis(options, id))
-                .withObserverMasters(usesObserverMasters(options))
+                .withObserverMasters(options.has(Feature.OBSERVER_MASTERS))
                 .withReconfig(options.faults().contains(Fault.RECONFIG));
-        return hasSmallHistory(options)
+        return options.has(Feature.SMALL_HISTORY)
                 ? settings.withBounds(SMALL_LINK_BYTES_MAX, settings.limits().counterMax())
                 : settings;
     }

@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Afterwards it freezes or isolates the leader without closing any connection, and checks that the ensemble reacts long
  * before {@code syncLimit} expires (invariant L10).
  */
-public final class Failovers {
-    /**
-     * The first seed whose servers use the heartbeat extension. With lower seeds, servers run without that extension,
-     * so recorded seeds keep their traces.
-     */
-    public static final long FIRST_SEED = 100_000_000;
-
+final class Failovers {
     private static final int HEARTBEAT_TIMEOUT_MILLIS = 210;
     private static final int MIXED_PERCENT = 20;
     private static final long TRANSFER_INTERVAL_MICROS_MAX = 1_500_000;
@@ -54,13 +48,12 @@ public final class Failovers {
 
     /** Returns a server's heartbeat timeout. In some runs, server 1 has disabled heartbeats or lacks the extension. */
     static int heartbeatTimeoutMillis(SimulationOptions options, long serverId) {
-        RandomStream mixed = new RandomStream(options.seed()).named("heartbeats");
-        FixedFeatures fixed = options.fixed();
-        boolean enabled = fixed == null ? options.seed() >= FIRST_SEED : fixed.heartbeats();
-        if (!enabled || Deployment.of(options).isApache(serverId)) {
+        RandomStream mixed = options.choice("heartbeats");
+        if (!options.has(Feature.HEARTBEATS) || Deployment.of(options).isApache(serverId)) {
             return ZabSettings.NO_SUPERVISION;
-        } else if (fixed == null && serverId == 1 && mixed.percent(MIXED_PERCENT)) {
-            return mixed.coin() ? 0 : ZabSettings.NO_SUPERVISION;
+        } else if (options.fixed() == null && serverId == 1 && mixed.percent(MIXED_PERCENT)) {
+            // Closing a session relies on leases, which an observer lacks if its master has no extension.
+            return mixed.coin() || options.has(Feature.SESSION_CLOSES) ? 0 : ZabSettings.NO_SUPERVISION;
         }
         return HEARTBEAT_TIMEOUT_MILLIS;
     }
@@ -77,7 +70,7 @@ public final class Failovers {
 
     /** Returns whether an observer may lack session fencing and leases, because its master or the leader lacks the extension. */
     static boolean mayHaveUnfencedObserver(SimulationOptions options) {
-        return Ensemble.usesObserverMasters(options) && !areAllSupervised(options);
+        return options.has(Feature.OBSERVER_MASTERS) && !areAllSupervised(options);
     }
 
     static boolean allSendHeartbeats(World world) {
@@ -86,7 +79,7 @@ public final class Failovers {
 
     /** Starts the transfers, which end with the other faults. */
     void start() {
-        if (world.options.seed() >= FIRST_SEED && chance.coin()) {
+        if (world.options.has(Feature.LEADER_TRANSFERS)) {
             world.again(() -> chance.between(1, TRANSFER_INTERVAL_MICROS_MAX), () -> world.healed, this::transfer);
         }
     }

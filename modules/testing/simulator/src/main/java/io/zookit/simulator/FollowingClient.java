@@ -26,7 +26,6 @@ final class FollowingClient {
     /** The client number that identifies this client to the servers. */
     static final int NUMBER = 105;
 
-    private static final int PERCENT = 20;
     private static final long PAUSE_MICROS = 25_000;
     private static final int SESSION_MILLIS = 3_000;
     private static final int AWAY_MILLIS_MAX = 1_500;
@@ -59,7 +58,7 @@ final class FollowingClient {
     }
 
     void start() {
-        follows = chance.percent(PERCENT);
+        follows = world.options.has(Feature.CHANGE_STREAM);
         if (follows) {
             checker.follows(Access.identity(NUMBER));
             open();

@@ -1,6 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
@@ -16,14 +15,10 @@ import java.util.function.BooleanSupplier;
  * histories with writes, neither may overwrite the other (I41).
  */
 final class ForkScenario {
-    static final long FIRST_SEED = 1_000_000_000;
-
-    static final long SEEDS = 100_000_000;
-
     private static final long WAIT_MICROS_MAX = 30_000_000;
     private static final long SETTLE_MICROS = 500_000;
 
-    /** The situations, which the seeds take in turn. */
+    /** The situations, of which a run draws one. */
     enum Kind {
         /** All servers are new, and each has had sessions as a standalone server. */
         TRIED_STANDALONE,
@@ -51,15 +46,8 @@ final class ForkScenario {
         }
     }
 
-    static boolean isPartOf(SimulationOptions options) {
-        return options.seed() >= FIRST_SEED
-                && options.seed() < FIRST_SEED + SEEDS
-                && options.voters() >= 3
-                && !options.faults().contains(Fault.RECONFIG);
-    }
-
     static Kind kindOf(SimulationOptions options) {
-        return Kind.values()[(int) (options.seed() % Kind.values().length)];
+        return options.choice("fork").of(List.of(Kind.values()));
     }
 
     /** Runs the scenario on an ensemble that is at rest. */

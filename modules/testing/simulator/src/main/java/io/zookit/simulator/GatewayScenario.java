@@ -9,44 +9,40 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects clients through a {@link SimulatedGateway} in a range of seeds, and checks that no gateway takes a session
+ * Connects clients through a {@link SimulatedGateway}, and checks that no gateway takes a session
  * back (invariant I33).
  *
- * <p>It adds planned moves, and breaks connections between any two frames. From seed 450,000,000, every fifth seed puts
- * the members behind one load-balanced address.
+ * <p>It adds planned moves, and breaks connections between any two frames. Some runs put the members
+ * behind one load-balanced address.
  */
 final class GatewayScenario {
-    static final long FIRST_SEED = 400_000_000;
-    static final long SEEDS = 100_000_000;
-
     /** The client number from whose address the members accept forwarded clients. */
     static final int TRUSTED = 108;
     /** The client number of a gateway that the members must refuse. */
     static final int UNTRUSTED = 109;
+
+    private static final int UNTRUSTED_RUNS_PERCENT = 12;
+    private static final int LOAD_BALANCER_PERCENT = 15;
 
     private final Map<Long, Long> latestOpenedMicros = new HashMap<>();
     private final Map<Long, SimulatedServer> destinations = new HashMap<>();
     private final Set<Long> evictedHistories = new HashSet<>();
     private int connections;
 
-    static boolean isPartOf(SimulationOptions options) {
-        return options.seed() >= FIRST_SEED && options.seed() < FIRST_SEED + SEEDS;
-    }
-
     /** Returns whether some connections of a run come from an untrusted gateway. */
     static boolean hasUntrustedGateway(SimulationOptions options) {
-        return options.seed() % 8 == 7;
+        return options.choice("untrusted gateway").percent(UNTRUSTED_RUNS_PERCENT);
     }
 
     /** Returns whether the gateways of a run have one address during the random faults, which leads to any member. */
     static boolean hasLoadBalancer(SimulationOptions options) {
-        return options.seed() >= TwinScenario.FIRST_SEED && options.seed() % 5 == 0;
+        return options.choice("load balancer").percent(LOAD_BALANCER_PERCENT);
     }
 
     /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */
     Connection<ClientFrame> connect(
             World world, int machine, int client, SimulatedServer server, ServerProcess process) {
-        return isPartOf(world.options)
+        return world.options.has(Feature.GATEWAY)
                 ? connectToGateway(world, machine, client, null)
                 : connectDirectly(world, machine, client, server, process);
     }

@@ -114,7 +114,7 @@ final class KeeperClient {
     }
 
     private int cxid(int xid) {
-        return GatewayScenario.isPartOf(world.options) ? RelayConnect.cxid(xid) : xid;
+        return world.options.has(Feature.GATEWAY) ? RelayConnect.cxid(xid) : xid;
     }
 
     /** One connection. */
@@ -213,7 +213,7 @@ final class KeeperClient {
             if (responses != null) {
                 responses.responded(first.request(), cxid(xid), zxid, error, body);
             } else if (error == 0) {
-                responses = new ResponseChecker(checker, sessionId, identity, GatewayScenario.isPartOf(world.options));
+                responses = new ResponseChecker(checker, sessionId, identity, world.options.has(Feature.GATEWAY));
             } else {
                 world.trace(number, "keeper flags withheld", error, 0);
             }

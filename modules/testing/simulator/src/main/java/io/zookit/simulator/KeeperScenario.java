@@ -19,11 +19,7 @@ import java.util.ServiceLoader;
  * {@code keeper} executes their requests in commit order, and predicts each logged change, response and watch event.
  */
 final class KeeperScenario {
-    /** The first seed with this scenario. Lower seeds run without the plugin, so recorded seeds keep their traces. */
-    static final long FIRST_SEED = 200_000_000;
-
     private static final String PLUGINS_STREAM = "keeper plugins";
-    private static final int SEED_INTERVAL = 4;
     private static final int FIRST_CLIENT = 90;
     private static final int CLIENTS = 3;
     private static final int MIXED_RUNS_PERCENT = 30;
@@ -32,7 +28,7 @@ final class KeeperScenario {
     private final List<KeeperClient> clients = new ArrayList<>();
 
     KeeperScenario(World world) {
-        if (isPartOf(world.options)) {
+        if (world.options.has(Feature.KEEPER)) {
             KeeperChecker checker = new KeeperChecker(event -> world.trace(FIRST_CLIENT, event, 0, 0));
             world.checkers.add(checker);
             for (int i = 0; i < CLIENTS; i++) {
@@ -41,17 +37,9 @@ final class KeeperScenario {
         }
     }
 
-    /**
-     * Returns whether a run has this scenario. Most runs do not, so that the other workloads keep most of the
-     * simulation steps.
-     */
-    static boolean isPartOf(SimulationOptions options) {
-        return options.seed() >= FIRST_SEED && options.seed() % SEED_INTERVAL == 0;
-    }
-
     /** Returns whether some servers of a run start without the plugin. */
     static boolean isMixed(SimulationOptions options) {
-        return new RandomStream(options.seed()).named(PLUGINS_STREAM).percent(MIXED_RUNS_PERCENT);
+        return options.choice(PLUGINS_STREAM).percent(MIXED_RUNS_PERCENT);
     }
 
     /** Returns whether a client number belongs to this scenario. */
@@ -61,10 +49,10 @@ final class KeeperScenario {
 
     /** Creates the protocol extensions of a server that is starting. */
     static List<ProtocolExtension> extensions(World world, SimulatedServer server) {
-        FixedFeatures fixed = world.options.fixed();
+        FixedDeployment fixed = world.options.fixed();
         if (fixed != null) {
             return fixed.keeperMembers().contains(server.id()) ? loadPlugin() : List.of();
-        } else if (!isPartOf(world.options)) {
+        } else if (!world.options.has(Feature.KEEPER)) {
             return List.of();
         }
         RandomStream mixed = world.chance.named(PLUGINS_STREAM);

@@ -13,9 +13,6 @@ import java.util.TreeMap;
  * a voter and is followed by a full restart, so it must apply (L24).
  */
 final class LineEditor {
-    static final long FIRST_SEED = 900_000_000;
-    static final long SEEDS = 100_000_000;
-
     private static final long PAUSE_MICROS_MIN = 20_000;
     private static final long PAUSE_MICROS_MAX = 2_500_000;
     private static final long DOWN_MICROS_MAX = 2_000_000;
@@ -29,12 +26,8 @@ final class LineEditor {
         chance = world.chance.named("line editor");
     }
 
-    static boolean isPartOf(long seed) {
-        return seed >= FIRST_SEED && seed < FIRST_SEED + SEEDS;
-    }
-
     void start() {
-        if (isPartOf(world.options.seed())) {
+        if (world.options.has(Feature.EDITED_LINES)) {
             world.again(() -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX), () -> world.healed, this::edit);
         }
     }

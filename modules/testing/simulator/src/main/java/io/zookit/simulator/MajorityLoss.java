@@ -1,6 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.check.ReferenceTree;
 import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.CrashMode;
@@ -21,7 +20,6 @@ import java.util.Map;
  * transaction history, which the servers must discard in favor of the original history.
  */
 final class MajorityLoss {
-    private static final int PERCENT = 25;
     private static final int SESSIONS_PERCENT = 35;
     private static final long FIRST_MICROS_MAX = 200_000;
     private static final long LATER_MICROS_MAX = 5_000_000;
@@ -43,12 +41,10 @@ final class MajorityLoss {
         chance = world.chance.named("majority loss");
     }
 
-    /** Returns whether this run includes the scenario. It does not support reconfigured ensembles. */
+    /** Returns whether this run includes the scenario. It needs data to lose. */
     boolean happens() {
-        return world.options.voters() >= 3
-                && !world.options.faults().contains(Fault.RECONFIG)
-                && world.checkers.reference().persistentZnodes().size() > 1
-                && chance.percent(PERCENT);
+        return world.options.has(Feature.MAJORITY_LOSS)
+                && world.checkers.reference().persistentZnodes().size() > 1;
     }
 
     void begin() {

@@ -24,8 +24,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Runs the production {@link DataRepair} and {@link Scrubber} of one process, and checks the invariants I35 to I38.
- * Outside the {@link RepairScenario}, the process uses its storage directly, because additional writes would change the
- * traces of recorded seeds.
+ * Without {@link Feature#DATA_CHECKS}, the process uses its storage directly.
  */
 final class ObservedRepair {
     private static final long SAVE_MICROS_MAX = 600_000;
@@ -51,7 +50,7 @@ final class ObservedRepair {
         chance = process.chance().named("repair");
         Storage files = site.newStorage();
         repair = new DataRepair(files, site, options(world));
-        if (RepairScenario.isPartOf(world.options)) {
+        if (world.options.has(Feature.DATA_CHECKS)) {
             site.unfinishedSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
             repair.open();
             storage = repair.storage();
@@ -91,7 +90,7 @@ final class ObservedRepair {
 
     /** Starts the work of the integrity thread. */
     void start(LongConsumer requestSnapshot) {
-        if (!RepairScenario.isPartOf(world.options)) {
+        if (!world.options.has(Feature.DATA_CHECKS)) {
             return;
         }
         checkNoFalseAlarm();
@@ -102,7 +101,7 @@ final class ObservedRepair {
                             && process.replica().isServing()
                             && !server.disk().hasFailed()) {
                         if (!world.healed
-                                && RepairScenario.tampering(world.options) == RepairScenario.Tampering.FILE_DAMAGE
+                                && world.options.has(Feature.FILE_DAMAGE)
                                 && RepairScenario.isAtFullStrength(world)) {
                             DamageInjector.corruptSnapshot(
                                     server, chance.named("snapshot " + world.agenda.nowMicros()));

@@ -263,7 +263,7 @@ final class ObservedReplica implements EnsembleReplica {
 
     @Override
     public Map<String, String> initialAttributes() {
-        return world.exchangesAttributes() ? shipped.initialAttributes() : Map.of();
+        return shipped.initialAttributes();
     }
 
     @Override

@@ -282,11 +282,24 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         };
         if (out.raw().size() > 0) {
             byte[] transfer = out.raw().toByteArray();
-            BlockScenario.sendsSnapshot(world, server, peer, transfer);
+            checkBlocks(transfer);
             sendPart(transfer, 1, next);
         } else {
             next.run();
         }
+    }
+
+    /** Traces a block transfer, and checks that no Apache member receives one (invariant I31). */
+    private void checkBlocks(byte[] transfer) {
+        // ZooKeeper's transfer starts with a count, and a block transfer with a negative number.
+        if (transfer[0] >= 0) {
+            return;
+        }
+        if (world.deployment.isApache(peer)) {
+            throw server.breaks("I31", "sends blocks to a peer that has negotiated no extension");
+        }
+        world.trace(
+                server.id(), "sends blocks to " + (world.server(peer).storesBlocks() ? "blocks" : "records"), peer, 0);
     }
 
     private void writeUnsent() {

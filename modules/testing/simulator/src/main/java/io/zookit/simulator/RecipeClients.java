@@ -15,13 +15,6 @@ import java.util.List;
 final class RecipeClients {
     static final int TRACE_ID = 106;
 
-    /**
-     * The first seed that can include recipes. Lower seeds run without them, so that a change to a recipe does not
-     * alter the runs that are recorded for server mutants.
-     */
-    private static final long FIRST_SEED = 10_000;
-
-    private static final int PERCENT = 25;
     private static final int APPLICATIONS = 3;
     private static final int TIMEOUT_MILLIS_MIN = 4 * Ensemble.TICK_MILLIS;
     private static final int TIMEOUT_MILLIS_MAX = 16 * Ensemble.TICK_MILLIS;
@@ -43,13 +36,8 @@ final class RecipeClients {
         checker = new RecipeChecker(world.checkers.history(), RecipeApplication.QUEUE);
     }
 
-    /** Returns whether the recipes take part in a seed. */
-    static boolean takePartIn(long seed) {
-        return seed >= FIRST_SEED && new RandomStream(seed).named("recipes").percent(PERCENT);
-    }
-
     void start() {
-        if (!takePartIn(world.options.seed())) {
+        if (!world.options.has(Feature.RECIPES)) {
             return;
         }
         // A run is short, so each one concentrates on one recipe to create contention.

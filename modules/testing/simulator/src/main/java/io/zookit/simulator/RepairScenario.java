@@ -9,23 +9,19 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Stops servers and tampers with their data, in the range of seeds whose servers run the production {@code DataRepair}.
+ * Stops servers and tampers with their data, which the production {@code DataRepair} must detect and repair.
  *
- * <p>Some repairs lack room or are interrupted by a crash. Among the runs with at least three voters:
+ * <p>Some repairs lack room or are interrupted by a crash. The features of a run select the tampering:
  *
  * <ul>
- *   <li>Half damage the logs, snapshots and values of a stopped server, or the newest snapshot of a running one. They
- *       omit undetectable damage, and only one server at a time loses state. A membership is not damaged while its
+ *   <li>{@link Feature#FILE_DAMAGE} damages the logs, snapshots and values of a stopped server, or the newest snapshot of a running one. It
+ *       omits undetectable damage, and only one server at a time loses state. A membership is not damaged while its
  *       second copy is outdated. No server is emptied while the newest snapshot of any server is damaged.
- *   <li>A third add a znode to the snapshot of a follower or of the next leader. They do not check I13.
- *   <li>The rest tamper with nothing. Only they include {@link MajorityLoss}, or reconfigure to fewer than three
- *       voters.
+ *   <li>{@link Feature#DIVERGENCE} adds a znode to the snapshot of a follower or of the next leader. I13 is not checked.
+ *   <li>{@link Feature#RESTARTS} alone tampers with nothing. Only such runs reconfigure to fewer than three voters.
  * </ul>
  */
 final class RepairScenario {
-    static final long FIRST_SEED = 600_000_000;
-    static final long SEEDS = 100_000_000;
-
     /** The smallest ensemble that keeps a quorum while one member is repaired. */
     static final int VOTERS_MIN = 3;
 
@@ -34,16 +30,10 @@ final class RepairScenario {
     private static final int NO_ROOM_PERCENT = 30;
     private static final int FILES_MAX = 3;
 
-    /** What a run does to the data of its servers. */
-    enum Tampering {
-        NONE,
-        FILE_DAMAGE,
-        DIVERGENCE
-    }
-
     private final World world;
     private final RandomStream chance;
-    private final Tampering tampering;
+    private final boolean damages;
+    private final boolean diverges;
     private final DamageInjector damage;
 
     /** Whether a server is left alone until it has a snapshot, which frequent repairs would delay. */
@@ -52,32 +42,14 @@ final class RepairScenario {
     RepairScenario(World world) {
         this.world = world;
         chance = world.chance.named("repairs");
-        tampering = tampering(world.options);
+        damages = world.options.has(Feature.FILE_DAMAGE);
+        diverges = world.options.has(Feature.DIVERGENCE);
         damage = new DamageInjector(world);
-        awaitsSnapshot = tampering != Tampering.FILE_DAMAGE || chance.coin();
-    }
-
-    static boolean isPartOf(SimulationOptions options) {
-        return options.seed() >= FIRST_SEED && options.seed() < FIRST_SEED + SEEDS;
-    }
-
-    static Tampering tampering(SimulationOptions options) {
-        if (!isPartOf(options) || options.voters() < VOTERS_MIN) {
-            return Tampering.NONE;
-        }
-        return new RandomStream(options.seed())
-                .named("tampering")
-                .of(List.of(
-                        Tampering.NONE,
-                        Tampering.FILE_DAMAGE,
-                        Tampering.FILE_DAMAGE,
-                        Tampering.FILE_DAMAGE,
-                        Tampering.DIVERGENCE,
-                        Tampering.DIVERGENCE));
+        awaitsSnapshot = !damages || chance.coin();
     }
 
     static boolean tampers(SimulationOptions options) {
-        return tampering(options) != Tampering.NONE;
+        return options.has(Feature.FILE_DAMAGE) || options.has(Feature.DIVERGENCE);
     }
 
     /** Returns whether no server has lost data or has wrong data. */
@@ -86,10 +58,10 @@ final class RepairScenario {
     }
 
     void start() {
-        if (tampering == Tampering.DIVERGENCE) {
+        if (diverges) {
             world.checkers.history().ignoreDigests();
         }
-        if (isPartOf(world.options)) {
+        if (damages || diverges || world.options.has(Feature.RESTARTS)) {
             world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::strike);
         }
     }
@@ -104,7 +76,7 @@ final class RepairScenario {
                 || (awaitsSnapshot && victim.storage().snapshotZxid() == 0)) {
             return;
         }
-        if (tampering == Tampering.DIVERGENCE && chance.coin()) {
+        if (diverges && chance.coin()) {
             tamperWithNextLeader();
             return;
         }
@@ -153,12 +125,12 @@ final class RepairScenario {
     }
 
     private void tamperWith(SimulatedServer victim) {
-        if (tampering == Tampering.FILE_DAMAGE) {
+        if (damages) {
             damage.checkDeletions(victim);
             for (int left = 1 + chance.below(FILES_MAX); left > 0 && !victim.hasLostData(); left--) {
                 damage.inject(victim);
             }
-        } else if (tampering == Tampering.DIVERGENCE && DivergenceInjector.inject(victim)) {
+        } else if (diverges && DivergenceInjector.inject(victim)) {
             world.trace(victim.id(), "wrong snapshot", 0, 0);
             victim.wrong(true);
         }

@@ -1,6 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.monitoring.Machine;
 import io.zookit.node.GatewayTrust;
 import io.zookit.node.NodeOptions;
 import io.zookit.persistence.RetentionPolicy;
@@ -35,13 +34,14 @@ final class ReplicaOptions {
 
     /** Moves need more history. Its size varies from 2 to 128 KB, so that some runs exhaust it. */
     private static int changesBytes(SimulationOptions options) {
-        return GatewayScenario.isPartOf(options) ? 2_048 << (int) (options.seed() % 7) : CHANGES_BYTES_MAX;
+        return options.has(Feature.GATEWAY)
+                ? 2_048 << options.choice("history for moves").below(7)
+                : CHANGES_BYTES_MAX;
     }
 
-    /** Most runs take a snapshot after a restart, as a server does by default. */
     private static SnapshotPolicy snapshots(SimulationOptions options) {
         SnapshotPolicy policy = SnapshotPolicy.byTransactions(options.snapshotTransactions());
-        return options.seed() % 11 < 7 ? policy.withSnapshotAfterReplay() : policy;
+        return options.has(Feature.SNAPSHOT_AFTER_REPLAY) ? policy.withSnapshotAfterReplay() : policy;
     }
 
     static NodeOptions of(SimulationOptions options, long serverId) {
@@ -73,8 +73,6 @@ final class ReplicaOptions {
                 true,
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
                 Limits.none(),
-                RepairScenario.isPartOf(options) || SessionCloser.isPartOf(options)
-                        ? new SimulatedMachine(serverId)
-                        : Machine.UNKNOWN);
+                new SimulatedMachine(serverId));
     }
 }

@@ -12,12 +12,8 @@ import java.util.List;
 /**
  * An operator who closes random sessions through any member while faults are injected. Their leases must still hold
  * (invariants I29 and R1).
- *
- * <p>It is not active if a member emulates Apache ZooKeeper or an observer has no leases.
  */
 final class SessionCloser {
-    static final long FIRST_SEED = 700_000_000;
-    private static final long SEEDS = 100_000_000;
     private static final long INTERVAL_MICROS_MAX = 400_000;
 
     private final World world;
@@ -28,17 +24,9 @@ final class SessionCloser {
         this.chance = world.chance.named("session closer");
     }
 
-    static boolean isPartOf(SimulationOptions options) {
-        long seed = options.seed();
-        return seed >= FIRST_SEED
-                && seed < FIRST_SEED + SEEDS
-                && !Deployment.of(options).isMixed()
-                && !Failovers.mayHaveUnfencedObserver(options);
-    }
-
     /** Checks that a global session whose client has learned of its expiry is closed (invariant I39). */
     static void expiryReported(World world, long sessionId) {
-        if (isPartOf(world.options)
+        if (world.options.has(Feature.SESSION_CLOSES)
                 && world.checkers.history().txns().stream()
                         .map(stored -> TxnCodec.read(JuteReader.of(stored.record())))
                         .noneMatch(logged ->
@@ -48,7 +36,7 @@ final class SessionCloser {
     }
 
     void start() {
-        if (isPartOf(world.options)) {
+        if (world.options.has(Feature.SESSION_CLOSES)) {
             world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
         }
     }

@@ -13,7 +13,6 @@ import io.zookit.spi.consensus.Replica;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
-import java.util.Map;
 
 /**
  * Intercepts the calls from a server's request pipeline to its ZAB implementation, and reports them to the event trace
@@ -93,13 +92,6 @@ final class SimulatedConsensus extends EnsembleMember {
             world.trace(server.id(), "reconfiguration refused", refused.error().code(), 0);
         }
         return answer;
-    }
-
-    @Override
-    public void publishAttributes(Map<String, String> attributes) {
-        if (world.exchangesAttributes()) {
-            super.publishAttributes(attributes);
-        }
     }
 
     @Override

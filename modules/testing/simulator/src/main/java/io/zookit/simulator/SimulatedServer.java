@@ -73,7 +73,9 @@ final class SimulatedServer implements ServerView {
         interruptions = world.chance.named("interruptions " + id);
         missingData = new EmptyStartDeclaration(world, this);
         RandomStream storage = world.chance.named("storage " + id);
-        storageId = BlockScenario.storesBlocks(world.options, id) ? Storages.BLOCKS : storage.of(world.storages.ids());
+        storageId = world.options.has(Feature.MIXED_STORAGES)
+                ? storage.of(world.storages.ids())
+                : world.storages.defaultId();
         keepsOlderLog = storage.percent(OLDER_LOG_PERCENT) && !RepairScenario.tampers(world.options);
         storagePace = storage.coin() ? 1 : FAST_PACE;
         world.trace(id, "stores by " + storageId, 0, 0);
@@ -95,6 +97,10 @@ final class SimulatedServer implements ServerView {
 
     void editLines(Membership edited) {
         lines = edited;
+    }
+
+    boolean storesBlocks() {
+        return storageId.equals(Storages.BLOCKS);
     }
 
     SkewedClock clock() {
@@ -408,7 +414,7 @@ final class SimulatedServer implements ServerView {
 
     private StoredDataView recovered(SimulatedDisk after, String who, boolean tampered) {
         try {
-            StoredDataView data = RepairScenario.isPartOf(world.options)
+            StoredDataView data = world.options.has(Feature.DATA_CHECKS)
                     ? readChecked(after, who, tampered)
                     : read(world.soundStorages, after);
             data.durable(data.lastZxid());
@@ -497,7 +503,7 @@ final class SimulatedServer implements ServerView {
 
     @Override
     public boolean servesObservers() {
-        return Ensemble.usesObserverMasters(world.options);
+        return world.options.has(Feature.OBSERVER_MASTERS);
     }
 
     @Override

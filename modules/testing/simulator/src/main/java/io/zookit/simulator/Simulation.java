@@ -238,7 +238,7 @@ public final class Simulation {
         heal();
     }
 
-    /** Checks that every member completes a write (L11) and, with later seeds, the availability under single faults. */
+    /** Checks that every member completes a write (L11) and, in some runs, the availability under single faults. */
     private void checkAvailability() {
         Availability availability = new Availability(world, this::runUntil);
         availability.writeOnEveryMember(this::members, SERVING_MICROS_MAX);
@@ -251,7 +251,7 @@ public final class Simulation {
         }
         // A reconfiguration that was still under way may have left too few voters.
         if (availability.injectsFault()) {
-            if (TwinScenario.isPartOf(options)) {
+            if (options.has(Feature.TWINS)) {
                 new TwinScenario(world, this::runUntil).compare(members(), this::injectFaultsAgain);
             } else {
                 availability.injectFault(members());
@@ -304,7 +304,7 @@ public final class Simulation {
     }
 
     private void forkHistory() {
-        if (ForkScenario.isPartOf(options)) {
+        if (options.has(Feature.FORKS)) {
             prepareForDataLoss();
             new ForkScenario(world, this::runUntil).run();
         }
@@ -331,7 +331,7 @@ public final class Simulation {
 
     /** In some runs, wipes a majority of the voters and checks that the data is recovered nevertheless (L8). */
     private void loseMajority() {
-        if (majorityLost || RepairScenario.tampers(options) || !majorityLoss.happens()) {
+        if (!majorityLoss.happens()) {
             return;
         }
         prepareForDataLoss();

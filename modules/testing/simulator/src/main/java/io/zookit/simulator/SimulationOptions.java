@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param observers the number of observers
  * @param clients the number of clients
  * @param faults the enabled kinds of fault
+ * @param features the optional parts of the run
  * @param faultMillis the average interval between faults
  * @param latency the network latency
  * @param syncMicros the typical duration of an fsync
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param encoded whether messages are encoded and decoded in transit
  * @param hashSalt the salt for the hash tables of the tree and watches, which must not affect the result
  * @param steps the number of steps in the fault phase
- * @param fixed the features of a scripted scenario, or {@code null} if the seed selects them
+ * @param fixed the deployment of a scripted scenario, or {@code null} if the seed selects it
  */
 public record SimulationOptions(
         long seed,
@@ -33,6 +34,7 @@ public record SimulationOptions(
         int observers,
         int clients,
         Set<Fault> faults,
+        Set<Feature> features,
         int faultMillis,
         Network.Latency latency,
         int syncMicros,
@@ -43,7 +45,7 @@ public record SimulationOptions(
         boolean encoded,
         long hashSalt,
         int steps,
-        @Nullable FixedFeatures fixed) {
+        @Nullable FixedDeployment fixed) {
     /** The kinds of fault. */
     public enum Fault {
         /** One server loses power and restarts later. */
@@ -97,38 +99,35 @@ public record SimulationOptions(
                 faults.add(fault);
             }
         }
-        // These faults use a separate random stream, so that they do not change the other options of a seed.
-        RandomStream later = new RandomStream(seed).named("later options");
-        if (later.percent(40)) {
+        if (chance.percent(40)) {
             faults.add(Fault.DISK_STALL);
         }
-        if (later.percent(40)) {
+        if (chance.percent(40)) {
             faults.add(Fault.OLD_LEADER);
         }
-        RandomStream latest = new RandomStream(seed).named("latest options");
-        if (LineEditor.isPartOf(seed)) {
-            faults.add(Fault.RECONFIG);
-        } else if (latest.percent(50)) {
-            faults.add(Fault.WIPE);
-        } else if (latest.percent(70)) {
-            faults.add(Fault.RECONFIG);
-        }
-        if (new RandomStream(seed).named("stranded requests").percent(50)) {
+        if (chance.percent(50)) {
             faults.add(Fault.STRANDED_REQUESTS);
         }
+        if (chance.percent(50)) {
+            faults.add(Fault.WIPE);
+        } else if (chance.percent(70)) {
+            faults.add(Fault.RECONFIG);
+        }
         int size = chance.below(10);
+        int voters = size == 0 ? 1 : size < 8 ? 3 : 5;
         boolean fast = chance.coin();
         return new SimulationOptions(
                 seed,
-                size == 0 ? 1 : size < 8 ? 3 : 5,
+                voters,
                 chance.below(3) == 0 ? 1 : 0,
                 2 + chance.below(4),
                 faults,
+                Feature.draw(seed, voters, faults),
                 (int) chance.between(40, 1200),
                 fast ? new Network.Latency(50, 500, 20_000) : new Network.Latency(500, 8_000, 120_000),
                 chance.coin() ? 500 : 8_000,
                 4 * (int) chance.between(1, 3),
-                snapshotTransactions(new RandomStream(seed).named("frequent snapshots"), (int) chance.between(20, 160)),
+                snapshotTransactions(chance),
                 (int) chance.between(2, 60),
                 chance.percent(50) ? 0 : 80,
                 chance.percent(10),
@@ -138,8 +137,8 @@ public record SimulationOptions(
     }
 
     /** In some runs, snapshots are so frequent that the log is purged while it is being sent to a learner. */
-    private static int snapshotTransactions(RandomStream often, int usual) {
-        return often.percent(8) ? (int) often.between(5, 15) : usual;
+    private static int snapshotTransactions(RandomStream chance) {
+        return (int) (chance.percent(8) ? chance.between(5, 15) : chance.between(20, 160));
     }
 
     /** Returns a copy with a different hash salt. */
@@ -169,6 +168,7 @@ public record SimulationOptions(
                 observers,
                 newClients,
                 newFaults,
+                features,
                 faultMillis,
                 latency,
                 syncMicros,
@@ -180,6 +180,16 @@ public record SimulationOptions(
                 newHashSalt,
                 newSteps,
                 fixed);
+    }
+
+    /** Returns whether the run has a feature. */
+    public boolean has(Feature feature) {
+        return features.contains(feature);
+    }
+
+    /** Returns the random stream for one choice of the run. The same name always yields the same stream. */
+    RandomStream choice(String name) {
+        return new RandomStream(seed).named(name);
     }
 
     /** Returns the total number of servers. */

@@ -10,8 +10,6 @@ import java.util.Collections;
  * never reads them.
  */
 final class StalledReaders {
-    private static final String STREAM = "silent readers";
-    private static final int PERCENT = 6;
     private static final int CLIENTS = 12;
     private static final int FIRST = 110;
     private static final int READ_REQUESTS = 8;
@@ -36,7 +34,7 @@ final class StalledReaders {
     StalledReaders(World world) {
         this.world = world;
         machine = world.options.servers() + world.options.clients();
-        chance = world.chance.named(STREAM);
+        chance = world.chance.named("silent readers");
     }
 
     /** Returns whether a client reads its responses. */
@@ -44,13 +42,8 @@ final class StalledReaders {
         return client < FIRST;
     }
 
-    /** Returns whether the stalled readers take part in a seed. */
-    static boolean takePartIn(long seed) {
-        return new RandomStream(seed).named(STREAM).percent(PERCENT);
-    }
-
     void start() {
-        if (chance.percent(PERCENT)) {
+        if (world.options.has(Feature.STALLED_READERS)) {
             world.agenda.in(chance.between(SESSION_MICROS, PAUSE_MICROS_MAX), this::connect);
         }
     }

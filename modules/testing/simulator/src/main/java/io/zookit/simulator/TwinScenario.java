@@ -1,6 +1,5 @@
 package io.zookit.simulator;
 
-import io.zookit.member.state.SessionScope;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
@@ -14,13 +13,12 @@ import java.util.stream.Stream;
  * Checks that a gateway is no worse than a direct connection (invariant L23), and keeps no frozen client alive. Each member starts with a gateway
  * client and its direct twin, which have the same load and timeout, and then one outage or a series of random faults happens.
  *
- * <p>In even seeds, one member fails for up to 5/4 of the session timeout, or all for up to half of it. Other even
- * seeds slow all disks, freeze all clients, or compare the throughput. Odd seeds inject their random faults,
- * reconfigurations and leader transfers again. The gateways do not use the production {@code MemberTable}; those of the
- * fault suite do.
+ * <p>In an outage, one member fails for up to 5/4 of the session timeout, or all for up to half of it. Other runs slow
+ * all disks, freeze all clients, or compare the throughput. A third inject their random faults, reconfigurations and
+ * leader transfers again. The gateways do not use the production {@code MemberTable}; those of the fault suite do.
  */
 final class TwinScenario {
-    static final long FIRST_SEED = 450_000_000;
+    private static final int RANDOM_FAULTS_PERCENT = 33;
 
     private static final long TIMEOUT_MICROS = 1_000L * TwinClient.TIMEOUT_MILLIS;
 
@@ -32,7 +30,7 @@ final class TwinScenario {
     private static final long MIXED_FORCE_MICROS = 20_000;
     private static final int MIXED_RESPONSES = 100;
 
-    /** The outages. Even seeds take them in turn, and odd seeds inject random faults. */
+    /** The outages, of which a run without random faults draws one. */
     enum Outage {
         CRASH,
         PAUSE,
@@ -69,11 +67,9 @@ final class TwinScenario {
         this.machine = world.options.servers();
     }
 
-    /** Returns whether a run compares twins instead of injecting the single fault of {@link Availability}. */
-    static boolean isPartOf(SimulationOptions options) {
-        return GatewayScenario.isPartOf(options)
-                && options.seed() >= FIRST_SEED
-                && Deployment.of(options).sessionScope() != SessionScope.LOCAL;
+    /** Returns whether a run injects random faults in place of an outage. */
+    static boolean hasRandomFaults(SimulationOptions options) {
+        return options.choice("twin faults").percent(RANDOM_FAULTS_PERCENT);
     }
 
     /**
@@ -84,7 +80,7 @@ final class TwinScenario {
     void compare(List<SimulatedServer> members, LongConsumer randomFaults) {
         addPairs(members);
         settle();
-        boolean random = world.options.seed() % 2 == 1;
+        boolean random = hasRandomFaults(world.options);
         if (random) {
             long micros = chance.between(1, TIMEOUT_MICROS * 5 / 4);
             situation = "after random faults for " + micros / 1_000 + " ms";
@@ -112,9 +108,9 @@ final class TwinScenario {
         clients().forEach(TwinClient::stop);
     }
 
-    /** Returns the outage of an even seed. */
+    /** Returns the outage of a run without random faults. */
     static Outage outageOf(SimulationOptions options) {
-        return Outage.values()[(int) (options.seed() / 2 % Outage.values().length)];
+        return options.choice("outage").of(List.of(Outage.values()));
     }
 
     private void addPairs(List<SimulatedServer> members) {

@@ -59,11 +59,6 @@ final class World {
                 agenda, chance.named("network"), options.latency(), options.servers() + options.clients() + 1);
     }
 
-    /** Returns whether members publish attributes. Their messages would change the traces of the other recorded seeds. */
-    boolean exchangesAttributes() {
-        return options.fixed() != null || KeeperScenario.isPartOf(options) || RepairScenario.isPartOf(options);
-    }
-
     /** The server with an id. */
     SimulatedServer server(long id) {
         return servers.get((int) id - 1);

@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
  * the reports of its followers still fit it after the wipe. Randomly timed wipes almost never come this early.
  */
 final class YoungLeaderWipe {
-    /** Lower seeds are unchanged, because some of them are recorded. */
-    static final long FIRST_SEED = 800_000_000;
-
     private static final long STEP_MICROS_MAX = 3_000;
     private static final long DOWN_MICROS_MAX = 5_000;
     private static final int WIPE_PERCENT = 5;
@@ -32,7 +29,7 @@ final class YoungLeaderWipe {
         this.world = world;
         this.chance = world.chance.named("young leader");
         this.mayBeWiped = mayBeWiped;
-        this.done = world.options.seed() < FIRST_SEED;
+        this.done = !world.options.has(Feature.YOUNG_LEADER_WIPE);
     }
 
     void start() {

@@ -3,20 +3,31 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A seed is a story: told again, it is the same to the last detail. */
+/** Verifies that a seed determines its run completely. */
 @Tag("slow")
 class DeterminismTest {
     private static final int STEPS = 6_000;
 
+    /** The recipes run on real threads, so they get more seeds than the other features. */
+    private static final int RECIPE_SEEDS = 6;
+
     @Test
-    void aSeedRunsTheSameWayTwice() {
-        for (long seed = 1; seed <= 12; seed++) {
-            SimulationOptions options = SimulationOptions.of(seed, STEPS);
-            assertEquals(Simulation.run(options), Simulation.run(options), "seed " + seed);
-        }
+    void aSeedWithAnyFeatureRunsTheSameWayWithAnyHashSalt() {
+        Stream.of(Feature.values())
+                .flatMap(feature -> seedsWith(feature).limit(feature == Feature.RECIPES ? RECIPE_SEEDS : 1))
+                .distinct()
+                .forEach(options -> assertEquals(
+                        Simulation.run(options),
+                        Simulation.run(options.withHashSalt(0x5eed_5a17_0dd5L * options.seed())),
+                        options::toString));
+    }
+
+    private static Stream<SimulationOptions> seedsWith(Feature feature) {
+        return Seeds.from(Seeds.FIRST_FIXED).filter(Seeds.with(feature)).map(options -> options.withSteps(STEPS));
     }
 
     @Test
@@ -34,12 +45,13 @@ class DeterminismTest {
     }
 
     @Test
-    void theOrderOfHashTablesChangesNothing() {
-        for (long seed = 1; seed <= 12; seed++) {
-            SimulationOptions options = SimulationOptions.of(seed, STEPS);
-            SimulationResult salted = Simulation.run(options.withHashSalt(0x5eed_5a17_0dd5L * seed));
-            assertEquals(Simulation.run(options), salted, "seed " + seed);
-        }
+    void theOrderOfHashTablesDoesNotChangeARecursiveRemove() {
+        SimulationOptions options = seedsWith(Feature.KEEPER)
+                .limit(Seeds.SEARCH_MAX)
+                .filter(each -> Simulation.run(each).counts().containsKey("keeper REMOVE_RECURSIVE alone CHANGED_MANY"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no run removed several znodes recursively"));
+        assertEquals(Simulation.run(options), Simulation.run(options.withHashSalt(1)));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.wire.QuorumMessage;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -50,8 +51,8 @@ final class ScriptedCluster {
         private final long seed;
         private int voters = 3;
         private SessionScope sessionScope = SessionScope.GLOBAL;
-        private boolean heartbeats;
-        private boolean smallHistory;
+        private final Set<Feature> features =
+                EnumSet.of(Feature.MIXED_STORAGES, Feature.DATA_CHECKS, Feature.SNAPSHOT_AFTER_REPLAY);
         private Set<Long> apacheMembers = Set.of();
         private Set<Long> keeperMembers = Set.of();
 
@@ -70,12 +71,12 @@ final class ScriptedCluster {
         }
 
         Builder heartbeats() {
-            heartbeats = true;
+            features.add(Feature.HEARTBEATS);
             return this;
         }
 
         Builder smallHistory() {
-            smallHistory = true;
+            features.add(Feature.SMALL_HISTORY);
             return this;
         }
 
@@ -97,6 +98,7 @@ final class ScriptedCluster {
                     0,
                     0,
                     Set.of(Fault.RECONFIG),
+                    features,
                     0,
                     Availability.LATENCY,
                     SYNC_MICROS,
@@ -107,7 +109,7 @@ final class ScriptedCluster {
                     true,
                     0,
                     0,
-                    new FixedFeatures(sessionScope, heartbeats, smallHistory, apacheMembers, keeperMembers)));
+                    new FixedDeployment(sessionScope, apacheMembers, keeperMembers)));
         }
     }
 

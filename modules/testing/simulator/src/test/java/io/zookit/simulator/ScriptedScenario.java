@@ -64,9 +64,6 @@ public enum ScriptedScenario {
             LeadershipScripts::followerPausesDuringLargeWrites, Mutant.LAGGING_MEMBER_DROPPED_AT_ONCE, "L20"),
     LEADER_DISK_STAYS_STALLED(LeadershipScripts::leaderDiskStaysStalled, Mutant.STUCK_LOG_CALLED_ALIVE, "L3");
 
-    /** Higher seeds would turn on the features of random runs. */
-    private static final int SEEDS_MAX = 9_999;
-
     private final Consumer<ScriptedCluster.Builder> script;
     private final Mutant mutant;
     private final String invariant;
@@ -79,7 +76,7 @@ public enum ScriptedScenario {
 
     /** Returns the seeds with which each scenario runs; {@code -Dzookit.scenario.seeds} sets their number. */
     static long[] seeds() {
-        return LongStream.rangeClosed(1, Math.min(Integer.getInteger("zookit.scenario.seeds", 3), SEEDS_MAX))
+        return LongStream.rangeClosed(1, Integer.getInteger("zookit.scenario.seeds", 3))
                 .toArray();
     }
 

@@ -3,17 +3,18 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** Simulates ensembles under all kinds of faults. The test tier determines the number of seeds. */
+/** Simulates ensembles with the features and faults that their seeds draw. The test tier determines the number of seeds. */
 class SimulationTest {
-    private static final int STEPS = 8_000;
-    /** The number of seeds in the full test tier. Fewer seeds do not reach every rare event. */
-    private static final long FULL_SEEDS = 270;
 
     private final Map<String, Long> happened = new TreeMap<>();
+    private final Set<Long> ran = new HashSet<>();
     private long steps;
     private long recoveries;
     private long answered;
@@ -26,6 +27,7 @@ class SimulationTest {
         } catch (SimulationFailure failure) {
             throw new AssertionError("shrunk: " + Shrinker.shrink(failure, 40).getMessage(), failure);
         }
+        ran.add(options.seed());
         steps += result.steps();
         recoveries += result.recoveries();
         answered += result.answered();
@@ -35,64 +37,38 @@ class SimulationTest {
 
     @Test
     void noRuleIsBroken() {
-        long seeds = Long.getLong("zookit.sim.seeds", FULL_SEEDS);
-        long first = Boolean.getBoolean("zookit.sim.fresh") ? System.currentTimeMillis() : 10_000;
-        for (long seed = first; seed < first + seeds; seed++) {
-            run(SimulationOptions.of(seed, STEPS));
-        }
-        System.out.printf(
-                "simulated %,d steps, %,d crash recoveries, %,d answers checked, %d histories undecided, seeds from %d%n",
-                steps, recoveries, answered, undecided, first);
+        long seeds = Long.getLong("zookit.sim.seeds", Seeds.PRE_MERGE);
+        Seeds.from(Seeds.FIRST).limit(seeds).forEach(this::run);
         assertAll(
-                () -> assertTrue(steps >= 8_000 * seeds, "only " + steps + " steps"),
+                () -> assertTrue(steps >= Seeds.STEPS * seeds, "only " + steps + " steps"),
                 () -> assertTrue(recoveries >= 100 * seeds, "only " + recoveries + " recoveries"),
                 () -> assertTrue(
-                        undecided <= Math.max(seeds, FULL_SEEDS) / 50, undecided + " histories could not be decided"));
-        if (seeds >= FULL_SEEDS) {
-            everythingHappened();
+                        undecided <= Math.max(seeds, Seeds.PRE_MERGE) / 50,
+                        undecided + " histories could not be decided"));
+        if (seeds >= Seeds.PRE_MERGE) {
+            RequiredEvent.all().forEach(event -> reach(event, Seeds.FIRST + seeds));
+            assertTrue(
+                    count("twins: gateway disconnected") < count("twins: direct disconnected"),
+                    "no gateway has hidden an outage");
         }
+        System.out.printf(
+                "simulated %,d runs from seed %d: %,d steps, %,d crash recoveries, %,d responses checked, %d histories undecided%n",
+                ran.size(), Seeds.FIRST, steps, recoveries, answered, undecided);
     }
 
-    /** A simulation in which nothing goes wrong shows nothing. */
-    private void everythingHappened() {
-        for (String what : new String[] {
-            "crash",
-            "stops",
-            "disk failed",
-            "role LEADING",
-            "role OBSERVING",
-            "Trunc",
-            "Snap",
-            "reloads",
-            "installs snapshot",
-            "abandons snapshot",
-            "expires",
-            "event",
-            "Sync",
-            "moves",
-            "abandons",
-            "ChannelResponse",
-            "fault STRANDED_REQUESTS",
-            "session moved",
-            "allowed",
-            "denied",
-            "flaps",
-            "fault DISK_STALL",
-            "fault OLD_LEADER",
-            "silent readers",
-            "is up to date",
-            "misses changes",
-            "follows again",
-            "wiped",
-            "members",
-            "CommitAndActivate",
-            "InformAndActivate",
-            "reconfiguration refused",
-            "marks",
-            "stores by files",
-            "stores by mapdb"
-        }) {
-            assertTrue(happened.containsKey(what), () -> "never in all runs: " + what + "; " + happened);
-        }
+    /** Runs further seeds until a rare event has occurred. Which seeds have it changes with the code of the servers. */
+    private void reach(RequiredEvent event, long firstSeed) {
+        BooleanSupplier occurred = () -> count(event.name()) >= event.count();
+        Seeds.from(firstSeed)
+                .filter(event.needs())
+                .filter(options -> !ran.contains(options.seed()))
+                .limit(Seeds.SEARCH_MAX)
+                .takeWhile(options -> !occurred.getAsBoolean())
+                .forEach(this::run);
+        assertTrue(occurred.getAsBoolean(), () -> "too rare: " + event.name() + "; " + happened);
+    }
+
+    private long count(String event) {
+        return happened.getOrDefault(event, 0L);
     }
 }

@@ -4,17 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs consecutive seeds, and reports its progress and the seed with which to continue. A violation is shrunk and
- * printed immediately, and the run continues.
+ * Runs consecutive seeds on all cores, and reports its progress and the seed with which to continue. A violation is
+ * shrunk and printed immediately, and the run continues.
  */
 public final class Soak {
 
-    private static final int STEPS = 8_000;
+    private static final long HEAP_BYTES_PER_THREAD = 200L << 20;
     private static final int FAILURES_MAX = 10;
     private static final String TWINS = "twins: ";
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -22,19 +24,29 @@ public final class Soak {
     private final Map<String, Long> twins = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
     private final long beginNanos = System.nanoTime();
+    private final long firstSeed;
+    private final LongPredicate continues;
+
+    // Guarded by this, like the collections.
+    private long reportNanos = beginNanos + REPORT_NANOS;
+    private long nextSeed;
     private long steps;
     private long stepsWithFaults;
     private long recoveries;
     private long answered;
 
-    private Soak() {}
+    private Soak(long firstSeed, LongPredicate continues) {
+        this.firstSeed = firstSeed;
+        this.continues = continues;
+        nextSeed = firstSeed;
+    }
 
     /**
      * Runs a soak test without a test framework, and exits with 1 after a violation.
      *
      * @param arguments the first seed, and the number of steps after which no further seed starts
      */
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws InterruptedException {
         if (arguments.length != 2) {
             System.err.println("Usage: Soak FIRST_SEED STEPS");
             System.exit(2);
@@ -49,58 +61,85 @@ public final class Soak {
      *
      * @param continues receives the number of steps so far, and decides whether another seed starts
      */
-    static List<String> run(long firstSeed, LongPredicate continues) {
-        Soak soak = new Soak();
-        long reportNanos = soak.beginNanos + REPORT_NANOS;
-        long seed = firstSeed;
-        while (continues.test(soak.steps) && soak.failures.size() < FAILURES_MAX) {
-            soak.runSeed(seed++);
-            if (System.nanoTime() - reportNanos > 0) {
-                reportNanos += REPORT_NANOS;
-                soak.print(firstSeed, seed);
+    static List<String> run(long firstSeed, LongPredicate continues) throws InterruptedException {
+        Soak soak = new Soak(firstSeed, continues);
+        Runtime runtime = Runtime.getRuntime();
+        long count = Math.min(runtime.availableProcessors(), Math.max(1, runtime.maxMemory() / HEAP_BYTES_PER_THREAD));
+        List<Thread> threads = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Thread thread = new Thread(soak::runSeeds, "soak-" + i);
+            threads.add(thread);
+            thread.start();
+        }
+        for (Thread thread : threads) {
+            thread.join();
+        }
+        soak.print();
+        return soak.failures;
+    }
+
+    private void runSeeds() {
+        for (OptionalLong seed = takeSeed(); seed.isPresent(); seed = takeSeed()) {
+            try {
+                runSeed(seed.getAsLong());
+            } catch (RuntimeException | Error crash) {
+                crash.printStackTrace(System.out);
+                failed(seed.getAsLong(), "crashed with " + crash);
             }
         }
-        soak.print(firstSeed, seed);
-        return soak.failures;
+    }
+
+    private synchronized OptionalLong takeSeed() {
+        return continues.test(steps) && failures.size() < FAILURES_MAX
+                ? OptionalLong.of(nextSeed++)
+                : OptionalLong.empty();
     }
 
     private void runSeed(long seed) {
         try {
-            SimulationResult result = Simulation.run(SimulationOptions.of(seed, STEPS));
-            steps += result.steps();
-            stepsWithFaults += STEPS;
-            recoveries += result.recoveries();
-            answered += result.answered();
-            result.counts().forEach((event, count) -> {
-                if (event.startsWith(TWINS)) {
-                    twins.merge(event.substring(TWINS.length()), count, Long::sum);
-                }
-            });
+            passed(Simulation.run(SimulationOptions.of(seed, Seeds.STEPS)));
         } catch (SimulationFailure failure) {
-            String description =
-                    "seed " + seed + ": " + Shrinker.shrink(failure, 40).getMessage();
-            failures.add(description);
-            System.out.println(description);
-        } catch (RuntimeException crash) {
-            throw new IllegalStateException("seed " + seed + " crashed", crash);
+            failed(seed, Shrinker.shrink(failure, 40).getMessage());
         }
     }
 
-    private void print(long first, long next) {
+    private synchronized void passed(SimulationResult result) {
+        steps += result.steps();
+        stepsWithFaults += Seeds.STEPS;
+        recoveries += result.recoveries();
+        answered += result.answered();
+        result.counts().forEach((event, count) -> {
+            if (event.startsWith(TWINS)) {
+                twins.merge(event.substring(TWINS.length()), count, Long::sum);
+            }
+        });
+        if (System.nanoTime() - reportNanos > 0) {
+            reportNanos = System.nanoTime() + REPORT_NANOS;
+            print();
+        }
+    }
+
+    private synchronized void failed(long seed, @Nullable String reason) {
+        String description = "seed " + seed + ": " + reason;
+        failures.add(description);
+        System.out.println(description);
+    }
+
+    private synchronized void print() {
         double seconds = (System.nanoTime() - beginNanos) / 1e9;
         System.out.printf(
                 Locale.ROOT,
                 "soak: seeds %d to %d, %,d steps (%,d with random faults), %,.0f steps/s, %,d crash recoveries,"
                         + " %,d responses checked, %d failures; next seed %d%n",
-                first,
-                next - 1,
+                firstSeed,
+                nextSeed - 1,
                 steps,
                 stepsWithFaults,
                 steps / seconds,
                 recoveries,
                 answered,
                 failures.size(),
-                next);
+                nextSeed);
         if (!twins.isEmpty()) {
             System.out.println(TWINS + twins);
         }

@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  * disks.
  */
 public final class Storages {
-    /** Selects the {@code mapdb} plugin with block snapshots and one log file for each. It is not one of the {@link #ids}. */
+    /** Selects the {@code mapdb} plugin with the format of a new directory: block snapshots, and one log file for each. */
     public static final String BLOCKS = "mapdb blocks";
 
     private final Map<String, Shipped> shipped = new TreeMap<>();
@@ -52,9 +52,14 @@ public final class Storages {
         Check.state(!shipped.isEmpty(), "there is a storage on the class path");
     }
 
-    /** Returns the plugin ids in order. */
+    /** Returns the plugin ids and {@link #BLOCKS} in order. */
     public List<String> ids() {
-        return shipped.keySet().stream().filter(id -> !id.equals(BLOCKS)).toList();
+        return List.copyOf(shipped.keySet());
+    }
+
+    /** Returns {@link #BLOCKS}, unless a mutation test has hidden that plugin. */
+    public String defaultId() {
+        return shipped.containsKey(BLOCKS) ? BLOCKS : ids().get(0);
     }
 
     /**

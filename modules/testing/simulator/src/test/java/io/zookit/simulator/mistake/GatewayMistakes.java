@@ -65,6 +65,10 @@ public final class GatewayMistakes {
                     Mutant.MOVE_REPEATS_A_LISTING_IN_THE_PRESENT,
                     List.of(new Edit("session-moves", "EarlierTree", "changedIn(asParent(path));", "Map.of();"))),
             Map.entry(
+                    Mutant.MOVE_IGNORES_A_MISSING_EXTENSION,
+                    List.of(new Edit(
+                            "session-moves", "RelayMoves", "!member.extensions().extendsMultiRead()", "false"))),
+            Map.entry(
                     Mutant.RELAY_RENEWS_A_FROZEN_CLIENT,
                     List.of(new Edit(
                             "relay",

@@ -21,7 +21,7 @@ public final class MistakenServers {
      *
      * @return the seed and the rule, {@code null} when none of them does
      */
-    public static @Nullable Found find(Mutant mutant, long[] seeds, int steps) {
+    public static @Nullable Found find(Mutant mutant, List<Long> seeds, int steps) {
         return with(mutant, edited -> {
             ToIntBiFunction<long[], Consumer<String>> run = edited.make(MistakenRun.class);
             String[] rule = new String[1];

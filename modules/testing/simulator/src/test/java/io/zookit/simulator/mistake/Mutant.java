@@ -274,6 +274,8 @@ public enum Mutant {
     MOVE_IGNORES_THE_LATER_CURSOR,
     /** A repeated listing shows the present children. */
     MOVE_REPEATS_A_LISTING_IN_THE_PRESENT,
+    /** A session moves to a member that lacks a protocol extension that the session uses. */
+    MOVE_IGNORES_A_MISSING_EXTENSION,
 
     // Damage and repair.
     /** A server accepts a log that ends before a zxid that was durable. */

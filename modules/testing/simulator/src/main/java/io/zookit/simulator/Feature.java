@@ -1,0 +1,144 @@
+package io.zookit.simulator;
+
+import io.zookit.simulator.SimulationOptions.Fault;
+import io.zookit.simulator.world.RandomStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The optional parts of a run. A seed draws each of them independently, and then drops those that cannot be combined.
+ * The defaults of the product are the most likely.
+ */
+public enum Feature {
+    // The servers.
+
+    /** The members have the extension for heartbeats, member reports and relayed requests. */
+    HEARTBEATS(85),
+    /** The servers run {@code DataRepair} and the background check ({@link ObservedRepair}). */
+    DATA_CHECKS(85),
+    /** A server takes a snapshot after it has replayed its log. */
+    SNAPSHOT_AFTER_REPLAY(70),
+    /** Each server draws its storage plugin and format. Otherwise all have those of a new data directory. */
+    MIXED_STORAGES(45),
+    /** Observers connect to followers. */
+    OBSERVER_MASTERS(40),
+    /** A few writes fill the memory for transactions that a disk or a learner lacks. */
+    SMALL_HISTORY(30),
+    /** New sessions are local. */
+    LOCAL_SESSIONS(35),
+    /** A member without a leader serves read-only clients. */
+    READ_ONLY_MODE(30),
+    /** Some members emulate Apache ZooKeeper ({@link ApacheEmulation}). */
+    APACHE_MEMBERS(40),
+
+    // The clients.
+
+    /** Clients connect through gateways ({@link GatewayScenario}). */
+    GATEWAY(35),
+    /** Clients use the operations of ClickHouse Keeper ({@link KeeperScenario}). */
+    KEEPER(30),
+    /** Applications run the recipes ({@link RecipeClients}). */
+    RECIPES(30),
+    /** A client follows a change stream ({@link FollowingClient}). */
+    CHANGE_STREAM(25),
+    /** Clients never read their responses ({@link StalledReaders}). */
+    STALLED_READERS(15),
+
+    // The fault phase.
+
+    /** The leadership is transferred at random ({@link Failovers}). */
+    LEADER_TRANSFERS(50),
+    /** An operator closes sessions ({@link SessionCloser}). */
+    SESSION_CLOSES(25),
+    /** Servers are restarted, half of the time after an orderly shutdown ({@link RepairScenario}). */
+    RESTARTS(20),
+    /** Files are damaged ({@link RepairScenario}). */
+    FILE_DAMAGE(30),
+    /** A snapshot gains a znode ({@link RepairScenario}). */
+    DIVERGENCE(25),
+    /** The first leader is wiped ({@link YoungLeaderWipe}). */
+    YOUNG_LEADER_WIPE(40),
+    /** The server lines are edited ({@link LineEditor}). */
+    EDITED_LINES(55),
+
+    // The end of a run.
+
+    /** One more fault affects the healthy ensemble ({@link Availability}). */
+    SINGLE_FAULT(60),
+    /** Gateway clients are compared with direct ones ({@link TwinScenario}). */
+    TWINS(20),
+    /** Members run standalone, and are replaced with backups ({@link ForkScenario}). */
+    FORKS(35),
+    /** A majority of the voters lose their data ({@link MajorityLoss}). */
+    MAJORITY_LOSS(40);
+
+    private final int percent;
+
+    Feature(int percent) {
+        this.percent = percent;
+    }
+
+    /** Draws the features of a seed. A random order decides which of two exclusive features stays. */
+    static Set<Feature> draw(long seed, int voters, Set<Fault> faults) {
+        RandomStream chance = new RandomStream(seed).named("features");
+        List<Feature> candidates = new ArrayList<>(List.of(values()));
+        Collections.shuffle(candidates, chance.random());
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        for (Feature feature : candidates) {
+            if (chance.named(feature.name()).percent(feature.percent)
+                    && feature.fits(voters, faults)
+                    && features.stream().allMatch(feature::combinesWith)) {
+                features.add(feature);
+                features.addAll(feature.prerequisites());
+            }
+        }
+        return features;
+    }
+
+    /** Returns whether a run can have both features. */
+    boolean combinesWith(Feature other) {
+        return !exclusions().contains(other) && !other.exclusions().contains(this);
+    }
+
+    private Set<Feature> exclusions() {
+        return switch (this) {
+            // Their invariants rely on global sessions, leases and logged session moves.
+            case KEEPER, RECIPES -> Set.of(LOCAL_SESSIONS, APACHE_MEMBERS);
+            // An Apache leader neither relays the request nor grants leases.
+            case SESSION_CLOSES -> Set.of(APACHE_MEMBERS);
+            // A repair needs a quorum of members with correct data.
+            case FILE_DAMAGE -> Set.of(DIVERGENCE, MAJORITY_LOSS, EDITED_LINES);
+            case DIVERGENCE -> Set.of(MAJORITY_LOSS, EDITED_LINES);
+            // Edits need reconfigurations, which the others rule out.
+            case EDITED_LINES -> Set.of(YOUNG_LEADER_WIPE, FORKS, MAJORITY_LOSS);
+            // Each pair competes for the same phase of a run.
+            case TWINS -> Set.of(SINGLE_FAULT);
+            case FORKS -> Set.of(MAJORITY_LOSS);
+            default -> Set.of();
+        };
+    }
+
+    /** Returns the features that this one implies. They have no exclusions. */
+    private Set<Feature> prerequisites() {
+        return switch (this) {
+            case SESSION_CLOSES -> Set.of(HEARTBEATS);
+            case RESTARTS, FILE_DAMAGE, DIVERGENCE -> Set.of(DATA_CHECKS);
+            case TWINS -> Set.of(GATEWAY);
+            default -> Set.of();
+        };
+    }
+
+    private boolean fits(int voters, Set<Fault> faults) {
+        boolean toleratesAFailure = voters >= 3;
+        return switch (this) {
+            case APACHE_MEMBERS, FILE_DAMAGE, DIVERGENCE, SINGLE_FAULT, TWINS -> toleratesAFailure;
+            case YOUNG_LEADER_WIPE -> toleratesAFailure && faults.contains(Fault.WIPE);
+            case FORKS, MAJORITY_LOSS -> toleratesAFailure && !faults.contains(Fault.RECONFIG);
+            case EDITED_LINES -> faults.contains(Fault.RECONFIG);
+            default -> true;
+        };
+    }
+}
