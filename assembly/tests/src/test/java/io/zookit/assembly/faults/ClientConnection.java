@@ -40,12 +40,18 @@ final class ClientConnection implements AutoCloseable {
     /** The socket, or its TLS layer. */
     private Socket stream = socket;
 
-    /** Connects to a loopback port and performs the handshake. The timeout applies to each of the two. */
-    ConnectResponse connect(int port, Optional<SSLSocketFactory> tls, ConnectRequest request, int timeoutMillis)
+    /**
+     * Connects to a loopback port and performs the handshake. The timeout applies to each of the two.
+     *
+     * @param accepted runs between them
+     */
+    ConnectResponse connect(
+            int port, Optional<SSLSocketFactory> tls, ConnectRequest request, int timeoutMillis, Runnable accepted)
             throws IOException {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), timeoutMillis);
+        accepted.run();
         if (tls.isPresent()) {
             stream = tls.get().createSocket(socket, "127.0.0.1", port, true);
         }

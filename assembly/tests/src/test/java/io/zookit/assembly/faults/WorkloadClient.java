@@ -22,7 +22,7 @@ import org.apache.zookeeper.proto.ConnectResponse;
 /**
  * One client of a {@link Workload}, with its own thread. It keeps one batch of requests in flight, and handles its session as ZooKeeper's Java client
  * does: it pings after a third of the session timeout, abandons a connection that is silent for two thirds, and gives up the session after four
- * thirds.
+ * thirds without a response or a new connection.
  */
 final class WorkloadClient {
     private static final int RECONNECT_MILLIS = 100;
@@ -210,7 +210,8 @@ final class WorkloadClient {
                 role == Role.RELAYED ? workload.gatewayPort() : member.clientPort(),
                 workload.production().filter(unused -> role != Role.RELAYED).map(ProductionSecurity::sockets),
                 request,
-                workload.timing().connectTimeoutMillis());
+                workload.timing().connectTimeoutMillis(),
+                this::accepted);
         if (response.getTimeOut() > 0) {
             if (session == null) {
                 session = new WorkloadSession(number, response.getSessionId(), workload.histories(), random);
@@ -223,6 +224,13 @@ final class WorkloadClient {
             }
         }
         return response;
+    }
+
+    /** ZooKeeper's client restarts its expiry timer at each connection, except with Netty, which it needs for TLS. */
+    private void accepted() {
+        if (workload.production().isEmpty()) {
+            lastReceivedNanos = System.nanoTime();
+        }
     }
 
     /** Without local sessions, a read-only ZooKeeper member sends an error header in place of the connect response. */

@@ -9,8 +9,8 @@ public enum SessionState {
     /** The client is connected to a server without a quorum, which accepts only reads. */
     CONNECTED_READ_ONLY,
     /**
-     * The session has expired and its ephemeral znodes are deleted. The client also enters this state after it has been
-     * disconnected for so long that the session must have expired, unless all servers were down. The client cannot be
+     * The session has expired and its ephemeral znodes are deleted. The client also enters this state if no server has
+     * accepted a connection for so long that the session must have expired, unless all servers were down. The client cannot be
      * used any more.
      */
     EXPIRED,

@@ -18,10 +18,8 @@ final class SessionTimers {
      * those timeouts.
      */
     private int shortestGranted = Integer.MAX_VALUE;
-    /** When the current connection was opened or last delivered a frame. */
+    /** When the latest connection was opened or last delivered a frame. */
     private long lastActivity;
-    /** When any connection last delivered a frame. Opening a connection does not show that the session is alive. */
-    private long lastReceived;
 
     private long leaseStart = NONE;
     private long lastPing = NONE;
@@ -46,7 +44,7 @@ final class SessionTimers {
         return timeout;
     }
 
-    /** Starts the read timeout of a new connection. */
+    /** Starts the read timeout of a new connection, and restarts the expiry timer. Does not renew the lease. */
     void connected(long now) {
         lastActivity = now;
     }
@@ -54,7 +52,6 @@ final class SessionTimers {
     /** Restarts the read timeout: a frame has arrived, or the client has suspended reading. Does not renew the lease. */
     void received(long now) {
         lastActivity = now;
-        lastReceived = now;
     }
 
     /** Renews the lease after a successful response to a request that was sent no earlier than {@code sentAt}. */
@@ -103,10 +100,11 @@ final class SessionTimers {
 
     /**
      * Returns the time at which a disconnected client treats the session as expired: a third of the timeout after the
-     * servers would expire it.
+     * servers would expire it. As in Apache ZooKeeper's client, a server that only accepts the connection postpones this.
+     * It may be waiting for a quorum, and no session expires without one.
      */
     long expiryDeadline() {
-        return lastReceived + timeout * 4L / 3 + 1;
+        return lastActivity + timeout * 4L / 3 + 1;
     }
 
     private static long twoThirds(int millis) {

@@ -223,16 +223,20 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertNotNull(session.tick(TIMEOUT * 2 / 3 + 1));
     }
 
-    /** A server without a quorum takes connections and ends them, and so does a proxy before servers that are gone. */
+    /** A server without a quorum accepts connections and closes them. */
     @Test
-    void unresponsiveConnectionsDoNotExtendTheSession() {
+    void eachAcceptedConnectionRestartsTheExpiryTimerButNotTheLease() {
         connect(0x17, 0);
         session.disconnected("cut", 0);
-        int over = TIMEOUT * 4 / 3;
-        for (int now = TIMEOUT / 3; now <= over; now += TIMEOUT / 3) {
+        int last = 5 * TIMEOUT;
+        for (int now = TIMEOUT; now <= last; now += TIMEOUT) {
+            session.tick(now);
             session.connected(now, null);
+            assertFalse(session.isCertain(now));
             session.disconnected("closed", now);
         }
+        int over = last + TIMEOUT * 4 / 3;
+        session.unreachable("refused");
         session.tick(over);
         assertEquals(SessionState.CONNECTING, session.state());
         assertEquals(over + 1, session.nextTick());
