@@ -7,7 +7,6 @@ import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.vote.ReceivedVote;
 import io.zookit.zab.vote.VoteFlag;
-import org.jspecify.annotations.Nullable;
 
 /** Decides, in any role, whether a received vote is counted, and whether its sender gets a response. */
 record VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
@@ -22,7 +21,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
             return;
         }
         if (looking && members.reconfigEnabled()) {
-            adoptNewerMembership(serverId, vote.text().membership());
+            adoptNewerMembership(serverId, vote);
         }
         if (!members.isVoter(serverId)) {
             if (election.mayRespond(serverId, vote)) {
@@ -69,8 +68,18 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
                 && election.mayRespond(serverId, vote);
     }
 
-    private void adoptNewerMembership(long serverId, @Nullable VotedMembership theirs) {
-        if (theirs != null && !storage.fork().isConflict() && members.adoptFromVote(serverId, theirs.active())) {
+    /**
+     * A server without data may have its membership from another history. It can only show that lines which this server already has
+     * have taken effect.
+     */
+    private void adoptNewerMembership(long serverId, ReceivedVote vote) {
+        VotedMembership theirs = vote.text().membership();
+        if (theirs == null || storage.fork().isConflict()) {
+            return;
+        }
+        boolean isCredible =
+                !vote.showsNoData() || storage.log().lastZxid() == 0 || members.hasLinesOf(theirs.active());
+        if (isCredible && members.adoptFromVote(serverId, theirs.active())) {
             roles.look();
         }
     }

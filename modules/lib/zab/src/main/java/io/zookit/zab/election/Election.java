@@ -333,9 +333,15 @@ public final class Election {
         if (role.get().needsAbstainers()) {
             flags.add(VoteFlag.NEEDS_ABSTAINERS);
         }
-        // The membership of a conflicting history must not replace that of the others.
+        // The membership of a conflicting history must not replace that of the others. Neither must that of a server
+        // without
+        // data whose vote does not show this, because it reports the history of its candidate.
+        boolean hidesMissingData =
+                vote.leader() != Membership.NO_SERVER && !eligibility.state().mayLead();
         VotedMembership membership = new VotedMembership(
-                storage.fork().isConflict() ? members.active().withVersion(0) : members.active(),
+                storage.fork().isConflict() || hidesMissingData
+                        ? members.active().withVersion(0)
+                        : members.active(),
                 members.isProvisional() ? members.known() : KnownMemberships.NONE);
         CommitFloor floor = storage.floor();
         FirstWrite firstWrite =

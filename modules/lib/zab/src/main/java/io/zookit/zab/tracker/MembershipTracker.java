@@ -16,6 +16,7 @@ import io.zookit.zab.storage.StoredState;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the active membership, a pending reconfiguration or edit, and the quorums that they require. */
@@ -131,6 +132,13 @@ public final class MembershipTracker {
         return known.all().stream()
                 .anyMatch(each ->
                         each.voters().contains(serverId) && (!each.isLogged() || each.version() != newest().version()));
+    }
+
+    /** Returns whether a membership has the lines of the active, the proposed or a known one, whatever its version. */
+    public boolean hasLinesOf(Membership other) {
+        return Stream.concat(Stream.of(active.toText(), newest().toText()), known.all().stream())
+                .anyMatch(each ->
+                        MembershipDifferences.between(each, other.toText()).isEmpty());
     }
 
     /** See {@link MembershipRules#isProvisional}. */

@@ -42,6 +42,11 @@ public record ReceivedVote(
         return zxid == -1;
     }
 
+    /** Returns whether the sender is looking for a leader, and reports neither a commit nor a history with a transaction. */
+    public boolean showsNoData() {
+        return state == PeerState.LOOKING && text.firstWrite() == null && !hasTransactions();
+    }
+
     /** Returns whether the reported history has a transaction. */
     public boolean hasTransactions() {
         return zxid > 0;
