@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.model.Check;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -32,7 +33,11 @@ import org.slf4j.LoggerFactory;
 final class EffectDispatcher implements ZabEffects {
     private static final Logger LOG = LoggerFactory.getLogger(EffectDispatcher.class);
 
+    /** A refused server retries every few seconds. */
+    private static final long DUPLICATE_WARNING_INTERVAL_MILLIS = 60_000;
+
     private final EnsembleReplica replica;
+    private final ServerClock clock;
     private final MemberLinks links;
     private final MemberLinks.Votes votes;
     private final StateTransfer transfer;
@@ -43,6 +48,7 @@ final class EffectDispatcher implements ZabEffects {
     private @Nullable ZabNode node;
     private volatile String mode = "looking";
     private String electionCause = "";
+    private long duplicateWarningMillis = Long.MIN_VALUE;
 
     EffectDispatcher(
             EnsembleReplica replica,
@@ -51,6 +57,7 @@ final class EffectDispatcher implements ZabEffects {
             LatestMembershipStatus status,
             ActiveMembers members) {
         this.replica = replica;
+        this.clock = parts.clock();
         this.links = parts.links();
         this.votes = parts.votes();
         this.transfer = transfer;
@@ -278,6 +285,33 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void learnerLeft(long serverId, boolean observer, String reason) {
         LOG.warn("{} {} has left: {}", observer ? "Observer" : "Follower", serverId, reason);
+    }
+
+    @Override
+    public void duplicateRefused(long serverId, long keptLink, long refusedLink) {
+        long now = clock.monotonicMillis();
+        if (now >= duplicateWarningMillis) {
+            duplicateWarningMillis = now + DUPLICATE_WARNING_INTERVAL_MILLIS;
+            LOG.warn(
+                    "Two running servers have the id {}: keeping the one at {} and refusing the one at {}. Stop one of them, or correct its myid",
+                    serverId,
+                    peer(keptLink),
+                    peer(refusedLink));
+        }
+    }
+
+    @Override
+    public void linkReplaced(long serverId, long oldLink, long newLink) {
+        LOG.info(
+                "Server {} has connected from {}, and no longer responds at {}",
+                serverId,
+                peer(newLink),
+                peer(oldLink));
+    }
+
+    private Object peer(long link) {
+        TransferLink open = links.transfer(link);
+        return open == null ? "a closed connection" : open.peer();
     }
 
     @Override

@@ -173,6 +173,7 @@ class CapturedExchangeTest {
     void aLeaderSendsASnapshotToTheSameLearner() throws IOException {
         Played played = leadingWithFifteen();
         List<QuorumMessage> learner = messages(captured("follower-snap.c2s.bin"));
+        played.node.linkDown(5);
         played.node.learnerLinkUp(77);
         played.sentTo.clear();
         played.node.received(77, learner.get(0));

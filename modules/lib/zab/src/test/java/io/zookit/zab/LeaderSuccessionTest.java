@@ -35,8 +35,8 @@ class LeaderSuccessionTest {
                 withBothFollowers("memory 16").then("propose 2/1", "propose 2/2", "from 5 ACK 2/2", "from 6 ACK 2/2");
         outrun.assertEffect("time 100", "role LOOKING");
 
-        NodeHistory rejoining =
-                outrun.then("learner 7", "from 7 FOLLOWERINFO accepted 2 server 2", "from 7 ACKEPOCH 2/2 current -1");
+        NodeHistory rejoining = outrun.then(
+                "cut 6", "learner 7", "from 7 FOLLOWERINFO accepted 2 server 2", "from 7 ACKEPOCH 2/2 current -1");
         assertEquals(List.of("to 5: PING 2/2"), rejoining.effectsOf("time 100"));
         rejoining.then("time 100", "from 7 ACK 2/0").assertEffect("time 10", "role LOOKING");
     }

@@ -435,6 +435,16 @@ final class Transcript implements ZabEffects, StorageEffects {
     }
 
     @Override
+    public void duplicateRefused(long serverId, long keptLink, long refusedLink) {
+        effects.add("server " + serverId + " runs on the links " + keptLink + " and " + refusedLink);
+    }
+
+    @Override
+    public void linkReplaced(long serverId, long oldLink, long newLink) {
+        effects.add("server " + serverId + " has moved from link " + oldLink + " to " + newLink);
+    }
+
+    @Override
     public void closeLink(long link, String reason) {
         effects.add("close " + link + ": " + reason);
     }

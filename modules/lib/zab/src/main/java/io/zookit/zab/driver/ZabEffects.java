@@ -203,6 +203,12 @@ public interface ZabEffects {
     /** Reports on the leader that a serving follower or observer has been disconnected. */
     default void learnerLeft(long serverId, boolean observer, String reason) {}
 
+    /** Reports that a new link is about to be closed, because the learner with the same server id still responds. */
+    default void duplicateRefused(long serverId, long keptLink, long refusedLink) {}
+
+    /** Reports that a serving learner's link is about to be closed, because it is silent and that server has connected again. */
+    default void linkReplaced(long serverId, long oldLink, long newLink) {}
+
     /** Reports on the leader that the ensemble's heartbeat timeout has changed. A timeout of 0 disables heartbeats. */
     default void heartbeatTimeoutChanged(int timeoutMillis) {}
 }

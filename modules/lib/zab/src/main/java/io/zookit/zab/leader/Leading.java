@@ -1,6 +1,7 @@
 package io.zookit.zab.leader;
 
 import io.zookit.model.Zxid;
+import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
@@ -14,6 +15,7 @@ import io.zookit.zab.role.Transitions;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.LinkReplacement;
 import io.zookit.zab.tracker.MemberDirectory;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.Synchronization;
@@ -40,6 +42,7 @@ public final class Leading extends ActiveRole {
     private final Election election;
     private final Transitions transitions;
     private final Learners learners;
+    private final LinkReplacement replacement;
     private final Discovery discovery;
     private final Broadcast broadcast;
     private final Synchronization synchronization;
@@ -83,6 +86,7 @@ public final class Leading extends ActiveRole {
         fencing = new QuorumMessage.SessionFencing(storage.epochs().current(), effects.channelTypes());
         pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
         learners = new Learners(settings, clock, effects, members);
+        replacement = new LinkReplacement(clock, effects, learners);
         broadcast = new Broadcast(settings, clock, storage, members, transitions, learners, this::beforeCommit);
         synchronization =
                 new Synchronization(settings, effects, storage.log(), members, election.peers(), learners, broadcast);
@@ -152,7 +156,7 @@ public final class Leading extends ActiveRole {
             return;
         }
         if (learner.step() == Learner.Step.CONNECTED) {
-            discovery.firstMessage(learner, message, serves());
+            firstMessage(learner, message);
             return;
         }
         learners.restartTimeout(learner);
@@ -169,6 +173,22 @@ public final class Leading extends ActiveRole {
             learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
         } else {
             service(learner, message);
+        }
+    }
+
+    private void firstMessage(Learner learner, QuorumMessage message) {
+        LearnerInfo info = message instanceof QuorumMessage.FollowerInfo follower
+                ? follower.info()
+                : message instanceof QuorumMessage.ObserverInfo observer ? observer.info() : null;
+        int timeoutMillis = monitor.timeoutMillis() == 0 ? clock.tickMillis() : monitor.timeoutMillis();
+        if (info == null
+                || !replacement.defers(
+                        learner,
+                        info.serverId(),
+                        broadcast.lastProposed(),
+                        timeoutMillis,
+                        () -> firstMessage(learner, message))) {
+            discovery.firstMessage(learner, message, serves());
         }
     }
 
@@ -402,6 +422,10 @@ public final class Leading extends ActiveRole {
                 return;
             }
         }
+        replacement.tick();
+        if (hasEnded()) {
+            return;
+        }
         if (!serves()) {
             discovery.probeIfDue();
         }
@@ -453,6 +477,7 @@ public final class Leading extends ActiveRole {
                 : Math.min(phaseEnd, storage.stalls().deadlineMillis());
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
         end = Math.min(end, broadcast.flow().nextDeadlineMillis());
+        end = Math.min(end, replacement.nextDeadlineMillis());
         return Math.min(Math.min(pingMillis, end), learners.nextDeadlineMillis());
     }
 

@@ -84,6 +84,11 @@ final class QuorumMonitor {
         }
     }
 
+    /** Returns the heartbeat timeout in use, or 0 if heartbeats are disabled. */
+    int timeoutMillis() {
+        return timeoutMillis;
+    }
+
     /** Records a message from a learner. */
     void received(Learner learner) {
         if (learner.receivedMillis() != timer.activeMillis() && members.isVoter(learner.serverId())) {

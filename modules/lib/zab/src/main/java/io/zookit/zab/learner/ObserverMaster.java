@@ -12,6 +12,7 @@ import io.zookit.zab.storage.RecentLog;
 import io.zookit.zab.tracker.BroadcastState;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
+import io.zookit.zab.tracker.LinkReplacement;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.tracker.Synchronization;
@@ -31,6 +32,7 @@ final class ObserverMaster implements BroadcastState {
     private final LeaderLink leader;
     private final RelayedRequests requests = new RelayedRequests();
     private final Learners observers;
+    private final LinkReplacement replacement;
     private final Synchronization synchronization;
 
     private boolean serving;
@@ -52,6 +54,7 @@ final class ObserverMaster implements BroadcastState {
         this.log = log;
         this.leader = leader;
         this.observers = new Learners(settings, clock, effects, members);
+        this.replacement = new LinkReplacement(clock, effects, observers);
         this.synchronization = new Synchronization(settings, effects, log, members, peers, observers, this);
     }
 
@@ -131,8 +134,15 @@ final class ObserverMaster implements BroadcastState {
     private void introduced(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
-            observers.introduce(observer, hello.acceptedEpoch(), hello.info(), true);
-            sendEpoch(observer);
+            if (!replacement.defers(
+                    observer,
+                    hello.info().serverId(),
+                    lastZxid(),
+                    clock.tickMillis(),
+                    () -> introduced(observer, message))) {
+                observers.introduce(observer, hello.acceptedEpoch(), hello.info(), true);
+                sendEpoch(observer);
+            }
         } else {
             observers.drop(observer, "this server does not lead, and serves only observers");
         }
@@ -266,6 +276,7 @@ final class ObserverMaster implements BroadcastState {
     // ---- time
 
     void tick() {
+        replacement.tick();
         observers.dropSilent();
         if (clock.nowMillis() >= pingMillis) {
             pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
@@ -275,6 +286,6 @@ final class ObserverMaster implements BroadcastState {
     }
 
     long nextDeadlineMillis() {
-        return Math.min(pingMillis, observers.nextDeadlineMillis());
+        return Math.min(Math.min(pingMillis, replacement.nextDeadlineMillis()), observers.nextDeadlineMillis());
     }
 }

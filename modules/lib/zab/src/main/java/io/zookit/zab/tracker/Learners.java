@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * connection id.
  */
 public final class Learners {
+    static final String RECONNECTED = "the same server has reconnected";
+
     private static final int PINGS_PER_LIMIT = 8;
 
     private static final String THROTTLED = "waited initLimit for other learners to synchronize; see"
@@ -170,14 +172,14 @@ public final class Learners {
     }
 
     /**
-     * Records a learner's first message, and drops the earlier links of the same server. That server has abandoned
-     * those links, even if they still appear open. A learner without a server id is assigned a negative id.
+     * Records a learner's first message, and drops the earlier links of the same server, which
+     * {@link LinkReplacement} has not kept. A learner without a server id is assigned a negative id.
      */
     public void introduce(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
         long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
         for (Learner other : copy()) {
             if (other.serverId() == serverId) {
-                drop(other, "the same server has reconnected");
+                drop(other, RECONNECTED);
             }
         }
         learner.introduce(serverId, acceptedEpoch, observer, info, settings.supervises() && info.supportsSupervision());
