@@ -31,6 +31,10 @@ final class TlsState {
     private @Nullable ImmutableRegion region;
     private @Nullable ChannelFuture last;
     private boolean writing;
+
+    /** Whether the output starts with the length of a frame, as a session's does. The response to a four-letter command is text. */
+    private boolean framed;
+
     private @Nullable Runnable deferredInput;
 
     /** Starts to pass output to a handler. */
@@ -133,13 +137,17 @@ final class TlsState {
     /**
      * Encrypts and flushes a part. If it may hold several frames, its last byte gets a record of its own. kazoo reads one
      * frame each time that its socket is readable, and would leave the others in its TLS buffer until the next ping. The
-     * extra record keeps the socket readable, and costs less than a record for each frame.
+     * extra record keeps the socket readable, and costs less than a record for each frame. Text is not split, because probes read it once.
      */
     private ChannelFuture send(
             ChannelHandlerContext context, ByteBuf part, boolean unchanging, ChannelFutureListener written) {
         int length = part.readableBytes();
+        if (last == null) {
+            framed = length > 0 && part.getByte(part.readerIndex()) == 0;
+        }
         boolean oneFrame = length >= Integer.BYTES && part.getInt(part.readerIndex()) == length - Integer.BYTES;
-        if (length > 1
+        if (framed
+                && length > 1
                 && !oneFrame
                 && region == null
                 && !Objects.requireNonNull(handler).engine().getUseClientMode()) {

@@ -240,6 +240,14 @@ class SecureConnectionTest {
         assertEquals(frame.length(), client.getInputStream().read(record), "a single frame needs one record");
     }
 
+    /** Probes read the response to a four-letter command with one call. */
+    @Test
+    void aTextResponseHasOneRecord() throws Exception {
+        SSLSocket client = connect(transport().startSecure(ANY, -1, Dialogue.echo()));
+        sendText(client, "imok");
+        assertEquals(4, client.getInputStream().read(new byte[100]));
+    }
+
     /** Records arrive in pieces of any length, also the first. */
     @Test
     void bytesMayArriveOneAtATime() throws Exception {
