@@ -1,5 +1,6 @@
 package io.zookit.wire;
 
+import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -160,7 +161,7 @@ public final class JsonWriter {
         return character < ' '
                 || Character.isSurrogate(character)
                 || (character == DELETE && !indented)
-                || (character > DELETE && style == Style.ASCII);
+                || (character > DELETE && (style == Style.ASCII || Escapes.isControl(character)));
     }
 
     /** Returns the escape letter for a control character, or 0 if it has none. */

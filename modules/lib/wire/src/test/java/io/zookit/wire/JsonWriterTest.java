@@ -27,6 +27,13 @@ class JsonWriterTest {
     }
 
     @Test
+    void everyStyleEscapesC1ControlsAndLineSeparators() {
+        for (Style style : Style.values()) {
+            assertEquals("\"\\u0085\\u009b\\u2028\"", JsonWriter.text("\u0085\u009b\u2028", style));
+        }
+    }
+
+    @Test
     void onlyTheJavaScriptStyleQuotesLargeIntegers() {
         List<Long> value = List.of(1L << 53, (1L << 53) + 1);
         assertEquals("[9007199254740992,9007199254740993]", JsonWriter.text(value, Style.COMPACT));

@@ -1,6 +1,7 @@
 package io.zookit.shell;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Escapes;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
@@ -55,7 +56,8 @@ final class TextFormats {
 
     /** Prints an ACL entry as {@code 'scheme,'id: letters}, on two lines. */
     static void print(Acl entry, PrintStream out) {
-        out.println("'" + entry.id().scheme() + ",'" + entry.id().id() + "\n: " + letters(entry));
+        out.println(
+                "'" + Escapes.controls(entry.id().scheme() + ",'" + entry.id().id()) + "\n: " + letters(entry));
     }
 
     /** Returns the permissions of an entry, one letter each. */

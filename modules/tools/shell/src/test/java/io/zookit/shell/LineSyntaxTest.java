@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Acl;
+import io.zookit.model.Id;
+import io.zookit.model.Permissions;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -92,5 +97,16 @@ class LineSyntaxTest {
         for (String wrong : List.of("x509:CN=a,world:anyone:r", "x509:CN=a:r,junk", "world:anyone:r,O=b:r")) {
             assertThrows(CommandException.class, () -> TextFormats.accessList(wrong), wrong);
         }
+    }
+
+    @Test
+    void anIdCannotForgeAnAclEntry() {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        TextFormats.print(
+                new Acl(Permissions.READ, new Id("digest", "a\n: cdrwa\r")),
+                new PrintStream(out, true, StandardCharsets.UTF_8));
+        assertEquals(
+                List.of("'digest,'a\\u000a: cdrwa\\u000d", ": r"),
+                out.toString(StandardCharsets.UTF_8).lines().toList());
     }
 }
