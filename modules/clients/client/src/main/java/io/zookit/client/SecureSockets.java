@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -46,10 +47,19 @@ public final class SecureSockets extends SSLSocketFactory {
         return tls.checksNames();
     }
 
-    /** Returns a warning if the client's own certificate is outside its validity period. A server's rejection does not tell that. */
+    /**
+     * Returns a line of warning if the client's own certificate is outside its validity period, which a server's rejection does not tell, and one if
+     * the revocation file beside the trust store is unreadable.
+     */
     public Optional<String> certificateWarning(Instant now) {
-        return tls.validityProblem(now)
-                .map(problem -> "Warning: " + Escapes.unprintable(problem) + ". Servers reject it.");
+        return Stream.concat(
+                        tls.validityProblem(now).map(problem -> problem + ". Servers reject it.").stream(),
+                        tls
+                                .revocationProblem()
+                                .map(problem -> "revoked servers may be trusted, because " + problem)
+                                .stream())
+                .map(warning -> "Warning: " + Escapes.unprintable(warning))
+                .reduce((first, second) -> first + System.lineSeparator() + second);
     }
 
     /** Returns a human-readable explanation of a failure. */

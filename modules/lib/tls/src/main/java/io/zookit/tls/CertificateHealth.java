@@ -92,10 +92,7 @@ public final class CertificateHealth {
         rejection = next;
     }
 
-    void setReloadFailure(Optional<String> next, ServerContext inUse) {
-        if (next.isPresent() && !next.equals(reloadFailure)) {
-            LOG.error("Cannot load the changed TLS files; still using {}: {}", inUse.text(), next.get());
-        }
+    void setReloadFailure(Optional<String> next) {
         reloadFailure = next;
     }
 

@@ -4,6 +4,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.MessageDigest;
@@ -24,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Client-side TLS, configured from settings. The key and trust store files are checked for each connection. If they
+ * Client-side TLS, configured from settings. The key store, the trust store and its revocation file are checked for each connection. If they
  * have changed, the connection uses the new contents, or the previous contents if the new ones are unusable.
  * Thread-safe.
  */
@@ -38,7 +39,10 @@ public final class ClientTls {
     private final TlsRules rules;
     private final Revocation revocation;
 
-    // This field and the next are guarded by this.
+    // These fields are guarded by this.
+    private final RevocationFileReader reader;
+    private RevocationFile lists = RevocationFile.NONE;
+    private Optional<String> listProblem = Optional.empty();
     private byte[] seen;
     private Supplier<SSLContext> contexts;
 
@@ -49,7 +53,8 @@ public final class ClientTls {
         this.authorities = authorities;
         this.rules = rules;
         this.revocation = revocation;
-        Files now = read();
+        this.reader = new RevocationFileReader(revocation, true);
+        Files now = read(revocation.lists());
         this.seen = now.digest();
         this.contexts = now.contexts(revocation);
     }
@@ -123,6 +128,11 @@ public final class ClientTls {
         return rules.clientNames();
     }
 
+    /** Returns why the revocation file beside the trust store is not applied. */
+    public synchronized Optional<String> revocationProblem() {
+        return listProblem;
+    }
+
     /** Returns why a server would reject the client's certificate at a time, if it is outside its validity period. */
     public Optional<String> validityProblem(Instant now) {
         if (keys.isEmpty()) {
@@ -147,7 +157,7 @@ public final class ClientTls {
 
     private synchronized SSLContext current() {
         try {
-            Files now = read();
+            Files now = read(false);
             byte[] digest = now.digest();
             if (!Arrays.equals(digest, seen)) {
                 contexts = now.contexts(revocation);
@@ -160,11 +170,26 @@ public final class ClientTls {
         return contexts.get();
     }
 
-    private Files read() throws StoreException {
+    /** @param needsList whether an unreadable revocation file is an error; otherwise the last good one applies */
+    private Files read(boolean needsList) throws StoreException {
         Optional<StoreContent> own = keys.isPresent() ? Optional.of(StoreContent.ofKeys(keys.get())) : Optional.empty();
         Optional<StoreContent> trusted =
                 authorities.isPresent() ? Optional.of(StoreContent.ofAuthorities(authorities.get())) : Optional.empty();
-        return new Files(own, trusted, revocation.lists() ? RevocationFile.read(trusted) : RevocationFile.NONE);
+        try {
+            lists = reader.read(trusted);
+            listProblem = Optional.empty();
+        } catch (StoreException unusable) {
+            if (needsList && !(unusable instanceof RevocationFileReader.EmptyFileException)) {
+                throw unusable;
+            }
+            if (!listProblem.equals(Optional.of(unusable.text()))) {
+                LOG.warn(
+                        "Cannot load the certificate revocation list; continuing without its changes: {}",
+                        unusable.text());
+            }
+            listProblem = Optional.of(unusable.text());
+        }
+        return new Files(own, trusted, lists);
     }
 
     private record Files(Optional<StoreContent> keys, Optional<StoreContent> authorities, RevocationFile lists) {
@@ -173,6 +198,7 @@ public final class ClientTls {
             keys.ifPresent(content -> content.addTo(digest));
             authorities.ifPresent(content -> content.addTo(digest));
             lists.lists().forEach(list -> digest.update(list.getSignature()));
+            digest.update(ByteBuffer.allocate(Long.BYTES).putLong(0, lists.fingerprint()));
             return digest.digest();
         }
 

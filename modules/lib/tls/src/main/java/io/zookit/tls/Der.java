@@ -6,18 +6,27 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** One ASN.1 element in DER. Supports the subset that private key files use: one-byte tags and definite lengths. Immutable. */
+/** One ASN.1 element in DER. Supports the subset that private keys and revocation lists use: one-byte tags and definite lengths. Immutable. */
 final class Der {
     static final int INTEGER = 0x02;
     static final int OCTET_STRING = 0x04;
     static final int OBJECT_IDENTIFIER = 0x06;
+    static final int ENUMERATED = 0x0a;
     static final int SEQUENCE = 0x30;
+
+    private static final int CONSTRUCTED = 0x20;
 
     private final byte[] source;
     private final int start;
     private final int contentStart;
     private final int end;
+
+    /** Receives an element. */
+    interface Visitor {
+        void accept(Der element) throws IOException;
+    }
 
     private Der(byte[] source, int start, int limit) throws IOException {
         if (limit - start < 2) {
@@ -39,6 +48,11 @@ final class Der {
             throw truncated();
         }
         this.end = contentStart + (int) length;
+    }
+
+    /** Parses the element that starts at an offset. */
+    static Der at(byte[] source, int offset) throws IOException {
+        return new Der(source, offset, source.length);
     }
 
     /** Parses a SEQUENCE that spans the whole array. */
@@ -77,16 +91,36 @@ final class Der {
         return Arrays.copyOfRange(source, start, end);
     }
 
+    /** Returns the offset after the element. */
+    int end() {
+        return end;
+    }
+
     List<Der> children() throws IOException {
-        expect(SEQUENCE);
         List<Der> children = new ArrayList<>();
+        forEachChild(children::add);
+        return children;
+    }
+
+    void forEachChild(Visitor visitor) throws IOException {
+        if ((tag() & CONSTRUCTED) == 0) {
+            expect(SEQUENCE);
+        }
         int next = contentStart;
         while (next < end) {
             Der child = new Der(source, next, end);
-            children.add(child);
+            visitor.accept(child);
             next = child.end;
         }
-        return children;
+    }
+
+    /** Returns the first child with a tag. */
+    @Nullable
+    Der find(int tag) throws IOException {
+        return children().stream()
+                .filter(child -> child.tag() == tag)
+                .findFirst()
+                .orElse(null);
     }
 
     Der child(int index) throws IOException {
@@ -101,9 +135,14 @@ final class Der {
         return content(OCTET_STRING);
     }
 
+    /** @param tag {@link #INTEGER} or {@link #ENUMERATED} */
+    BigInteger integer(int tag) throws IOException {
+        byte[] content = content(tag);
+        return content.length == 0 ? BigInteger.ZERO : new BigInteger(content);
+    }
+
     int positiveInt() throws IOException {
-        byte[] content = content(INTEGER);
-        BigInteger value = content.length == 0 ? BigInteger.ZERO : new BigInteger(content);
+        BigInteger value = integer(INTEGER);
         if (value.signum() <= 0 || value.bitLength() >= Integer.SIZE) {
             throw new IOException("integer out of range");
         }

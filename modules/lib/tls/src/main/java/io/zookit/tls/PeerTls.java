@@ -95,12 +95,17 @@ public final class PeerTls {
     static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> names) {
         boolean separate = Stream.of(Direction.values()).anyMatch(side -> side.hasOwnStore(settings, PREFIX));
         List<Direction> directions = separate ? List.of(Direction.values()) : List.of(Direction.INCOMING);
-        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions), settings, names);
+        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions, true), settings, names);
     }
 
     /** Returns the expiry dates and problems. */
     public CertificateHealth health() {
         return certificates.health();
+    }
+
+    /** Returns which certificates are revoked; empty if a supplier class provides the context. */
+    public Optional<RevocationSummary> revocations() {
+        return RevocationSummary.of(certificates.revocationFiles());
     }
 
     /** Returns the fractional days until other members reject the certificate as expired: negative after that, NaN if unknown. */
@@ -168,7 +173,7 @@ public final class PeerTls {
         return new SelfCheck(
                 rules,
                 rules.clientAuth() != ClientAuth.NONE,
-                certificates.revocation().needsLists(),
+                certificates.revocation(),
                 checksDialed ? nameCheck : NameCheck.NONE);
     }
 

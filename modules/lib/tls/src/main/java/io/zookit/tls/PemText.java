@@ -2,16 +2,19 @@ package io.zookit.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +25,20 @@ final class PemText {
     static final String BEGIN = "-----BEGIN ";
 
     /** The BEGIN or END line of a block. Some programs write fewer than five hyphens. */
-    private static final Pattern EDGE = Pattern.compile("-+(BEGIN|END) ([A-Z0-9 ]+)-+");
+    private static final Pattern EDGE = Pattern.compile("-{1,5}(BEGIN|END) ([A-Z0-9 ]+)-{1,5}");
     /** Header that marks the legacy encryption that preceded PKCS#8. */
     private static final String OLD_ENCRYPTION = "Proc-Type:";
 
+    private static final String PKCS7 = "PKCS7";
+
     private final List<Block> blocks;
 
-    private PemText(List<Block> blocks) {
+    /** Whether the file also has content in DER or UTF-16, as concatenating files can produce. */
+    private final boolean hasOtherFormat;
+
+    private PemText(List<Block> blocks, boolean hasOtherFormat) {
         this.blocks = blocks;
+        this.hasOtherFormat = hasOtherFormat;
     }
 
     /**
@@ -39,7 +48,7 @@ final class PemText {
      * @param text the text between the BEGIN and END lines
      * @param missing the missing line, {@code BEGIN} or {@code END}; {@code null} if both are present
      */
-    record Block(String label, String text, @Nullable String missing) {
+    record Block(String label, ByteBuffer text, @Nullable String missing) {
         boolean isPrivateKey() {
             return label.endsWith("PRIVATE KEY");
         }
@@ -51,7 +60,10 @@ final class PemText {
 
         /** Returns whether the block uses the encryption that OpenSSL had before PKCS#8. */
         boolean hasLegacyEncryption() {
-            return text.contains(OLD_ENCRYPTION);
+            return StandardCharsets.ISO_8859_1
+                    .decode(text.duplicate())
+                    .toString()
+                    .contains(OLD_ENCRYPTION);
         }
 
         /**
@@ -64,7 +76,12 @@ final class PemText {
                 throw new IOException("its line -----" + missing + " " + label + "----- is missing");
             }
             try {
-                return Base64.getMimeDecoder().decode(text);
+                ByteBuffer decoded = Base64.getMimeDecoder().decode(text.duplicate());
+                int start = decoded.arrayOffset();
+                byte[] bytes = decoded.array();
+                return decoded.limit() == bytes.length
+                        ? bytes
+                        : Arrays.copyOfRange(bytes, start, start + decoded.limit());
             } catch (IllegalArgumentException damaged) {
                 throw new IOException("no base64: " + damaged.getMessage(), damaged);
             }
@@ -82,21 +99,41 @@ final class PemText {
             String label = edge.group(2);
             boolean begins = edge.group(1).equals("BEGIN");
             boolean closes = !begins && label.equals(open);
-            String between = text.substring(start, edge.start());
+            ByteBuffer between = ByteBuffer.wrap(file, start, edge.start() - start);
             if (open != null) {
                 blocks.add(new Block(open, between, closes ? null : "END"));
             }
             // Ignore a duplicated END line, which has no text before it.
-            if (!begins && !closes && !between.isBlank()) {
+            if (!begins && !closes && !isBlank(between)) {
                 blocks.add(new Block(label, between, "BEGIN"));
             }
             open = begins ? label : null;
             start = edge.end();
         }
         if (open != null) {
-            blocks.add(new Block(open, text.substring(start), "END"));
+            blocks.add(new Block(open, ByteBuffer.wrap(file, start, file.length - start), "END"));
         }
-        return new PemText(blocks);
+        return new PemText(blocks, text.indexOf(Der.OBJECT_IDENTIFIER) >= 0 || text.contains("-\0-\0"));
+    }
+
+    /** Returns whether there is nothing but white space and byte order marks. */
+    static boolean isBlank(ByteBuffer text) {
+        return IntStream.range(text.position(), text.limit())
+                .allMatch(i -> " \t\r\n\u00ef\u00bb\u00bf".indexOf(text.get(i) & 0xff) >= 0);
+    }
+
+    /**
+     * Returns the blocks that can hold certificate revocation lists.
+     *
+     * @throws IOException if a list in another format would be skipped
+     */
+    List<Block> revocationLists() throws IOException {
+        if (hasOtherFormat) {
+            throw new IOException("it has binary data or UTF-16 where PEM text is expected");
+        }
+        return blocks.stream()
+                .filter(block -> block.label().endsWith("CRL") || block.label().equals(PKCS7))
+                .toList();
     }
 
     /** Returns the first private key block, in any format. */
@@ -117,7 +154,7 @@ final class PemText {
             if (block.isCertificate()) {
                 certificates.add(
                         (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
-            } else if (block.label().equals("PKCS7")) {
+            } else if (block.label().equals(PKCS7)) {
                 factory.generateCertificates(new ByteArrayInputStream(block.content()))
                         .forEach(each -> certificates.add((X509Certificate) each));
             }

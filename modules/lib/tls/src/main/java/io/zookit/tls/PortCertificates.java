@@ -38,14 +38,20 @@ final class PortCertificates {
         this.reloader = reloader;
         this.health = new CertificateHealth(clock);
         this.lastReloadFailed = !failures.isEmpty();
-        health.setReloadFailure(failures.stream().findFirst(), incoming());
+        failures.forEach(failure -> LOG.warn("Starting without a certificate revocation list: {}", failure));
+        health.setReloadFailure(failures.stream().findFirst());
         if (hasFiles()) {
             findExpiries();
         }
     }
 
-    /** Reads the settings and loads the files; see {@link ServerTls#open(Settings, ServerClock, String)}. */
-    static PortCertificates open(Settings settings, ServerClock clock, String prefix, List<Direction> directions) {
+    /**
+     * Reads the settings and loads the files; see {@link ServerTls#open(Settings, ServerClock, String)}.
+     *
+     * @param dials whether the last direction's trust store also verifies the servers of outgoing connections
+     */
+    static PortCertificates open(
+            Settings settings, ServerClock clock, String prefix, List<Direction> directions, boolean dials) {
         if (!settings.text(ServerTls.SCHEME).orElse("").equals("x509")) {
             throw settings.invalid(
                     ServerTls.SCHEME,
@@ -64,13 +70,16 @@ final class PortCertificates {
         List<String> failures = new ArrayList<>();
         List<ServerContext> contexts = new ArrayList<>();
         for (Direction direction : directions) {
-            ServerContext context = reloader.load(settings, prefix, direction, failures);
+            boolean verifies =
+                    rules.clientAuth() != ClientAuth.NONE || (dials && contexts.size() == directions.size() - 1);
+            ServerContext context = reloader.load(settings, prefix, direction, verifies, failures);
             contexts.add(context);
             LOG.info(
-                    "TLS with {}; protocols: {}, client certificates: {}",
+                    "TLS with {}; protocols: {}, client certificates: {}, revoked certificates: {}",
                     context.text(),
                     String.join(" and ", rules.protocols()),
-                    rules.clientAuth().name().toLowerCase(Locale.ROOT));
+                    rules.clientAuth().name().toLowerCase(Locale.ROOT),
+                    context.loaded().source().lists().size());
         }
         if (!hasAuthorities && rules.clientAuth() != ClientAuth.NONE) {
             LOG.warn(
@@ -93,6 +102,14 @@ final class PortCertificates {
     /** Returns false if a supplier class provides the context, which is neither checked nor reloaded. */
     boolean hasFiles() {
         return incoming().files().isPresent();
+    }
+
+    /** Returns the lists in use for each direction; none if a supplier class provides the context. */
+    List<RevocationFile> revocationFiles() {
+        return contexts.stream()
+                .flatMap(each -> each.files().stream())
+                .map(files -> files.source().lists())
+                .toList();
     }
 
     TlsRules rules() {
@@ -141,9 +158,21 @@ final class PortCertificates {
             version.incrementAndGet();
             findExpiries();
             LOG.info(
-                    "Reloaded the TLS files; new connections use {}", incoming().text());
+                    "Reloaded the TLS files; new connections use {}; revoked certificates: {}",
+                    incoming().text(),
+                    revocationFiles().stream()
+                            .mapToInt(RevocationFile::size)
+                            .max()
+                            .orElseThrow());
         }
-        health.setReloadFailure(lastReloadFailed ? failures.stream().findFirst() : Optional.empty(), incoming());
+        Optional<String> failure = lastReloadFailed ? failures.stream().findFirst() : Optional.empty();
+        if (failure.isPresent() && !failure.equals(health.reloadFailure())) {
+            LOG.error(
+                    "Cannot load the changed TLS files; still using {}: {}",
+                    incoming().text(),
+                    failure.get());
+        }
+        health.setReloadFailure(failure);
         lastReloadFailed = !failures.isEmpty();
         return changed;
     }
@@ -165,10 +194,8 @@ final class PortCertificates {
             for (CertificatePath path : contexts.get(i).loaded().paths(peer)) {
                 path.leafAndIntermediates().forEach(each -> forMembers.add(Expiry.of(each)));
                 path.anchors().forEach(each -> forClients.add(Expiry.of(each)));
-                path.presented().stream()
-                        .filter(RevocationFile::isOnlySourceFor)
-                        .forEach(each ->
-                                lists.expiry(each.getIssuerX500Principal()).ifPresent(forMembers::add));
+                revocation().needingFile(path).forEach(each -> lists.expiry(each.getIssuerX500Principal())
+                        .ifPresent(forMembers::add));
             }
             // Any list may be the one that a client's certificate needs.
             lists.lists()

@@ -12,6 +12,7 @@ import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.EnumSet;
@@ -29,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lists whether to check certificate revocation lists (CRLs)
  * @param online whether to check with OCSP
+ * @param onlyLeaf whether these checks omit the intermediate CAs
  */
-record Revocation(boolean lists, boolean online) {
-    static final Revocation NONE = new Revocation(false, false);
+record Revocation(boolean lists, boolean online, boolean onlyLeaf) {
+    static final Revocation NONE = new Revocation(false, false, false);
 
     private static final String LISTS = "ssl.crl";
     private static final String ONLINE = "ssl.ocsp";
@@ -60,7 +62,9 @@ record Revocation(boolean lists, boolean online) {
     static Revocation read(Settings settings, String prefix, boolean hasAuthorities) {
         boolean lists = settings.flag(LISTS);
         Revocation revocation = new Revocation(
-                lists, settings.flag(ONLINE) || (lists && Boolean.parseBoolean(Security.getProperty("ocsp.enable"))));
+                lists,
+                settings.flag(ONLINE) || (lists && Boolean.parseBoolean(Security.getProperty("ocsp.enable"))),
+                Boolean.parseBoolean(Security.getProperty("com.sun.security.onlyCheckRevocationOfEECert")));
         // Without a trust store, the JDK's default trust manager applies the JVM's settings itself.
         if (revocation.isEnabled() && !hasAuthorities && !isEnabledInJvm()) {
             throw settings.invalid(
@@ -77,6 +81,14 @@ record Revocation(boolean lists, boolean online) {
     /** Returns whether a certificate without a current list is rejected. */
     boolean needsLists() {
         return lists && !online;
+    }
+
+    /** Returns the certificates of a path that are rejected without a current list in the file. */
+    List<X509Certificate> needingFile(CertificatePath path) {
+        return path.presented().stream()
+                .limit(onlyLeaf ? 1 : Long.MAX_VALUE)
+                .filter(each -> needsLists() && RevocationFile.isOnlySourceFor(each))
+                .toList();
     }
 
     /**
@@ -104,9 +116,13 @@ record Revocation(boolean lists, boolean online) {
     }
 
     private Set<Option> options() {
-        if (lists && online) {
-            return Set.of();
+        Set<Option> options = onlyLeaf ? EnumSet.of(Option.ONLY_END_ENTITY) : EnumSet.noneOf(Option.class);
+        if (!lists || !online) {
+            options.add(Option.NO_FALLBACK);
         }
-        return online ? EnumSet.of(Option.NO_FALLBACK) : EnumSet.of(Option.PREFER_CRLS, Option.NO_FALLBACK);
+        if (!online) {
+            options.add(Option.PREFER_CRLS);
+        }
+        return options;
     }
 }

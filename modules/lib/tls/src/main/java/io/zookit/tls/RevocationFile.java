@@ -1,90 +1,86 @@
 package io.zookit.tls;
 
-import java.io.ByteArrayInputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.cert.CRLException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
 /**
  * The certificate revocation lists (CRLs) beside a trust store, such as {@code ca.crl} for {@code ca.crt}. The file is as trusted as the store, so
- * its entries apply whatever the age or signature of their list.
- *
- * @param rejectionOfAll why all certificates are rejected, if any of them may be revoked
+ * its entries apply whatever the age or signature of their list. Immutable.
  */
-record RevocationFile(List<X509CRL> lists, Optional<String> rejectionOfAll) {
-    static final RevocationFile NONE = new RevocationFile(List.of(), Optional.empty());
+final class RevocationFile {
+    static final RevocationFile NONE = new RevocationFile(List.of());
 
     private static final String DISTRIBUTION_POINTS = "2.5.29.31";
+
+    private final List<RevocationListHeader> lists;
+
+    /** The distinct {@linkplain RevocationList#key keys} of the revoked certificates, in ascending order. */
+    private final long[] keys;
+
+    private final long fingerprint;
+
+    RevocationFile(List<RevocationList> parsed) {
+        this.lists = parsed.stream().map(RevocationList::header).toList();
+        long[] held = {};
+        for (RevocationList list : parsed.stream()
+                .sorted(Comparator.comparing(each -> each.header().getThisUpdate()))
+                .toList()) {
+            held = list.held(held);
+        }
+        long[] all = LongStream.concat(parsed.stream().flatMapToLong(RevocationList::revoked), LongStream.of(held))
+                .sorted()
+                .toArray();
+        // LongStream.distinct would box each key.
+        this.keys = IntStream.range(0, all.length)
+                .filter(i -> i == 0 || all[i] != all[i - 1])
+                .mapToLong(i -> all[i])
+                .toArray();
+        this.fingerprint = LongStream.of(keys).sum();
+    }
 
     static Path beside(StoreContent authorities) {
         return StoreContent.beside(authorities.file(), ".crl");
     }
 
-    static RevocationFile unreadable(StoreContent authorities) {
-        return new RevocationFile(
-                List.of(),
-                Optional.of("all certificates are rejected, because " + beside(authorities)
-                        + " is unreadable. Copy it from the CA or another member, readable for the server's user."));
+    List<RevocationListHeader> lists() {
+        return lists;
     }
 
-    /** Reads PEM or DER. Returns {@link #NONE} if there is no file. */
-    static RevocationFile read(Optional<StoreContent> authorities) throws StoreException {
-        Path file = authorities.map(RevocationFile::beside).orElse(null);
-        if (file == null || Files.notExists(file)) {
-            return NONE;
-        }
-        StoreSettings settings = authorities.orElseThrow().settings();
-        try {
-            List<X509CRL> lists = CertificateFactory.getInstance("X.509")
-                    .generateCRLs(new ByteArrayInputStream(StoreContent.bytesOf(file, settings)))
-                    .stream()
-                    .map(X509CRL.class::cast)
-                    .toList();
-            if (lists.isEmpty()) {
-                throw new CRLException("it is empty");
-            }
-            return new RevocationFile(lists, Optional.empty());
-        } catch (GeneralSecurityException | IllegalArgumentException corrupt) {
-            throw settings.wrongLocation(
-                    file + " is not a certificate revocation list (" + corrupt.getMessage() + "). Replace the file.",
-                    corrupt);
-        }
+    /** Returns the number of revoked certificates. */
+    int size() {
+        return keys.length;
     }
 
-    /** Describes the first revoked certificate of a chain. */
-    Optional<String> revoked(List<X509Certificate> chain) {
-        return chain.stream()
-                .filter(each -> lists.stream().anyMatch(list -> list.isRevoked(each)))
-                .findFirst()
-                .map(each -> CertificatePath.name(each) + " was revoked");
+    /** Returns a hash that depends only on which certificates are revoked. */
+    long fingerprint() {
+        return fingerprint;
     }
 
-    void check(X509Certificate[] chain) throws RejectedCertificateException {
-        Optional<String> revoked = rejectionOfAll().or(() -> revoked(List.of(chain)));
-        if (revoked.isPresent()) {
-            throw new RejectedCertificateException(revoked.get());
-        }
+    boolean contains(X509Certificate certificate) {
+        return keys.length > 0 && Arrays.binarySearch(keys, RevocationList.key(certificate)) >= 0;
     }
 
     /** Returns the validity of a CA's latest list. */
     Optional<Expiry> expiry(X500Principal issuer) {
-        return lists.stream()
-                .filter(list -> list.getIssuerX500Principal().equals(issuer))
-                .map(Expiry::of)
-                .max(Comparator.comparing(Expiry::end));
+        return of(issuer).map(Expiry::of).max(Comparator.comparing(Expiry::end));
     }
 
-    boolean hasCurrentList(X500Principal issuer, Instant now) {
-        return expiry(issuer).filter(list -> now.isBefore(list.end())).isPresent();
+    /** Returns a CA's lists that have not expired. */
+    List<RevocationListHeader> current(X500Principal issuer, Instant now) {
+        return of(issuer).filter(list -> now.isBefore(Expiry.of(list).end())).toList();
+    }
+
+    private Stream<RevocationListHeader> of(X500Principal issuer) {
+        return lists.stream().filter(list -> list.getIssuerX500Principal().equals(issuer));
     }
 
     /** Returns whether a certificate has no URL from which its list could be downloaded instead. */

@@ -16,9 +16,9 @@ import javax.net.ssl.X509TrustManager;
  * Predicts whether a peer with this server's settings and trust stores would accept this server. It contacts no revocation server.
  *
  * @param mutual whether this server also presents a certificate as a client
- * @param needsLists whether the peer needs a current revocation list for each certificate
+ * @param revocation the peer's revocation checks
  */
-record SelfCheck(TlsRules rules, boolean mutual, boolean needsLists, NameCheck names) {
+record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameCheck names) {
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final String ANY_USAGE = "2.5.29.37.0";
@@ -94,15 +94,13 @@ record SelfCheck(TlsRules rules, boolean mutual, boolean needsLists, NameCheck n
         String subject = "the certificate in " + own.source().keys().file() + " ";
         Optional<String> usage = wrongUsage(path, asServer);
         CertificatePath.outOfDate(path.leafAndIntermediates(), now)
-                .or(() -> peer.source().lists().revoked(chain))
+                .or(() -> peer.revoked(chain))
                 .map(cause -> cause + ". Put a valid certificate into "
                         + own.source().keys().file() + ".")
                 .or(() -> usage.or(() -> rejection(chain, path, asServer, now)).map(subject::concat))
                 .ifPresent(text -> faults.put(asServer ? Fault.INVALID : Fault.INVALID_FOR_QUORUM, text));
-        peer.source().lists().rejectionOfAll().ifPresent(text -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, text));
-        if (needsLists) {
-            peer.missingList(path, now).ifPresent(text -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, text));
-        }
+        peer.missingList(revocation, path, now)
+                .ifPresent(list -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, list.text()));
         if (path.anchors().isEmpty()) {
             X509Certificate last = path.presented().get(path.presented().size() - 1);
             faults.put(

@@ -2,6 +2,7 @@ package io.zookit.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -43,15 +44,10 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
             StoreReloader.Contents source,
             List<List<X509Certificate>> chains,
             List<KeyManager> keys,
-            X509ExtendedTrustManager trust) {
+            X509ExtendedTrustManager trust,
+            RevocationCheck revocations) {
         List<X509Certificate> trusted() {
             return List.of(trust.getAcceptedIssuers());
-        }
-
-        /** Returns whether a CA of zkSetup.sh is in use, whose revocations are only in the {@link RevocationFile}. */
-        boolean hasSetupCa() {
-            return Stream.concat(trusted().stream(), chains.stream().flatMap(List::stream))
-                    .anyMatch(each -> each.getSubjectX500Principal().getName().contains("CN=zookit-ca-"));
         }
 
         /** Returns the path of each key's certificate to a peer's trust store. */
@@ -61,25 +57,50 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
                     .toList();
         }
 
-        /** Describes a revocation list that a path needs, and that is neither in these files nor available for download. */
-        Optional<String> missingList(CertificatePath path, Instant now) {
-            return path.presented().stream()
-                    .filter(RevocationFile::isOnlySourceFor)
-                    .map(X509Certificate::getIssuerX500Principal)
-                    .filter(issuer -> !source.lists().hasCurrentList(issuer, now))
-                    .findFirst()
-                    .map(this::missingList);
+        /** Describes the first revoked certificate on the path of a peer's chain. */
+        Optional<String> revoked(List<X509Certificate> chain) {
+            return revocations.revoked(chain);
         }
 
-        String missingList(X500Principal issuer) {
-            return "there is no current certificate revocation list of " + ConnectionFailures.oneLine(issuer.getName())
-                    + ". Put one into "
+        /** Returns the first list that a path needs, and that is neither usable in these files nor available for download. */
+        Optional<MissingList> missingList(Revocation revocation, CertificatePath path, Instant now) {
+            return revocation.needingFile(path).stream()
+                    .flatMap(each -> missingList(each.getIssuerX500Principal(), path.presented(), now).stream())
+                    .findFirst();
+        }
+
+        /** @param intermediates the CAs that may have signed the list, besides those in the trust store */
+        Optional<MissingList> missingList(X500Principal issuer, List<X509Certificate> intermediates, Instant now) {
+            List<RevocationListHeader> current = source.lists().current(issuer, now);
+            List<PublicKey> keys = Stream.concat(trusted().stream(), intermediates.stream())
+                    .filter(ca -> ca.getSubjectX500Principal().equals(issuer))
+                    .map(X509Certificate::getPublicKey)
+                    .toList();
+            if (current.stream()
+                    .anyMatch(list -> keys.isEmpty() || keys.stream().anyMatch(list::isSignedBy))) {
+                return Optional.empty();
+            }
+            String name = ConnectionFailures.oneLine(issuer.getName());
+            String text = (current.isEmpty()
+                            ? "there is no current certificate revocation list of " + name + ". Put one into "
+                            : "the certificate revocation list of " + name
+                                    + " is signed by another key than that CA's. Put the CA's own list into ")
                     + source.authorities()
                             .map(store -> RevocationFile.beside(store).toString())
                             .orElse("a .crl file beside a trust store")
                     + ", or turn off the crl setting.";
+            return Optional.of(
+                    new MissingList(text, source.lists().expiry(issuer).isPresent()));
         }
     }
+
+    /**
+     * A required revocation list that a server lacks.
+     *
+     * @param text the cause and the remedy
+     * @param isInFile whether the file has a list of that CA, which is outdated or signed by another key
+     */
+    record MissingList(String text, boolean isInFile) {}
 
     /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;
@@ -97,11 +118,13 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
                         .map(X509Certificate.class::cast)
                         .toList());
             }
+            X509ExtendedTrustManager trust = trustManager(trusted, revocation, source.lists());
             return of(new FromFiles(
                     source,
                     chains,
                     List.of(keyManagers(source.keys(), own)),
-                    trustManager(trusted, revocation, source.lists())));
+                    trust,
+                    new RevocationCheck(source.lists(), List.of(trust.getAcceptedIssuers()))));
         } catch (GeneralSecurityException unusable) {
             throw unusable(source.keys(), unusable);
         }
@@ -148,7 +171,8 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
     static X509ExtendedTrustManager trustManager(
             @Nullable KeyStore trusted, Revocation revocation, RevocationFile lists) throws GeneralSecurityException {
         if (trusted != null) {
-            return new PeerTrust(revocation.trustManager(trusted, lists, null), lists::check);
+            X509ExtendedTrustManager trust = revocation.trustManager(trusted, lists, null);
+            return new PeerTrust(trust, new RevocationCheck(lists, List.of(trust.getAcceptedIssuers())));
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         // Null selects the JDK's default trust store.

@@ -5,6 +5,7 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
 import io.zookit.tls.SelfCheck.Fault;
+import io.zookit.tls.ServerContext.MissingList;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.KeyManagementException;
@@ -25,7 +26,6 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
-import javax.security.auth.x500.X500Principal;
 
 /**
  * Server-side TLS for one port, configured from a plugin's settings. After changed files are reloaded, new connections
@@ -49,7 +49,7 @@ public final class ServerTls {
     private final SelfCheck selfCheck;
     private final AtomicBoolean hasExpiredSession = new AtomicBoolean();
     private volatile boolean hasDownloadedList;
-    private volatile Optional<String> missingList = Optional.empty();
+    private volatile Optional<MissingList> missingList = Optional.empty();
 
     private ServerTls(
             Settings settings,
@@ -57,7 +57,7 @@ public final class ServerTls {
             String prefix,
             Function<InetAddress, String> names,
             SharedStores shared) {
-        this.certificates = PortCertificates.open(settings, clock, prefix, List.of(Direction.INCOMING));
+        this.certificates = PortCertificates.open(settings, clock, prefix, List.of(Direction.INCOMING), false);
         this.rules = certificates.rules();
         this.reverseDns = certificates.hasFiles() && rules.clientNames() && settings.flag(REVERSE_DNS)
                 ? Optional.of(names)
@@ -222,23 +222,25 @@ public final class ServerTls {
         }
     }
 
-    /** Describes the first certificate of a chain that is in the revocation file. */
+    /** Describes the first certificate on the path of a chain that is in the revocation file. */
     public Optional<String> revoked(List<X509Certificate> chain) {
-        return certificates.incoming().files().flatMap(files -> files.source()
-                .lists()
-                .revoked(chain));
+        return certificates.incoming().files().flatMap(files -> files.revoked(chain));
+    }
+
+    /** Returns which certificates are revoked; empty if the port verifies none with a trust store. */
+    public Optional<RevocationSummary> revocations() {
+        return rules.clientAuth() == ClientAuth.NONE
+                ? Optional.empty()
+                : RevocationSummary.of(certificates.revocationFiles());
     }
 
     /**
-     * Returns whether all clients are rejected for lack of a current revocation list. Without a list in the file, only the CA of zkSetup.sh is known
-     * to offer no download. A wrong guess would last, because a server that is not ready gets no clients.
+     * Returns whether all clients are rejected, because the revocation list in the file is unusable. Without such a list, the clients' certificates
+     * may offer a download. A wrong guess would last, because a server that is not ready gets no clients.
      */
     public boolean rejectsAllClients() {
-        if (missingList.isEmpty() || rules.clientAuth() != ClientAuth.NEED) {
-            return false;
-        }
-        ServerContext.FromFiles files = certificates.incoming().loaded();
-        return files.hasSetupCa() || !files.source().lists().lists().isEmpty();
+        return rules.clientAuth() == ClientAuth.NEED
+                && missingList.filter(MissingList::isInFile).isPresent();
     }
 
     /** Returns the expiry dates and problems. */
@@ -265,33 +267,33 @@ public final class ServerTls {
         if (changed || missingList.isPresent() || health().rejection().isPresent()) {
             health().setRejection(
                             Optional.ofNullable(certificates.check(selfCheck).get(Fault.INVALID))
-                                    .or(() -> missingList));
+                                    .or(() -> missingList.map(MissingList::text)));
         }
         health().warnIfExpiring();
     }
 
     /** The clients' certificates are unknown. Until one shows otherwise, they are assumed to need the same lists as the server's own. */
-    private Optional<String> findMissingList() {
-        if (!certificates.hasFiles() || rules.clientAuth() == ClientAuth.NONE) {
+    private Optional<MissingList> findMissingList() {
+        Revocation revocation = certificates.revocation();
+        if (rules.clientAuth() == ClientAuth.NONE || !revocation.needsLists() || hasDownloadedList) {
             return Optional.empty();
         }
         ServerContext.FromFiles files = certificates.incoming().loaded();
-        RevocationFile lists = files.source().lists();
-        if (lists.rejectionOfAll().isPresent() || !certificates.revocation().needsLists() || hasDownloadedList) {
-            return lists.rejectionOfAll();
-        }
         Instant now = health().now();
         List<CertificatePath> own = files.paths(files).stream()
                 .filter(path -> !path.anchors().isEmpty())
                 .toList();
-        List<X500Principal> others = files.trusted().stream()
+        List<Optional<MissingList>> others = files.trusted().stream()
                 .filter(ca -> own.stream().noneMatch(path -> path.anchors().contains(ca)))
                 .map(X509Certificate::getSubjectX500Principal)
-                .filter(ca -> lists.expiry(ca).isPresent())
+                .filter(ca -> files.source().lists().expiry(ca).isPresent())
+                .map(ca -> files.missingList(ca, List.of(), now))
                 .toList();
-        if (others.stream().anyMatch(ca -> lists.hasCurrentList(ca, now))) {
+        if (others.stream().anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        return own.isEmpty() ? others.stream().findFirst().map(files::missingList) : files.missingList(own.get(0), now);
+        return own.isEmpty()
+                ? others.stream().flatMap(Optional::stream).findFirst()
+                : files.missingList(revocation, own.get(0), now);
     }
 }

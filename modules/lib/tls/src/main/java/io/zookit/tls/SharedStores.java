@@ -61,6 +61,6 @@ public final class SharedStores {
     }
 
     SelfCheck selfCheck(TlsRules rules) {
-        return new SelfCheck(rules, refused.contains(Fault.INVALID_FOR_QUORUM), false, names);
+        return new SelfCheck(rules, refused.contains(Fault.INVALID_FOR_QUORUM), Revocation.NONE, names);
     }
 }

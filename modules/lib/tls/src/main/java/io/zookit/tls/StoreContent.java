@@ -83,7 +83,7 @@ record StoreContent(
         return certificates.resolveSibling((dot < 0 ? name : name.substring(0, dot)) + extension);
     }
 
-    static byte[] bytesOf(Path file, StoreSettings settings) throws StoreException {
+    private static byte[] bytesOf(Path file, StoreSettings settings) throws StoreException {
         try {
             return Files.readAllBytes(file);
         } catch (IOException unreadable) {
@@ -103,7 +103,7 @@ record StoreContent(
         }
     }
 
-    private static String reason(Path file, IOException unreadable) {
+    static String reason(Path file, IOException unreadable) {
         if (unreadable instanceof NoSuchFileException) {
             return "there is no file " + file + ". Correct the path.";
         }

@@ -1,7 +1,7 @@
 package io.zookit.tls;
 
 /** Signals an unusable key store or trust store. The message names the file, the problem and the fix. */
-final class StoreException extends Exception {
+class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final String setting;

@@ -16,7 +16,11 @@ import java.util.function.Function;
  *
  * <p>Each list has one element, or one for each {@link Direction} if they have separate stores.
  */
-record StoreReloader(TlsRules rules, Revocation revocation) {
+record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader reader) {
+    StoreReloader(TlsRules rules, Revocation revocation) {
+        this(rules, revocation, new RevocationFileReader(revocation, false));
+    }
+
     /** The contents of the files for one direction. */
     record Contents(StoreContent keys, Optional<StoreContent> authorities, RevocationFile lists) {
         private boolean isSameAs(Contents other) {
@@ -38,9 +42,10 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
     /**
      * Loads the stores of one direction at startup.
      *
-     * @param failures receives the reason if the revocation file is unusable
+     * @param verifies whether the trust store verifies certificates, so that an unreadable revocation file is an error
+     * @param failures receives the reason if the revocation file is ignored
      */
-    ServerContext load(Settings settings, String prefix, Direction direction, List<String> failures) {
+    ServerContext load(Settings settings, String prefix, Direction direction, boolean verifies, List<String> failures) {
         StoreSettings keys = direction
                 .keys(settings, prefix)
                 .orElseThrow(() -> settings.invalid(
@@ -50,17 +55,24 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
         try {
             StoreContent own = StoreContent.ofKeys(keys);
             Optional<StoreContent> trusted = read(direction.authorities(settings, prefix));
-            int earlierFailures = failures.size();
-            ServerContext context = build(new Contents(
-                    own, trusted, readOr(() -> RevocationFile.read(trusted), RevocationFile.NONE, failures)));
-            // With another CA, the file may belong to another program. ssl.crl still requires a downloaded list.
-            return failures.size() > earlierFailures && context.loaded().hasSetupCa()
-                    ? build(new Contents(own, trusted, RevocationFile.unreadable(trusted.orElseThrow())))
-                    : context;
+            return build(new Contents(own, trusted, firstLists(trusted, verifies, failures)));
         } catch (StoreException unusable) {
             SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
             refusal.initCause(unusable);
             throw refusal;
+        }
+    }
+
+    private RevocationFile firstLists(Optional<StoreContent> trusted, boolean verifies, List<String> failures)
+            throws StoreException {
+        try {
+            return reader.read(trusted);
+        } catch (StoreException unusable) {
+            if (verifies && !(unusable instanceof RevocationFileReader.EmptyFileException)) {
+                throw unusable;
+            }
+            failures.add(unusable.text());
+            return RevocationFile.NONE;
         }
     }
 
@@ -81,7 +93,7 @@ record StoreReloader(TlsRules rules, Revocation revocation) {
             Optional<StoreContent> trusted =
                     readOr(() -> read(old.authorities().map(StoreContent::settings)), old.authorities(), failures);
             // A directory that is being replaced must not look like one without revocations.
-            RevocationFile lists = readOr(() -> RevocationFile.read(trusted), old.lists(), failures);
+            RevocationFile lists = readOr(() -> reader.read(trusted), old.lists(), failures);
             lists = lists.lists().isEmpty() && !failures.isEmpty() ? old.lists() : lists;
             all.add(new Contents(keys, trusted, lists));
             withOldKeys.add(new Contents(old.keys(), trusted, lists));

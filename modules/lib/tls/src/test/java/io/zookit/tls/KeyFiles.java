@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.function.Consumer;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.DERBitString;
@@ -70,6 +71,18 @@ final class KeyFiles {
 
     /** Returns a CRL in PEM format. */
     static String revocationList(X509Bundle authority, Instant nextUpdate, X509Bundle... revoked) throws Exception {
+        return revocationList(authority, nextUpdate, list -> {
+            for (X509Bundle each : revoked) {
+                list.addCRLEntry(
+                        new ASN1Integer(each.getCertificate().getSerialNumber()),
+                        new Time(Date.from(Instant.EPOCH)),
+                        0);
+            }
+        });
+    }
+
+    static String revocationList(X509Bundle authority, Instant nextUpdate, Consumer<V2TBSCertListGenerator> entries)
+            throws Exception {
         AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
         Time issued = new Time(Date.from(Instant.now().minus(Duration.ofDays(2))));
         V2TBSCertListGenerator list = new V2TBSCertListGenerator();
@@ -78,9 +91,7 @@ final class KeyFiles {
                 authority.getCertificate().getSubjectX500Principal().getEncoded()));
         list.setThisUpdate(issued);
         list.setNextUpdate(new Time(Date.from(nextUpdate)));
-        for (X509Bundle each : revoked) {
-            list.addCRLEntry(new ASN1Integer(each.getCertificate().getSerialNumber()), issued, 0);
-        }
+        entries.accept(list);
         Signature signer = Signature.getInstance("SHA256withECDSA");
         signer.initSign(authority.getKeyPair().getPrivate());
         signer.update(list.generateTBSCertList().getEncoded());

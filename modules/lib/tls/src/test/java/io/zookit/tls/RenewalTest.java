@@ -1,15 +1,19 @@
 package io.zookit.tls;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.RevocationServer;
 import io.netty.pkitesting.X509Bundle;
+import io.zookit.spi.SettingException;
 import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,6 +25,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewal, expiry and revocation on a member whose client port and quorum ports share one directory. */
@@ -268,7 +273,8 @@ class RenewalTest {
             write("ca.crl", damaged);
             assertContains("CN=app was revoked", connect(app));
             assertContains(
-                    "is not a certificate revocation list", clients.health().reloadFailure());
+                    damaged.isEmpty() ? "is empty" : "is not a certificate revocation list",
+                    clients.health().reloadFailure());
         }
 
         write("ca.crl", KeyFiles.revocationList(root, inDays(9), first));
@@ -276,32 +282,103 @@ class RenewalTest {
     }
 
     @Test
-    void aListThatIsUnreadableAtStartupRejectsAllOnlyIfTheServerReliesOnIt() throws Exception {
-        X509Bundle app = KeyFiles.issued("app", root);
+    void anUnreadableListStopsOnlyAPortThatVerifiesCertificates() throws Exception {
         write("ca.crl", "text");
+        assertContains("ca.crl is not a certificate revocation list", refusal(() -> start(Map.of())));
+        assertContains("ca.crl is not", refusal(() -> start(Map.of("ssl.clientAuth", "none"))));
+        assertContains("ca.crl is not", refusal(() -> clientPort("want")));
+        assertContains("ca.crl is not", clientPort("none").health().reloadFailure());
+
+        write("ca.crl", "\n");
         start(Map.of());
         assertFalse(clients.rejectsAllClients() || quorum.isRejected());
-        assertContains(
-                "ca.crl is not a certificate revocation list", clients.health().reloadFailure());
-        assertEquals(Optional.empty(), connect(app));
-
-        start(Map.of("ssl.crl", "true"));
-        assertContains(
-                "no current certificate revocation list", clients.health().rejection());
-        assertContains("cannot determine", connect(app));
-
-        trust(root, ca("zookit-ca-1", 900).buildSelfSigned());
-        start(Map.of());
-        refresh();
-        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
-        assertContains(
-                directory.resolve("ca.crl") + " is unreadable", clients.health().rejection());
-        assertContains("all certificates are rejected", connect(app));
+        assertContains("ca.crl is empty", clients.health().reloadFailure());
+        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
 
         Files.delete(directory.resolve("ca.crl"));
         refresh();
         assertHealthy();
+    }
+
+    private static Optional<String> refusal(Executable start) {
+        return Optional.ofNullable(assertThrows(SettingException.class, start).getMessage());
+    }
+
+    private ServerTls clientPort(String clientAuth) {
+        return ServerTls.open(
+                PluginUnderTest.settings(
+                        ServerTls.settings("ssl."),
+                        Map.of(
+                                "ssl.keyStore.location", directory.toString(),
+                                "ssl.trustStore.location", directory.toString(),
+                                "ssl.clientAuth", clientAuth)),
+                clock);
+    }
+
+    @Test
+    void aClientAppliesAnOutdatedListAndKeepsItIfTheFileIsDamaged(@TempDir Path own) throws Exception {
+        KeyFiles.secret(own, KeyFiles.issued("app", root), root);
+        Path list = Files.writeString(own.resolve("ca.crl"), "text");
+        assertContains("ca.crl is not", refusal(() -> client(own, "true")));
+        ClientTls client = client(own, "false");
+        assertContains("ca.crl is not", client.revocationProblem());
+        Executable connect = () -> Handshake.run(client.engine("zk1", 2281), clients.engine(KeyFiles.ANYWHERE));
+        assertDoesNotThrow(connect);
+
+        for (String content : List.of(KeyFiles.revocationList(root, inDays(-1), first), "text", "")) {
+            Files.writeString(list, content);
+            assertEquals(
+                    "the certificate of CN=zk1 was revoked",
+                    HandshakeFailure.reasonForClient(assertThrows(SSLException.class, connect), "ssl."));
+        }
+        Files.delete(list);
+        assertDoesNotThrow(connect);
+        assertEquals(Optional.empty(), client.revocationProblem());
+    }
+
+    private static ClientTls client(Path files, String crl) {
+        return ClientTls.open(
+                PluginUnderTest.settings(
+                        ClientTls.settings("ssl."),
+                        Map.of(
+                                "ssl.keyStore.location", files.toString(),
+                                "ssl.trustStore.location", files.toString(),
+                                "ssl.crl", crl)),
+                "ssl.");
+    }
+
+    @Test
+    void aRevokedIntermediateCaAdmitsNobodyEvenFromTheTrustStore() throws Exception {
+        X509Bundle issuing = ca("issuing", 900).buildIssuedBy(root);
+        X509Bundle app = KeyFiles.issued("app", issuing);
+        trust(root, issuing);
         assertEquals(Optional.empty(), connect(app));
+        write("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
+        assertContains("CN=issuing was revoked", connect(app));
+        assertContains("CN=issuing was revoked", clients.revoked(List.of(app.getCertificate())));
+        assertEquals(Optional.empty(), clients.revoked(List.of()));
+        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+    }
+
+    @Test
+    void theJvmCanLimitTheRequiredListsToTheLeaf() throws Exception {
+        X509Bundle issuing = ca("issuing", 900)
+                .setKeyUsage(true, CertificateBuilder.KeyUsage.keyCertSign, CertificateBuilder.KeyUsage.cRLSign)
+                .buildIssuedBy(root);
+        X509Bundle app = KeyFiles.issued("app", issuing);
+        install(leaf(200).buildIssuedBy(issuing));
+        write("ca.crl", KeyFiles.revocationList(issuing, inDays(60)));
+        start(Map.of("ssl.crl", "true"));
+        assertContains("cannot determine", connect(app));
+
+        Security.setProperty("com.sun.security.onlyCheckRevocationOfEECert", "true");
+        try {
+            start(Map.of("ssl.crl", "true"));
+        } finally {
+            Security.setProperty("com.sun.security.onlyCheckRevocationOfEECert", "false");
+        }
+        assertEquals(Optional.empty(), connect(app));
+        assertHealthy();
     }
 
     @Test
@@ -318,7 +395,7 @@ class RenewalTest {
         assertFalse(clients.rejectsAllClients());
         assertEquals(Optional.empty(), connect(app));
 
-        write("ca.crl", "text");
+        write("ca.crl", "");
         start(Map.of("ssl.crl", "true"));
         assertFalse(clients.rejectsAllClients());
         assertEquals(Optional.empty(), connect(app));
@@ -329,12 +406,22 @@ class RenewalTest {
     @Test
     void aRequiredListIsReportedBeforeAndAfterItExpires() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
-        trust(root, ca("zookit-ca-1", 900).buildSelfSigned());
+        write("ca.crl", KeyFiles.revocationList(nextRoot, inDays(60)));
         start(Map.of("ssl.crl", "true"));
-        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
+        assertTrue(quorum.isRejected());
+        assertContains(
+                "no current certificate revocation list", clients.health().rejection());
+        assertFalse(clients.rejectsAllClients(), "a missing list does not affect the readiness");
         assertContains("cannot determine", connect(app));
 
-        trust(root);
+        write("ca.crl", KeyFiles.revocationList(ca("root", 900).buildSelfSigned(), inDays(60)));
+        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
+        assertContains("is signed by another key", clients.health().rejection());
+        assertContains("cannot determine", connect(app));
+
+        write("ca.crl", KeyFiles.revocationList(root, inDays(60), app));
+        assertContains("CN=app was revoked", connect(app));
+
         write("ca.crl", KeyFiles.revocationList(root, inDays(60)));
         assertHealthy();
         assertEquals(Optional.empty(), connect(app));

@@ -6,6 +6,7 @@ import io.zookit.tls.CertificateHealth;
 import io.zookit.tls.ConnectionFailures;
 import io.zookit.tls.HandshakeFailure;
 import io.zookit.tls.PeerTls;
+import io.zookit.tls.RevocationSummary;
 import io.zookit.tls.ServerTls;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -62,6 +63,7 @@ final class PeerAuthenticator {
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
         if (tls != null) {
             CertificateHealth.register(context, () -> Optional.of(tls.health()));
+            RevocationSummary.register(context, "quorum", tls::revocations);
             if (settings.dialsByTls()) {
                 context.measure("quorum_certificate_days_left", tls::certificateDays);
                 context.measure("quorum_certificate_rejected", () -> tls.isRejected() ? 1 : 0);

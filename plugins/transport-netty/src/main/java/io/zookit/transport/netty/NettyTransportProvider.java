@@ -6,6 +6,7 @@ import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.spi.transport.TransportProvider;
 import io.zookit.tls.CertificateHealth;
+import io.zookit.tls.RevocationSummary;
 import io.zookit.tls.ServerTls;
 import java.util.List;
 
@@ -51,6 +52,7 @@ public final class NettyTransportProvider implements TransportProvider {
         context.measure("unsuccessful_handshake", () -> transport.tlsMetric(Encryption::failedHandshakes));
         context.measure("tls_handshake_exceeded", () -> transport.tlsMetric(Encryption::rejectedHandshakes));
         CertificateHealth.register(context, () -> transport.tls().map(ServerTls::health));
+        RevocationSummary.register(context, "client", () -> transport.tls().flatMap(ServerTls::revocations));
         context.readinessCheck(transport::readinessFailure);
         return transport;
     }
