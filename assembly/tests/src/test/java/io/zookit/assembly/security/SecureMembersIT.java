@@ -121,6 +121,38 @@ class SecureMembersIT {
         }
     }
 
+    /** Of equally current members, the one with the highest id wins. Its election links are older than its revocation. */
+    @Test
+    void aRevokedMemberDoesNotKeepWinningElections() throws Exception {
+        X509Bundle leaked = keys.issue("leaked");
+        Path shared = keys.secret("shared", keys.issue("member"));
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 5)
+                .with(
+                        "sslQuorum=true",
+                        "ssl.quorum.keyStore.location=" + shared,
+                        "ssl.quorum.trustStore.location=" + shared)) {
+            for (int id = 1; id <= 4; id++) {
+                ensemble.start(id);
+            }
+            ensemble.awaitAll();
+            ensemble.start(5, "ssl.quorum.keyStore.location=" + keys.secret("leaked", leaked));
+            ensemble.awaitAll();
+            keys.revoke(leaked, shared.resolve("ca.crl"));
+            for (Member member : ensemble.members()) {
+                member.process().awaitLine("revoked certificates: 1");
+            }
+
+            ensemble.awaitLeader().kill();
+            String log = ensemble.awaitLeader().process().text();
+            assertTrue(
+                    log.lines()
+                                    .filter(line -> line.matches(".*Looking for a leader: .*server 5.*"))
+                                    .count()
+                            <= 1,
+                    log);
+        }
+    }
+
     private static void mount(Path mounted, Path secret) throws Exception {
         Path link = Files.createSymbolicLink(mounted.resolveSibling("link"), secret);
         Files.move(link, mounted, StandardCopyOption.ATOMIC_MOVE);

@@ -99,7 +99,8 @@ final class ElectionLinks implements MemberLinks.Votes {
         }
     }
 
-    private void drop(long serverId) {
+    /** Closes the link to a server. The next one needs a new handshake. */
+    void drop(long serverId) {
         ElectionLink older = links.remove(serverId);
         if (older != null) {
             older.close();

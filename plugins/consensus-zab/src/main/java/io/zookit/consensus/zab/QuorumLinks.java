@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,7 @@ final class QuorumLinks implements MemberLinks {
     private final EventLoop loop;
     private final EnsembleMember member;
     private final ServerClock clock;
+    private final ElectionLinks elections;
     private final DialFailures failures;
     private final Map<Long, QuorumLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
@@ -66,7 +68,8 @@ final class QuorumLinks implements MemberLinks {
             PeerThreads threads,
             EventLoop loop,
             ServerClock clock,
-            EnsembleMember member) {
+            EnsembleMember member,
+            ElectionLinks elections) {
         this.settings = settings;
         this.peerAddresses = peerAddresses;
         this.sockets = sockets;
@@ -75,6 +78,7 @@ final class QuorumLinks implements MemberLinks {
         this.loop = loop;
         this.clock = clock;
         this.member = member;
+        this.elections = elections;
         this.failures = new DialFailures("quorum", clock::monotonicMillis, LOG::warn);
     }
 
@@ -156,6 +160,11 @@ final class QuorumLinks implements MemberLinks {
             LOG.debug("Connection attempt to the leader, server {}, failed: {}", serverId, e.getMessage());
             if (!closed) {
                 failures.failed(serverId, targets, e);
+            }
+            if (e.getCause() instanceof SSLHandshakeException) {
+                // The election link may be older than the certificate's expiry or revocation. Over it, that server
+                // would win the next election too.
+                loop.submit(() -> elections.drop(serverId));
             }
             undialed(name);
         }

@@ -56,8 +56,8 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
                 new ConnectionFailures(context.clock()::monotonicNanos));
         this.elections = new ElectionLinks(
                 settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), this);
-        this.quorum =
-                new QuorumLinks(settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), this);
+        this.quorum = new QuorumLinks(
+                settings, peerAddresses, sockets, authenticator, threads, loop, context.clock(), this, elections);
         this.parts = new MemberParts(
                 elections,
                 quorum,
