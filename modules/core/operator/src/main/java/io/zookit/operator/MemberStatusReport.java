@@ -66,17 +66,19 @@ record MemberStatusReport(
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
         }
+        Map<String, List<Double>> measured = options.machine().plugins();
+        status.set(Field.CLIENT_REVOCATIONS, revocations(measured, "client_revocations"))
+                .set(Field.QUORUM_REVOCATIONS, revocations(measured, "quorum_revocations"));
         MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
-        addDetails(facts, details);
+        addDetails(facts, measured, details);
         return status.conditions(details.build()).build();
     }
 
-    private void addDetails(PipelineFacts facts, MemberStatus.Builder status) {
+    private void addDetails(PipelineFacts facts, Map<String, List<Double>> measured, MemberStatus.Builder status) {
         EnsembleMemberFacts ensemble = facts.ensemble();
         DataState data = facts.dataState();
         long disk = diskSpace.bytesBeforeFloor();
         status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
-        Map<String, List<Double>> measured = options.machine().plugins();
         status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
                 .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"))
@@ -107,6 +109,15 @@ record MemberStatusReport(
                 .min(Double::compare)
                 .map(days -> Math.round(days * TimeUnit.DAYS.toSeconds(1)))
                 .orElse(null);
+    }
+
+    private static @Nullable String revocations(Map<String, List<Double>> measured, String name) {
+        List<Double> count = measured.get(name);
+        List<Double> fingerprint = measured.get(name + "_fingerprint");
+        return count == null || fingerprint == null
+                ? null
+                : count.get(0).longValue() + ","
+                        + Long.toHexString(fingerprint.get(0).longValue());
     }
 
     private static @Nullable String flag(Map<String, List<Double>> measured, String metric) {

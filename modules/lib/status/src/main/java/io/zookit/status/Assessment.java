@@ -207,6 +207,7 @@ final class Assessment {
         }
         List<String> problems = new ArrayList<>();
         members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isSlow(member))));
+        problems.addAll(RevocationFindings.of(members));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }
@@ -257,7 +258,7 @@ final class Assessment {
         List<String> unknowns = new ArrayList<>();
         for (Member member : members) {
             String remedy = member.report().text(Field.ALARMS_UNKNOWN);
-            if (remedy != null) {
+            if (remedy != null && !RevocationFindings.isRevoked(member)) {
                 unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
             }
         }

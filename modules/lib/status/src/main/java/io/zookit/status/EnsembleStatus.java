@@ -127,7 +127,7 @@ public record EnsembleStatus(
     public boolean electionLosesMember() {
         return members.stream()
                 .anyMatch(member -> member.inQuorum()
-                        ? member.report().hasUnusableQuorumCertificate()
+                        ? member.report().hasUnusableQuorumCertificate() || RevocationFindings.isRevoked(member)
                         : mayShareExpiredCertificate(member));
     }
 

@@ -57,10 +57,11 @@ final class MemberProbe {
         // Only Zookit reports an epoch.
         boolean withholds = seen.report().text(Field.EPOCH) != null
                 && seen.report().config().isEmpty();
+        String detail = RevocationFindings.REVOKED.equals(seen.detail()) ? seen.detail() : null;
         return (id == null || address == null || !(seen.mayServeOthers() || withholds))
                 ? seen
                 : lookup.relayed(id)
-                        .map(report -> Observation.of(address, report, null))
+                        .map(report -> Observation.of(address, report, detail))
                         .orElse(seen);
     }
 

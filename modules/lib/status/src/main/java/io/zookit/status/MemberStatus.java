@@ -85,6 +85,10 @@ public final class MemberStatus {
         CERTIFICATE_PROBLEM,
         /** Present if other members will reject the certificate that the member uses. */
         QUORUM_CERTIFICATE_REJECTED,
+        /** The number of certificates that the client port treats as revoked, a comma, and a hash of them. */
+        CLIENT_REVOCATIONS,
+        /** The same for the quorum and election ports. */
+        QUORUM_REVOCATIONS,
         /** The warnings of the plugins, which include the details of certificate alarms; absent if there are none. */
         PLUGIN_WARNINGS,
         /** {@code completed} or {@code timed_out}: the result of a {@link WriteCheck}. Set by the collector. */

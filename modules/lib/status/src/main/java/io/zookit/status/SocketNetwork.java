@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.ArrayList;
@@ -132,6 +133,10 @@ public final class SocketNetwork implements Network {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return Observation.CERTIFICATE_OUT_OF_DATE + " (" + cause.getMessage() + ")";
+            }
+            if (cause instanceof CertPathValidatorException path
+                    && path.getReason() == CertPathValidatorException.BasicReason.REVOKED) {
+                return RevocationFindings.REVOKED;
             }
         }
         return (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();
