@@ -12,7 +12,7 @@
 #   application NAME   issues a client certificate, after running protect if you have not
 #   member HOST        creates the directory of an additional member
 #   renew [NAME...]    renews the certificates of these directories of DIR, or of all, and the revocation list
-#   withdraw NAME...   revokes every certificate that was issued for a directory; NAME can also be a certificate's file
+#   revoke NAME...     revokes every certificate that was issued for a directory; NAME can also be a certificate's file. Alias: withdraw
 #
 # See docs/operate/secure-setup.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
 
@@ -85,7 +85,7 @@ is_from_current_ca() {
   [ "$(field -issuer "$1")" = "$(field -subject "$ca/ca.crt")" ]
 }
 
-is_withdrawn() {
+is_revoked() {
   grep -qsw "$(field -serial "$1")" "$ca/index.txt"
 }
 
@@ -94,7 +94,7 @@ record_path() {
   echo "$ca/issued/$1/$(key_id "$2").$(field -serial "$2").crt"
 }
 
-# Keeps a copy of a certificate, because it stays valid after its renewal and must be withdrawn too.
+# Keeps a copy of a certificate, because it stays valid after its renewal and must be revoked too.
 record() {
   mkdir -p "$ca/issued/$1"
   cp "$2" "$(record_path "$1" "$2")"
@@ -193,7 +193,7 @@ can_revoke() {
   [ -e "$ca/ca.key" ] && [[ "$(field -purpose "$ca/ca.crt")" == *"CRL signing : Yes"* ]]
 }
 
-# Runs openssl ca, whose database has only the withdrawn certificates.
+# Runs openssl ca, whose database has only the revoked certificates.
 ssl_ca() (
   cd "$ca"
   touch index.txt
@@ -205,21 +205,22 @@ ssl_ca() (
 
 # Prints the revocation lists of a file, except that of the current CA.
 other_lists() {
-  local line list=""
-  if grep -q 'BEGIN X509 CRL' "$1"; then cat "$1"; else openssl crl -inform DER -in "$1"; fi | while IFS= read -r line || [ -n "$line" ]; do
-    list+="$line"$'\n'
-    if [[ "$line" == -----END* ]]; then
-      [ "$(openssl crl -noout -issuer <<< "$list")" = "$(openssl crl -noout -issuer -in "$work/ca.crl")" ] || printf %s "$list"
-      list=""
-    fi
+  local list
+  rm -f "$work"/list.*
+  if grep -q 'BEGIN X509 CRL' "$1"; then cat "$1"; else openssl crl -inform DER -in "$1"; fi |
+    work="$work" awk '{ file = ENVIRON["work"] "/list." (1000 + n); print > file } /^-----END/ { close(file); n++ }'
+  for list in "$work"/list.*; do
+    grep -q -e '-END ' "$list" || continue
+    [ "$(openssl crl -noout -issuer -in "$list")" = "$(openssl crl -noout -issuer -in "$work/ca.crl")" ] || cat "$list"
   done
 }
 
 # The list is valid for longer than any certificate that it covers.
 write_revocation_lists() {
-  local tls
+  local store tls
   ssl_ca -gencrl -crldays 3650 -out "$work/ca.crl"
-  for tls in "$ca" "$directory"/server-*/conf/tls; do
+  for store in "$directory"/*/{conf/tls/,}ca.crt; do
+    tls="${store%/*}"
     { [ ! -s "$tls/ca.crl" ] || other_lists "$tls/ca.crl"; cat "$work/ca.crl"; } > "$work/lists"
     cp "$work/lists" "$tls/ca.crl"
   done
@@ -303,10 +304,10 @@ ensemble() {
   done
   issue_client operator
   deliver operator
-  write_revocation_lists
   for tls in "$directory"/{operator,server-*/conf/tls}; do
     cp "$ca/ca.crt" "$tls"
   done
+  write_revocation_lists
   cat > "$directory/operator/env.sh" << END
 # Source this file in Bash or Zsh to run zkCli.sh and zkTool.sh as the superuser.
 export ZK_SERVER=$servers
@@ -345,6 +346,7 @@ protect() {
 }
 
 application() {
+  local store
   matches "$1" "$name_form" || fail 2 "\"$1\" is not a name. Use up to 64 letters, digits, dots, hyphens and underscores."
   ! matches "$1" 'server-[0-9]+' || fail 2 "$1 is reserved for a member. Choose another name."
   [ ! -e "$directory/$1/tls.crt" ] || fail 1 "$directory/$1 already exists. For a new certificate, run: zkSetup.sh renew $1 --dir $directory"
@@ -353,7 +355,10 @@ application() {
   issue_client "$1"
   require_acceptance
   [ -e "$ca/protected" ] || protect
-  cp "$directory/operator/ca.crt" "$output"
+  # The operator's list takes precedence. An earlier release gave it none.
+  for store in "$ca"/ca.cr[l] "$directory"/operator/ca.cr[tl]; do
+    cp "$store" "$output"
+  done
   deliver "$1"
   echo "$output: for the application, whose identity is x509:CN=$1"
 }
@@ -382,14 +387,14 @@ member() {
   echo "Next, start it, and run: zkTool.sh member add '$(server_line "$id" "$1")'"
 }
 
-# Keeps the subject and the alternative names, and also the key unless it was withdrawn.
+# Keeps the subject and the alternative names, and also the key unless it was revoked.
 renew_certificate() {
   local tls names usage=serverAuth,clientAuth note=""
   tls="$(tls_directory "$1")"
   [ "$tls" != "$directory/$1" ] || usage=clientAuth
   names="$(field -text "$tls/tls.crt" | sed -n '/Subject Alternative Name/{n;s/IP Address/IP/g;s/ //g;p;}')"
   record "$1" "$tls/tls.crt"
-  if is_withdrawn "$tls/tls.crt" || [ ! -e "$tls/tls.key" ]; then
+  if is_revoked "$tls/tls.crt" || [ ! -e "$tls/tls.key" ]; then
     ssl genpkey -algorithm RSA -pkeyopt rsa_keygen_bits:2048 -out "$work/tls.key"
     note=", with a new key"
   else
@@ -410,7 +415,7 @@ renew() {
   require_acceptance
   for file in "$directory"/*/{conf/tls/,}tls.crt; do
     name="${file#"$directory"/}"
-    [ $# -gt 0 ] || is_withdrawn "$file" || names+=("${name%%/*}")
+    [ $# -gt 0 ] || is_revoked "$file" || names+=("${name%%/*}")
   done
   for name in "${names[@]}"; do
     file="$(tls_directory "$name")/tls.crt"
@@ -429,24 +434,24 @@ renew() {
 }
 
 # Arguments: the name, one of its certificates.
-revoke() {
+revoke_certificate() {
   local store
   if can_revoke && is_from_current_ca "$2"; then
-    cp "$2" "$work/withdrawn.crt"
-    is_withdrawn "$2" || ssl_ca -revoke "$work/withdrawn.crt"
+    cp "$2" "$work/revoked.crt"
+    is_revoked "$2" || ssl_ca -revoke "$work/revoked.crt"
     echo "$1: revoked certificate $(field -serial "$2")"
     changed=yes
     return
   fi
   for store in "$directory"/{operator,server-*/conf/tls}/ca.crt; do
-    if trusts "$store" "$2" && ! is_withdrawn "$2"; then
+    if trusts "$store" "$2" && ! is_revoked "$2"; then
       skip "$1: certificate $(field -serial "$2") is still valid, because $ca cannot sign revocation lists for $(field -issuer "$2"). $own_list_advice"
       return
     fi
   done
 }
 
-withdraw() {
+revoke() {
   local name file files
   require_setup
   for name in "$@"; do
@@ -460,19 +465,19 @@ withdraw() {
       skip "$directory has no certificate for $name. Specify the name of a directory in it, or a certificate's PEM file."
     fi
     for file in "${files[@]}"; do
-      revoke "$name" "$file"
+      revoke_certificate "$name" "$file"
     done
   done
   [ -n "$changed" ] || fail 1 "No certificate was revoked."
   write_revocation_lists
   echo "To issue a new key, run: zkSetup.sh renew NAME --dir $directory"
-  echo "Next, copy each member's conf/tls/ca.crl to its host. Members load it without a restart."
-  echo "A gateway that accepts TLS clients needs it too, beside its trust store."
+  echo "Next, copy the ca.crl of each directory to its host. Members and clients load it without a restart."
+  echo "A gateway needs it too, beside each of its trust stores."
 }
 
 name_form='[A-Za-z0-9][A-Za-z0-9._-]{0,63}'
 own_ca_advice='If you use another CA, request the certificate there; see "Use your own CA" in docs/operate/secure-setup.md.'
-own_list_advice="Install that CA's revocation list as ca.crl on each member, or remove the CA from ca.crt."
+own_list_advice="Install that CA's revocation list as ca.crl on each member and client, or remove the CA from ca.crt."
 directory=ensemble in_place="" output="" changed="" exit_code=0 words=()
 while [ $# -gt 0 ]; do
   case "$1" in
@@ -503,9 +508,9 @@ case "${words[0]}:${#words[@]}" in
   application:2) application "${words[1]}" ;;
   member:2) member "${words[1]}" ;;
   renew:*) renew "${words[@]:1}" ;;
-  withdraw:1) fail 2 "Specify the application or the certificate to withdraw." ;;
-  withdraw:*) withdraw "${words[@]:1}" ;;
-  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|withdraw NAME...} [--dir DIR]" ;;
+  revoke:1 | withdraw:1) fail 2 "Specify the directory or the certificate to revoke." ;;
+  revoke:* | withdraw:*) revoke "${words[@]:1}" ;;
+  *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|revoke NAME...} [--dir DIR]" ;;
 esac
 output=""
 exit "$exit_code"

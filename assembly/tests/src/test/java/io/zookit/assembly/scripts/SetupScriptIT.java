@@ -78,7 +78,7 @@ class SetupScriptIT {
         ensemble.server(4).awaitLine(Server.READY);
         page.run("member add", 0);
         assertNoClientPorts(ensemble);
-        page.runThrough("withdraw billing");
+        page.runThrough("revoke billing");
         page.assertComplete();
 
         ensemble.server(1).kill();
@@ -195,7 +195,7 @@ class SetupScriptIT {
 
     @Test
     @Tag("premerge")
-    void aWithdrawalCoversEarlierCertificatesAndOutlastsTheCa() throws Exception {
+    void aRevocationCoversEarlierCertificatesAndOutlastsTheCa() throws Exception {
         // Release 1.2.0 wrote neither records nor lists.
         shell("zkSetup.sh ensemble localhost; rm -r ensemble/ca/{issued,index*,crl*,ca.crl} ensemble/*/conf/tls/ca.crl")
                 .expect(0);
@@ -205,8 +205,9 @@ class SetupScriptIT {
                 .expect(0);
         verify("first").expect(0);
 
-        shell("zkSetup.sh withdraw typo operator").expect(1, "no certificate for typo");
+        shell("zkSetup.sh revoke typo operator").expect(1, "no certificate for typo");
         shell("zkSetup.sh withdraw first/tls.crt; zkSetup.sh renew").expect(0);
+        shell("cmp ensemble/{operator,server-1/conf/tls}/ca.crl").expect(0);
         verify("first").expect(2, "revoked");
         verify("ensemble/operator").expect(2, "revoked");
         shell("zkSetup.sh renew operator; ! cmp {first,ensemble/operator}/tls.key")
@@ -217,7 +218,7 @@ class SetupScriptIT {
                 .expect(0);
         verify("first").expect(2, "revoked");
         verify("ensemble/operator").expect(0);
-        shell("zkSetup.sh withdraw operator").expect(1, "is still valid");
+        shell("zkSetup.sh revoke operator").expect(1, "is still valid");
     }
 
     @Test
@@ -230,7 +231,7 @@ class SetupScriptIT {
             shell("zkSetup.sh " + command).expect(1, "Use your own CA");
         }
         shell("diff -r -x ca company ensemble").expect(0);
-        shell("zkSetup.sh withdraw operator").expect(1, "Install that CA's revocation list");
+        shell("zkSetup.sh revoke operator").expect(1, "Install that CA's revocation list");
     }
 
     private ToolRun verify(String client) throws Exception {

@@ -5,12 +5,14 @@ import static io.zookit.assembly.fixture.GeneratedEnsemble.documented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.GeneratedEnsemble;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -79,19 +81,30 @@ class CertificateYearIT {
     private static void passYear(String provider, Path directory, String library, String semaphore) throws Exception {
         Path clock = Files.writeString(directory.resolve("clock"), "+0d");
         Map<String, String> variables = Map.of(
-                "LD_PRELOAD", library,
-                "FAKETIME_SHARED", semaphore,
-                "FAKETIME_TIMESTAMP_FILE", clock.toString(),
-                "FAKETIME_CACHE_DURATION", "1",
-                "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX", "0",
-                "NO_FAKE_STAT", "1");
+                "LD_PRELOAD",
+                library,
+                "FAKETIME_SHARED",
+                semaphore,
+                "FAKETIME_TIMESTAMP_FILE",
+                clock.toString(),
+                "FAKETIME_CACHE_DURATION",
+                "1",
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0",
+                "NO_FAKE_STAT",
+                "1",
+                "ZK_SERVER_HEAP",
+                "256");
         try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, variables)) {
             Year year = new Year(ensemble, clock);
             year.install(provider);
             year.renew();
             year.renewWrongly();
-            year.withdraw();
+            year.revoke();
+            year.revokeLeader();
+            year.addLargeList();
             year.expireLeaves();
             year.expireIntermediateCa();
             year.rotateCa();
@@ -131,13 +144,69 @@ class CertificateYearIT {
             checkHealthy();
         }
 
-        void withdraw() throws Exception {
+        /** The third member misses the update at first. */
+        void revoke() throws Exception {
             advanceTo(90);
-            run("zkSetup.sh withdraw billing");
+            String third = "ensemble/server-3/conf/tls/ca.crl";
+            run("cp %1$s old.crl; zkSetup.sh revoke billing; cp old.crl %1$s".formatted(third));
             for (int id : IDS) {
-                Waiting.until(() -> !serves(id, "ensemble/billing"), ensemble.server(id)::text);
+                Waiting.until(() -> serves(id, "ensemble/billing") == (id == 3), ensemble.server(id)::text);
             }
+            awaitStatus(status -> status.exitCode() == 1 && problems(status).contains("Server 3 lacks a revocation"));
+            run("cp ensemble/ca/ca.crl " + third);
+            Waiting.until(() -> !serves(3, "ensemble/billing"), ensemble.server(3)::text);
             run("zkSetup.sh renew billing");
+            checkHealthy();
+            assertRefused("leaked");
+        }
+
+        void revokeLeader() throws Exception {
+            advanceTo(93);
+            int id = (Integer) Objects.requireNonNull(
+                    awaitStatus(status -> status.exitCode() == 0).json().get("leader"));
+            String address = "zk" + id + ".example.test:" + ensemble.port(2281, id);
+            String refusal = "CN=zk" + id + ".example.test was revoked";
+            runUntilLogged("zkSetup.sh revoke server-" + id, RELOADED, 2);
+
+            ToolRun degraded = awaitStatus(status -> problems(status).contains("Server " + id + " has a revoked"));
+            assertEquals("degraded", degraded.json().get("health"), degraded.text());
+            assertEquals(0, degraded.json().get("fault_tolerance"), degraded.text());
+            for (String client : List.of(
+                    OPERATOR + "zkCli.sh -timeout 4000 -server %s ls /",
+                    OPERATOR + "zkTool.sh status --server %s",
+                    OPERATOR + "zkTool.sh backup --server %s revoked.backup",
+                    "zkCli.sh --cert ensemble/billing --cacert ensemble/billing/ca.crt -timeout 4000 -server %s ls /")) {
+                ToolRun run = ensemble.shell(client.formatted(address));
+                assertTrue(run.exitCode() != 0 && run.text().contains("was revoked"), client + ": " + run.text());
+            }
+            try (Running gateway = ensemble.launch("""
+                    printf 'zookeeper.%%s\\n' client.secure=true ssl.{key,trust}Store.location=ensemble/billing > gateway.cfg
+                    GATEWAY_JVMFLAGS=$JVMFLAGS exec zkGateway.sh --config gateway.cfg --servers %s --port %d
+                    """.formatted(address, Ports.free()))) {
+                gateway.awaitLine("was revoked");
+            }
+            ensemble.server(id).kill();
+            ensemble.start(id);
+            ensemble.server(id % 3 + 1).awaitLine(refusal);
+
+            replaceCertificates("zkSetup.sh renew server-" + id);
+            checkHealthy();
+        }
+
+        /** Members and clients keep this list for the rest of the year. */
+        void addLargeList() throws Exception {
+            advanceTo(96);
+            run("""
+                    authority company 365
+                    printf 'R\\t400101000000Z\\t200101000000Z,superseded\\t10000000000000000000000000%06d\\tunknown\\t/CN=former\\n' \\
+                      $(seq 100000) > company.txt
+                    printf '%s\\n' '[own]' database=company.txt default_md=sha256 unique_subject=no > company.cnf
+                    openssl ca -config company.cnf -name own -cert company.crt -keyfile company.key -gencrl -crldays 7 -out company.crl
+                    """);
+            runUntilLogged(
+                    "for file in $(find ensemble -name ca.crl); do cat $file company.crl > next.crl; mv next.crl $file; done",
+                    "revoked certificates: 1000\\d\\d",
+                    2);
             checkHealthy();
             assertRefused("leaked");
         }
