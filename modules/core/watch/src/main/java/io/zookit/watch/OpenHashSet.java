@@ -11,11 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenHashSet<E extends Hashed> {
     private static final int SLOTS_MIN = 4;
-    /** The multiplier for Fibonacci hashing, which spreads consecutive hashes. The high bits select the slot. */
-    private static final int GOLDEN = 0x9E3779B9;
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private @Nullable Hashed[] slots = new Hashed[SLOTS_MIN];
     private int size;
+
+    /**
+     * Selects the order of the hashes, and changes with each resize. If two sets had the same order, filling or
+     * emptying one in the order of the other would crowd its elements into one long probe run.
+     */
+    private int seed;
 
     int size() {
         return size;
@@ -35,7 +40,12 @@ final class OpenHashSet<E extends Hashed> {
 
     /** Returns the first slot to probe for a hash. */
     int firstSlot(int hash) {
-        return (hash * GOLDEN) >>> (Integer.numberOfLeadingZeros(slots.length) + 1);
+        return mix(hash) >>> (Integer.numberOfLeadingZeros(slots.length) + 1);
+    }
+
+    private int mix(int hash) {
+        long mixed = ((long) seed << Integer.SIZE ^ hash) * MULTIPLIER;
+        return (int) ((mixed ^ mixed >>> Integer.SIZE) * MULTIPLIER >>> Integer.SIZE);
     }
 
     /** Returns the next slot to probe. An empty slot ends the search. */
@@ -56,7 +66,7 @@ final class OpenHashSet<E extends Hashed> {
         slots[slot] = element;
         size++;
         if (size * 3L > slots.length * 2L) {
-            resize(slots.length * 2);
+            resize(slots.length * 2, element);
         }
         return true;
     }
@@ -70,7 +80,7 @@ final class OpenHashSet<E extends Hashed> {
         closeGap(slot);
         size--;
         if (size * 8L < slots.length && slots.length > SLOTS_MIN) {
-            resize(slots.length / 2);
+            resize(slots.length / 2, element);
         }
         return true;
     }
@@ -100,7 +110,9 @@ final class OpenHashSet<E extends Hashed> {
         }
     }
 
-    private void resize(int slotCount) {
+    /** The element that causes the resize makes the seeds of different sets differ, without a source of randomness. */
+    private void resize(int slotCount, Hashed cause) {
+        seed = mix(cause.hash + slotCount);
         @Nullable Hashed[] old = slots;
         slots = new Hashed[slotCount];
         for (Hashed element : old) {
