@@ -43,10 +43,12 @@ final class Application {
         });
     }
 
-    void writeOne(ZooKeeper session) throws KeeperException, InterruptedException {
+    /** Returns the name of the new znode. */
+    String writeOne(ZooKeeper session) throws KeeperException, InterruptedException {
         String name = "write-%06d".formatted(nextNumber.getAndIncrement());
         session.create("/" + name, new byte[1], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         acknowledged.add(name);
+        return name;
     }
 
     boolean findsLastWrite(ZooKeeper session) throws KeeperException, InterruptedException {
@@ -54,8 +56,9 @@ final class Application {
     }
 
     /** Opening the session is a write, so the member has applied all earlier ones. */
-    Set<String> missingOn(Member member) throws IOException, KeeperException, InterruptedException {
-        Set<String> missing = new TreeSet<>(acknowledged);
+    static Set<String> missingOn(Member member, Set<String> writes)
+            throws IOException, KeeperException, InterruptedException {
+        Set<String> missing = new TreeSet<>(writes);
         inSession(member, session -> session.getChildren("/", false).forEach(missing::remove));
         return missing;
     }

@@ -4,6 +4,7 @@ import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -14,20 +15,20 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 
 /**
  * A client that keeps writing to any server. Like an application with a session, it does not use a server that lacks its last
- * write, such as a new one that has formed an ensemble with other empty servers.
+ * write, such as a new one that has formed an ensemble with other empty servers. It also avoids a member that runs without server lines.
  */
 final class BackgroundWriter {
-    private static final int PAUSE_MILLIS = 200;
+    private static final int PAUSE_MILLIS = 100;
 
     private final Application application;
-    private final List<Member> members;
+    private final List<Host> hosts;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicInteger writes = new AtomicInteger();
     private final FutureTask<Void> task = new FutureTask<>(this::run);
 
-    BackgroundWriter(Application application, List<Member> members) {
+    BackgroundWriter(Application application, List<Host> hosts) {
         this.application = application;
-        this.members = members;
+        this.hosts = hosts;
         new Thread(task, "background writer").start();
     }
 
@@ -44,16 +45,17 @@ final class BackgroundWriter {
 
     private Void run() throws IOException, InterruptedException {
         do {
-            for (Member member : members) {
-                if (stopped.getCount() > 0 && !member.mode().isEmpty()) {
-                    writeUntilDisconnected(member);
+            for (Host host : hosts) {
+                if (stopped.getCount() > 0 && !host.member().mode().isEmpty() && host.hasServerLines()) {
+                    writeUntilDisconnected(host);
                 }
             }
-        } while (!stopped.await(2 * PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+        } while (!stopped.await(3 * PAUSE_MILLIS, TimeUnit.MILLISECONDS));
         return null;
     }
 
-    private void writeUntilDisconnected(Member member) throws IOException, InterruptedException {
+    private void writeUntilDisconnected(Host host) throws IOException, InterruptedException {
+        Member member = host.member();
         try {
             Application.inSession(member, session -> {
                 // The client would spend seconds on reconnecting to this one server, also to close its session.
@@ -64,7 +66,7 @@ final class BackgroundWriter {
                 });
                 if (application.findsLastWrite(session)) {
                     do {
-                        application.writeOne(session);
+                        host.addKnownWrites(Set.of(application.writeOne(session)));
                         writes.incrementAndGet();
                     } while (!stopped.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
                 }

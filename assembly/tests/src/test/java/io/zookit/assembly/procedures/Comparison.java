@@ -1,5 +1,6 @@
 package io.zookit.assembly.procedures;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,6 +60,10 @@ final class Comparison {
         Observation actual = deployment.observeUntil(Running.PATIENCE, deployment.started(), Observation::isFinal);
         report.add("    Zookit:    " + describe(actual, outages));
         assertNotEquals(Observation.VOTERS_DIFFER, actual.fault());
+        if (!actual.healthy()) {
+            deployment.shareKnownWrites(actual);
+            assertEquals(Set.of(), deployment.waitingWithoutFork(), "Members wait without a write of their own");
+        }
         boolean reached = step.goal().filter(goal -> goal.isReachedIn(actual)).isPresent();
         assertTrue(reached || !hasGoal(step, Goal.Kind.PROMISED), "The manual promises another result");
         if (!outages.isEmpty()) {
@@ -114,12 +119,13 @@ final class Comparison {
         if (current.isAsGoodAs(expected)) {
             return true;
         }
-        KnownDifference difference = step.differences().stream()
-                .filter(each -> each.explains(expected, current, deployment))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("Zookit differs from ZooKeeper: " + current));
-        report.add("    known difference: " + difference);
-        return false;
+        for (KnownDifference difference : step.differences()) {
+            if (difference.explains(expected, current, deployment)) {
+                report.add("    known difference: " + difference);
+                return false;
+            }
+        }
+        throw new AssertionError("Zookit differs from ZooKeeper: " + current);
     }
 
     private Observation followAdvice(int index) throws Exception {

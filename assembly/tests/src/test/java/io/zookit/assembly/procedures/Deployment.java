@@ -33,6 +33,9 @@ final class Deployment implements AutoCloseable {
     /** Each check queries every server, which slows down those that are starting. */
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(150);
 
+    private static final Set<WaitReason> CONFLICTS =
+            Set.of(WaitReason.CONFLICT_WITH_LEADER, WaitReason.CONFLICT_WITHOUT_LEADER);
+
     private final Member.Kind kind;
     private final Ensemble ensemble;
     private final ConfigurationTemplate template;
@@ -131,6 +134,16 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    /** Stops members one by one, and lets the rest catch up and serve while they are a quorum. The rest then have every write. */
+    void stopInTurn(List<Integer> ids, Layout layout) throws Exception {
+        for (int id : ids) {
+            host(id).stop();
+            if (Voter.isQuorum(running(), Voter.of(layout))) {
+                awaitService("while " + id + " is stopped");
+            }
+        }
+    }
+
     void stopAll() throws InterruptedException {
         stop(hosts.keySet());
     }
@@ -202,7 +215,7 @@ final class Deployment implements AutoCloseable {
 
     /** Runs an action while a client keeps writing. */
     void whileWriting(Action action) throws Exception {
-        BackgroundWriter started = new BackgroundWriter(application, ensemble.members());
+        BackgroundWriter started = new BackgroundWriter(application, List.copyOf(hosts.values()));
         writer = Optional.of(started);
         try {
             action.applyTo(this);
@@ -261,6 +274,37 @@ final class Deployment implements AutoCloseable {
         return hosts.values().stream()
                 .flatMap(host -> host.waitReason().stream())
                 .anyMatch(List.of(reasons)::contains);
+    }
+
+    /** Records that the members under one leader have each write that any of them has acknowledged. */
+    void shareKnownWrites(Observation seen) {
+        if (seen.leaders().size() == 1) {
+            Set<String> all = new TreeSet<>();
+            seen.serving().forEach(id -> all.addAll(host(id).knownWrites()));
+            seen.serving().forEach(id -> host(id).addKnownWrites(all));
+        }
+    }
+
+    /** Returns the members that wait because of conflicting data, although they have no write that joining the others would lose. */
+    Set<Integer> waitingWithoutFork() throws Exception {
+        Set<Integer> ids = new TreeSet<>();
+        for (int id : running()) {
+            if (host(id).waitReason().filter(CONFLICTS::contains).isPresent() && !hasWriteThatOthersLack(id)) {
+                ids.add(id);
+            }
+        }
+        return ids;
+    }
+
+    /** Without a leader no client can read, so the last known writes of the other members are compared instead. */
+    private boolean hasWriteThatOthersLack(int id) throws Exception {
+        Set<String> writes = host(id).knownWrites();
+        for (Member member : ensemble.members()) {
+            if (member.mode().equals("leader")) {
+                return !Application.missingOn(member, writes).isEmpty();
+            }
+        }
+        return running().stream().anyMatch(other -> !host(other).knownWrites().containsAll(writes));
     }
 
     /** Returns the first accepted observation, or the last one. */
@@ -328,8 +372,8 @@ final class Deployment implements AutoCloseable {
     }
 
     private int countMissingWrites(int id) throws Exception {
-        Set<String> missing = application.missingOn(ensemble.member(id));
         Set<String> present = new TreeSet<>(application.acknowledged());
+        Set<String> missing = Application.missingOn(ensemble.member(id), present);
         present.removeAll(missing);
         host(id).setKnownWrites(present);
         return missing.size();

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +27,13 @@ final class Host {
     private final Set<Option> options;
     private final Path home;
     private final Path backup;
-    private Layout layout;
+    private volatile Layout layout;
     private boolean writeProtected;
     private boolean editedByHand;
     private List<String> settings = List.of();
 
     /** The writes that a client has seen in this data. It may have more. */
-    private Set<String> knownWrites = Set.of();
+    private volatile Set<String> knownWrites = Set.of();
 
     private Set<String> writesInBackup = Set.of();
 
@@ -77,12 +78,23 @@ final class Host {
         return !editedByHand && expected.equals(layout);
     }
 
+    boolean hasServerLines() {
+        return !Layout.STANDALONE.equals(layout);
+    }
+
     Set<String> knownWrites() {
         return knownWrites;
     }
 
     void setKnownWrites(Set<String> names) {
         knownWrites = names;
+    }
+
+    /** Called by the {@link BackgroundWriter} while this server runs, and otherwise only between the steps. */
+    void addKnownWrites(Set<String> names) {
+        Set<String> all = new HashSet<>(knownWrites);
+        all.addAll(names);
+        knownWrites = all;
     }
 
     /** Returns a field of a running Zookit member's status. */

@@ -28,8 +28,9 @@ enum KnownDifference {
 
     FORKED_MEMBER_WAITS {
         @Override
-        boolean explains(Observation reference, Observation actual, Deployment deployment) {
-            return deployment.anyWaitsFor(WaitReason.CONFLICT_WITH_LEADER, WaitReason.CONFLICT_WITHOUT_LEADER);
+        boolean explains(Observation reference, Observation actual, Deployment deployment) throws Exception {
+            return deployment.anyWaitsFor(WaitReason.CONFLICT_WITH_LEADER, WaitReason.CONFLICT_WITHOUT_LEADER)
+                    && deployment.waitingWithoutFork().isEmpty();
         }
     },
 
@@ -42,5 +43,5 @@ enum KnownDifference {
     };
 
     /** Returns whether the situation is the documented one, and Zookit behaves as documented. */
-    abstract boolean explains(Observation reference, Observation actual, Deployment deployment);
+    abstract boolean explains(Observation reference, Observation actual, Deployment deployment) throws Exception;
 }

@@ -60,7 +60,7 @@ final class MembershipProcedures {
         Layout first = plan.configured;
         if (first.ids().size() > 1 && choices.oneIn(5)) {
             List<Integer> written = choices.shuffled(first.voters()).subList(0, choices.any(List.of(0, 0, 1, 2)));
-            plan.addOffline(
+            plan.add(
                     "try each server standalone, write on " + written + ", start " + first,
                     Plan.forkIf(written.size() > 1),
                     deployment -> {
@@ -278,8 +278,9 @@ final class MembershipProcedures {
         List<Integer> pair = choices.shuffled(plan.running.ids()).subList(0, 2);
         int from = pair.get(0);
         int to = pair.get(1);
-        plan.addOffline("copy the data of " + from + " to " + to, Set.of(), deployment -> {
-            deployment.stop(pair);
+        Layout layout = plan.running;
+        plan.add("copy the data of " + from + " to " + to, deployment -> {
+            deployment.stopInTurn(List.of(to, from), layout);
             deployment.host(to).copyDataOf(deployment.host(from));
             deployment.start(pair);
         });
@@ -304,7 +305,7 @@ final class MembershipProcedures {
         List<Integer> ids = plan.running.ids();
         plan.backedUp = List.of();
         plan.removed.clear();
-        plan.addOffline("wipe all, keep zoo.cfg", Set.of(), deployment -> {
+        plan.add("wipe all, keep zoo.cfg", deployment -> {
             deployment.stopAll();
             deployment.wipe(IntStream.rangeClosed(1, Layout.ID_MAX).boxed().toList());
             deployment.application().expectOnly(Set.of());

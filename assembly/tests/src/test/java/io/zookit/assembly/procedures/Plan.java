@@ -34,19 +34,15 @@ final class Plan {
     }
 
     void add(String description, Action action) {
-        add(description, Set.of(), Goal.Kind.ASSUMED, action);
+        add(description, Set.of(), action);
     }
 
+    void add(String description, Set<KnownDifference> ofStep, Action action) {
+        add(description, ofStep, Goal.Kind.ASSUMED, action);
+    }
+
+    /** Adds a step, during which a client keeps writing. */
     void add(String description, Set<KnownDifference> ofStep, Goal.Kind goal, Action action) {
-        addStep(description, ofStep, goal, deployment -> deployment.whileWriting(action));
-    }
-
-    /** Adds a step without a writing client. It replaces the data of a quorum or splits the ensemble, so writes could be lost. */
-    void addOffline(String description, Set<KnownDifference> ofStep, Action action) {
-        addStep(description, ofStep, Goal.Kind.ASSUMED, action);
-    }
-
-    private void addStep(String description, Set<KnownDifference> ofStep, Goal.Kind goal, Action action) {
         Set<KnownDifference> differences = EnumSet.noneOf(KnownDifference.class);
         differences.addAll(ofStep);
         if (configured.reconfigEnabled()) {
@@ -65,7 +61,11 @@ final class Plan {
         if (beforeReconfigurations.contains(configured)) {
             differences.add(KnownDifference.OLD_LINES_DO_NOT_UNDO_A_RECONFIGURATION);
         }
-        steps.add(new Step(description, differences, Optional.of(new Goal(running, goal)), action));
+        steps.add(new Step(
+                description,
+                differences,
+                Optional.of(new Goal(running, goal)),
+                deployment -> deployment.whileWriting(action)));
     }
 
     static Set<KnownDifference> forkIf(boolean forks) {

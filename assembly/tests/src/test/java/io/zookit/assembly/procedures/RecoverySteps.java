@@ -52,11 +52,11 @@ record RecoverySteps(Choices choices, Plan plan) {
         int minority = layout.grouped() ? 1 : (voters - 1) / 2;
         List<Integer> ids =
                 choices.shuffled(layout.voters()).subList(0, writes ? minority : choices.any(List.of(2, voters)));
-        plan.addOffline(
+        plan.add(
                 "run " + ids + " standalone " + (writes ? "with" : "without") + " writes",
                 Plan.forkIf(writes),
                 deployment -> {
-                    deployment.stop(ids);
+                    deployment.stopInTurn(ids, layout);
                     deployment.runStandalone(ids, writes ? ids : List.of());
                     deployment.start(ids, layout);
                 });
@@ -68,11 +68,11 @@ record RecoverySteps(Choices choices, Plan plan) {
         List<Integer> others = choices.shuffled(layout.without(survivor).voters());
         List<Integer> replaced = others.subList(0, choices.any(List.of(0, others.size() - 1, others.size())));
         plan.ended = replaced.size() < others.size();
-        plan.addOffline(
+        plan.add(
                 "lose " + others + ", start " + replaced + " empty",
                 Set.of(KnownDifference.EMPTY_MEMBER_WAITS_FOR_ALL_VOTERS),
                 deployment -> {
-                    deployment.stop(others);
+                    deployment.stopInTurn(others, layout);
                     deployment.lost().addAll(others.subList(replaced.size(), others.size()));
                     deployment.wipe(others);
                     deployment.start(replaced, layout);
@@ -86,12 +86,12 @@ record RecoverySteps(Choices choices, Plan plan) {
         boolean seeded = !choices.oneIn(3);
         plan.configured = layout;
         plan.backedUp = List.of();
-        plan.addOffline(
+        plan.add(
                 "run the survivor " + survivor + " standalone, start the others "
                         + (seeded ? "with its older backup" : "empty"),
-                Set.of(),
                 deployment -> {
                     Host host = deployment.host(survivor.get(0));
+                    deployment.stopInTurn(others, layout);
                     deployment.stopAll();
                     deployment.runStandalone(survivor, survivor);
                     host.backUp();
@@ -112,12 +112,14 @@ record RecoverySteps(Choices choices, Plan plan) {
         Layout old = plan.configured;
         int id = choices.any(plan.running.voters());
         boolean restoresLines = old.reconfigEnabled() && plan.steps.size() == 1;
-        Layout alone = plan.running.withOnly(id);
+        Layout previous = plan.running;
+        Layout alone = previous.withOnly(id);
         plan.running = alone;
         plan.configured = alone;
         plan.backedUp = List.of();
-        plan.addOffline("force a quorum on " + id, Set.of(), deployment -> {
+        plan.add("force a quorum on " + id, deployment -> {
             Host host = deployment.host(id);
+            deployment.stopInTurn(previous.without(id).ids(), previous);
             deployment.stopAll();
             deployment.wipe(IntStream.rangeClosed(1, Layout.ID_MAX)
                     .filter(other -> other != id)
