@@ -127,7 +127,9 @@ public final class StoredMembership {
      * ignored, because lines without a version have replaced them.
      */
     private @Nullable Membership recoverLog(long snapshotZxid) {
-        long version = Math.max(configured.version(), known.version());
+        long version = MembershipRules.areDiscarded(configured, linesComment)
+                ? known.version()
+                : Math.max(configured.version(), known.version());
         if (version == 0 && !known.undecided().isEmpty()) {
             version = known.undecided().get(0).version() - 1;
         }

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *     situation                                                membership
  * 1   reconfigEnabled=false                                    the lines
- * 2   a dynamic file with a version                            the newer of the file and the stored membership
- * 3   the stored membership comes from a reconfiguration,      the stored membership
+ * 2   resync has discarded these lines                         the stored membership
+ * 3   a dynamic file with a version                            the newer of the file and the stored membership
+ * 4   the stored membership comes from a reconfiguration,      the stored membership
  *     and the lines equal it or are unchanged since then
- * 4   otherwise                                                the lines, with version 0
+ * 5   otherwise                                                the lines, with version 0
  * </pre>
  *
- * <p>An older file that keeps no stored address belongs to row 4.
+ * <p>Row 5 also applies to an older file that keeps no stored address, and to discarded lines if the stored membership lacks a version
+ * or this server.
  *
  * <p>Two rules complete the table: {@linkplain #requiredQuorum both quorums}, and {@linkplain #newVotersMayHelp new voters help}.
  */
@@ -64,6 +66,11 @@ public final class MembershipRules {
             String linesComment) {
         if (!reconfigEnabled) {
             return Source.CONFIGURATION;
+        }
+        if (areDiscarded(configured, linesComment)) {
+            return stored != null && !stored.isUnversioned() && stored.servers().containsKey(serverId)
+                    ? Source.STORED
+                    : Source.PROVISIONAL_LINES;
         }
         if (!configured.isUnversioned()) {
             if (stored == null || stored.version() <= configured.version()) {
@@ -108,12 +115,47 @@ public final class MembershipRules {
 
     /** Returns a leading line of the stored value: a hash of the lines that the stored membership has superseded. */
     public static String linesComment(MembershipText lines) {
+        return hashComment(String.join("\n", lines.lines()));
+    }
+
+    /** Returns whether configured lines, with their version, belong to a history that {@code resync} has set aside. */
+    public static boolean areDiscarded(MembershipText configured, String linesComment) {
+        return linesComment.contains(discardedComment(configured));
+    }
+
+    /** Unlike {@link #linesComment}, this hash includes the version, even if it is 0. */
+    private static String discardedComment(MembershipText configured) {
+        return hashComment(configured.toString());
+    }
+
+    /**
+     * Returns the stored value of a server that leaves its history to join a running ensemble. The configured lines are no edit of that
+     * ensemble. They are discarded if they have a version, which cannot be compared with those of another history, or if they lead to
+     * none of its voters.
+     *
+     * @param before the stored value until now
+     */
+    public static String valueAfterResync(
+            long serverId, MembershipText configured, String before, MembershipText ensemble) {
+        boolean isListed = ensemble.servers().containsKey(serverId);
+        boolean findsEnsemble = configured.servers().values().stream()
+                .anyMatch(line ->
+                        line.id() != serverId && ensemble.voters().contains(line.id()) && keepsAddress(line, ensemble));
+        // A server that has yet to be added needs its own line.
+        String comments = isListed ? linesCommentIn(before) + linesComment(configured) : NO_LINES;
+        if (!configured.isUnversioned() || !findsEnsemble) {
+            comments += discardedComment(configured);
+        }
+        return comments.lines().distinct().collect(Collectors.joining("\n", "", "\n")) + ensemble;
+    }
+
+    private static String hashComment(String text) {
         CRC32 hash = new CRC32();
-        hash.update(String.join("\n", lines.lines()).getBytes(StandardCharsets.UTF_8));
+        hash.update(text.getBytes(StandardCharsets.UTF_8));
         return LINES + Long.toHexString(hash.getValue()) + "\n";
     }
 
-    /** Returns each {@link #linesComment} in a stored value. There are several after {@code force-quorum}; 1.2.0 reads only the first. */
+    /** Returns each {@link #linesComment} in a stored value. There are several after {@code force-quorum} or {@code resync}; 1.2.0 reads only the first. */
     public static String linesCommentIn(String stored) {
         return stored.lines()
                 .takeWhile(line -> line.startsWith(LINES))

@@ -49,6 +49,50 @@ class MembershipRulesTest {
                 MembershipRules.source(1, reconfig, lines(configured, version), lines(stored, storedVersion), comment));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, a, 0, abc, 0x100000000, STORED",
+        "1, axy, 0, abc, 0x100000000, STORED",
+        "1, abc, 0, abc, 0x100000000, PROVISIONAL_LINES",
+        "1, ab, 0, abc, 0x100000005, STORED",
+        "1, abcd, 0x3d00000000, abc, 0x100000000, STORED",
+        "1, abcd, 0x100000000, abc, 0x100000000, STORED",
+        "1, abcd, 0x3d00000000, abc, 0, PROVISIONAL_LINES",
+        "4, abcd, 0, abc, 0x100000005, PROVISIONAL_LINES",
+        "4, abcd, 0x3d00000000, abc, 0x100000005, PROVISIONAL_LINES"
+    })
+    void aResyncedServerStartsWithAMembershipThatLeadsToItsEnsemble(
+            long serverId,
+            String hosts,
+            long version,
+            String running,
+            long runningVersion,
+            MembershipRules.Source expected) {
+        MembershipText configured = lines(hosts, version);
+        MembershipText ensemble = lines(running, runningVersion);
+        String before = MembershipRules.linesComment(configured) + lines("a", 0x4000000001L);
+        String value = MembershipRules.valueAfterResync(serverId, configured, before, ensemble);
+
+        assertEquals(KnownMemberships.of(ensemble), KnownMemberships.parseStored(value));
+        assertEquals(
+                expected,
+                MembershipRules.source(serverId, true, configured, ensemble, MembershipRules.linesCommentIn(value)));
+        assertEquals(value, MembershipRules.valueAfterResync(serverId, configured, value, ensemble));
+    }
+
+    @Test
+    void linesThatAreWrittenAfterAResyncApply() {
+        MembershipText ensemble = lines("abc", 0x100000000L);
+        String comment = MembershipRules.linesCommentIn(
+                MembershipRules.valueAfterResync(1, lines("abc", 0x3d00000000L), "", ensemble));
+        assertEquals(
+                MembershipRules.Source.CONFIGURATION,
+                MembershipRules.source(1, true, lines("abc", 0x200000000L), ensemble, comment));
+        assertEquals(
+                MembershipRules.Source.PROVISIONAL_LINES,
+                MembershipRules.source(1, true, lines("abcd", 0), ensemble, comment));
+    }
+
     @Test
     void anEditOfTheWeightsNeedsTheOldHierarchicalQuorum() {
         MembershipText plain = lines("abc", 0);

@@ -12,18 +12,16 @@ import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
+import io.zookit.integrity.Resync;
 import io.zookit.integrity.StoredValues;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
-import io.zookit.status.MemberStatus.Field;
 import io.zookit.storage.LostLog;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,30 +59,62 @@ public final class ResyncCommand extends EnsembleCommand {
         EnsembleAccess ensemble = ensemble(data.config());
         DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
+        // The source of the copy is the checked ensemble, even if the configuration lists no other server.
+        IntegrityOptions withPeers =
+                new IntegrityOptions(Math.max(2, options.members()), options.forceSync(), options.autoRepair());
+        ResyncTarget target;
         try (DataRepair repair =
-                new DataRepair(new LostLog(data.config()).asDamage(data.loadForReading(context())), site, options)) {
+                new DataRepair(new LostLog(data.config()).asDamage(data.loadForReading(context())), site, withPeers)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
-            // Digests are compared only at a write, so those from before the last election prove nothing.
-            EnsembleStatus status = ensemble.statusAfterWrites();
-            String hint = " If " + file
-                    + " lacks the client ports of the other members, specify their addresses with --server.";
-            requireLeader(status, servers == null && !isEnsembleNamed() ? hint : "");
-            if (servers == null && serverOptions().option().isEmpty() && isEnsembleNamed()) {
-                requireSameEnsemble(
-                        status, data.config(), new StoredValues(repair.storage().values(), file));
+            StoredValues values = new StoredValues(repair.storage().values(), file);
+            target = check(ensemble, data.config(), values);
+            if (target.mayMissElection(values.highestEpoch())) {
+                awaitEndOfElection(data.config(), values.highestEpoch());
+                target = check(ensemble, data.config(), values);
             }
-            requireGoodCopy(status);
+            if (!target.isConfirmed()) {
+                out().println(
+                                "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
+                                        + " Keep the old data until you have checked the new copy.");
+            }
             site.obstacle().ifPresent(obstacle -> {
                 throw refusal("Cannot set the data aside: " + obstacle
                         + ". Nothing was changed; see \"Corruption\" in the runbook.");
             });
-            repair.setAside().forEach(folder -> out().println("The old data is kept in " + folder + "."));
+            Resync.setAside(
+                            repair,
+                            Math.min(values.highestEpoch(), target.epoch()),
+                            target.storedMembership(values.membership()))
+                    .forEach(folder -> out().println("The old data is kept in " + folder + "."));
         } finally {
             created.giveToOwners();
         }
-        out().println("Start the server. It copies the data from the leader.");
+        target.printNextSteps(file, out());
         return ExitCodes.NORMAL;
+    }
+
+    private ResyncTarget check(EnsembleAccess ensemble, Config config, StoredValues values)
+            throws InterruptedException {
+        // Digests are compared only at a write, so those from before the last election prove nothing.
+        EnsembleStatus status = ensemble.statusAfterWrites();
+        String hint =
+                " If " + file + " lacks the client ports of the other members, specify their addresses with --server.";
+        requireLeader(status, servers == null && !isEnsembleNamed() ? hint : "");
+        if (servers == null && serverOptions().option().isEmpty() && isEnsembleNamed()) {
+            requireSameEnsemble(status, config, values);
+        }
+        return ResyncTarget.of(status, config);
+    }
+
+    /** A candidate counts this member's promise for at most {@code initLimit}. */
+    private void awaitEndOfElection(Config config, long acceptedEpoch) throws InterruptedException {
+        long millis = (long) config.initLimitTicks() * config.tickTimeMillis();
+        out().println("This server has accepted the epoch " + acceptedEpoch
+                + ", which is later than the leader's, and a voter that does not serve may rely on that. Waiting "
+                + millis + " ms (initLimit).");
+        out().flush();
+        TimeUnit.MILLISECONDS.sleep(millis);
     }
 
     /** The default is the ensemble of the member's own file. */
@@ -115,45 +145,5 @@ public final class ResyncCommand extends EnsembleCommand {
                     + " has no member in common with this server's membership. If it is the right one, specify it with"
                     + " --server. Nothing was changed.");
         }
-    }
-
-    private void requireGoodCopy(EnsembleStatus status) {
-        Set<Long> agreeing = new HashSet<>(status.serving());
-        status.members().stream()
-                .filter(member -> member.diverged()
-                        || !"ok".equals(member.report().text(Field.DIGEST))
-                        || !"completed".equals(member.report().text(Field.WRITE)))
-                .forEach(member -> agreeing.remove(member.id()));
-        EnsembleConfig config = status.config();
-        if (config == null || config.faultTolerance(agreeing).isEmpty()) {
-            throw refusal(
-                    "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
-                            + " a digest that matches the leader's, so this may be the last good copy. "
-                            + describe(status)
-                            + missingDigests(status)
-                            + " Nothing was changed. Start the server again.");
-        }
-        status.members().stream()
-                .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
-                .forEach(member -> agreeing.remove(member.id()));
-        if (config.faultTolerance(agreeing).isEmpty()) {
-            out().println(
-                            "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
-                                    + " Keep the old data until you have checked the new copy.");
-        }
-    }
-
-    /** Returns the sentences that explain why serving members report no digest, or an empty string. */
-    private static String missingDigests(EnsembleStatus status) {
-        Set<Long> ids = new TreeSet<>(status.serving());
-        status.members().stream()
-                .filter(member -> member.id() != null && member.report().text(Field.DIGEST) != null)
-                .forEach(member -> ids.remove(member.id()));
-        return ids.isEmpty()
-                ? ""
-                : " The servers " + ids
-                        + " report no digest. That requires digest.enabled. Members older than 1.0.0 also need memb in"
-                        + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
-                        + " A damaged member with repair.auto=true needs neither.";
     }
 }

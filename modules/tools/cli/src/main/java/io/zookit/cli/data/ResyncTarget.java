@@ -1,0 +1,132 @@
+package io.zookit.cli.data;
+
+import static io.zookit.cli.common.EnsembleAccess.refusal;
+
+import io.zookit.cli.common.ConfiguredLines;
+import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.config.Config;
+import io.zookit.model.Zxid;
+import io.zookit.status.EnsembleConfig;
+import io.zookit.status.EnsembleStatus;
+import io.zookit.status.MemberStatus;
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
+import java.io.PrintWriter;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The running ensemble that a stopped member joins.
+ *
+ * @param config the configuration of the stopped member
+ * @param members the leader's membership. Its version is 0 unless it may replace the configured lines
+ * @param epoch the leader's epoch
+ * @param agreeing the servers that have completed a test write, and have the leader's digest
+ * @param isConfirmed whether they include a quorum with confirmed data
+ */
+record ResyncTarget(Config config, MembershipText members, long epoch, Set<Long> agreeing, boolean isConfirmed) {
+
+    /**
+     * Checks the status of an ensemble that has a leader, after test writes.
+     *
+     * @throws io.zookit.cli.common.ToolException if no quorum has a good copy of the data
+     */
+    static ResyncTarget of(EnsembleStatus status, Config config) {
+        Set<Long> agreeing = new HashSet<>(status.serving());
+        status.members().stream()
+                .filter(member -> member.diverged()
+                        || !"ok".equals(member.report().text(Field.DIGEST))
+                        || !"completed".equals(member.report().text(Field.WRITE)))
+                .forEach(member -> agreeing.remove(member.id()));
+        EnsembleConfig running = status.config();
+        if (running == null || running.faultTolerance(agreeing).isEmpty()) {
+            throw refusal(
+                    "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
+                            + " a digest that matches the leader's, so this may be the last good copy. "
+                            + EnsembleCommand.describe(status)
+                            + missingDigests(status)
+                            + " Nothing was changed. Start the server again.");
+        }
+        Set<Long> confirmed = new HashSet<>(agreeing);
+        status.members().stream()
+                .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
+                .forEach(member -> confirmed.remove(member.id()));
+        MemberStatus leader = status.leader().orElseThrow().report();
+        // The znode of Apache ZooKeeper may come from an old snapshot, and name the hosts of another ensemble.
+        boolean isVerified = leader.text(Field.UNVERIFIED_LINES) == null;
+        long version = config.reconfigEnabled() && isVerified ? running.version() : 0;
+        return new ResyncTarget(
+                config,
+                MembershipText.parse(String.join("\n", running.lines())).withVersion(version),
+                epochOf(leader),
+                agreeing,
+                running.faultTolerance(confirmed).isPresent());
+    }
+
+    /** Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
+    private static long epochOf(MemberStatus leader) {
+        Long epoch = leader.number(Field.EPOCH);
+        Long zxid = leader.number(Field.ZXID);
+        if (epoch != null) {
+            return epoch;
+        }
+        if (zxid == null) {
+            throw refusal("Refusing to set the data aside: the leader reports no epoch. Nothing was changed.");
+        }
+        return Zxid.epoch(zxid);
+    }
+
+    /** Returns the sentences that explain why serving members report no digest, or an empty string. */
+    private static String missingDigests(EnsembleStatus status) {
+        Set<Long> ids = new TreeSet<>(status.serving());
+        status.members().stream()
+                .filter(member -> member.id() != null && member.report().text(Field.DIGEST) != null)
+                .forEach(member -> ids.remove(member.id()));
+        return ids.isEmpty()
+                ? ""
+                : " The servers " + ids
+                        + " report no digest. That requires digest.enabled. Members older than 1.0.0 also need memb in"
+                        + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
+                        + " A damaged member with repair.auto=true needs neither.";
+    }
+
+    /** Returns whether another voter may be a candidate that still counts the stopped member's promise of an epoch. */
+    boolean mayMissElection(long acceptedEpoch) {
+        return acceptedEpoch > epoch
+                && members.voters().stream().anyMatch(id -> id != serverId() && !agreeing.contains(id));
+    }
+
+    /** Returns the value that replaces the member's stored membership. */
+    String storedMembership(String before) {
+        return MembershipRules.valueAfterResync(serverId(), lines(), before, members);
+    }
+
+    void printNextSteps(String file, PrintWriter out) {
+        if (!members.servers().containsKey(serverId()) && !config.flag("shadow.enabled")) {
+            out.println("This server is not a member of that ensemble. To add it, see docs/operate/membership.md.");
+        } else if (needsOtherLines()) {
+            out.println("The server lines in " + file + " do not match the ensemble. Replace them with these:");
+            members.lines().forEach(line -> out.println("    " + line));
+        }
+        out.println("Start the server. It copies the data from the leader.");
+    }
+
+    private boolean needsOtherLines() {
+        Set<Long> others = members.voters();
+        others.remove(serverId());
+        Set<Long> configured = lines().voters();
+        return config.reconfigEnabled()
+                ? members.isUnversioned() && others.stream().noneMatch(configured::contains)
+                : !members.hasSameQuorumAs(lines());
+    }
+
+    private MembershipText lines() {
+        return ConfiguredLines.parse(config).withVersion(ConfiguredLines.version(config));
+    }
+
+    private long serverId() {
+        return config.withServerId().serverId().orElse(-1);
+    }
+}
