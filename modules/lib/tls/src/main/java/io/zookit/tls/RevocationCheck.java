@@ -3,6 +3,7 @@ package io.zookit.tls;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Looks up a peer's certificates in a {@link RevocationFile}, including the CAs in the trust store that the peer depends on. Immutable. */
 final class RevocationCheck implements PeerTrust.Check {
@@ -16,16 +17,15 @@ final class RevocationCheck implements PeerTrust.Check {
         this.trustsRevokedCa = trusted.stream().anyMatch(file::contains);
     }
 
-    /** Describes the first revoked certificate on the path of a chain, which may be empty. */
+    /**
+     * Describes the first revoked certificate of a chain, or of the trusted CAs above it. Each certificate is traced separately, because a chain can
+     * have several paths, and the JDK does not tell which one it has validated.
+     */
     Optional<String> revoked(List<X509Certificate> chain) {
-        return first(chain)
-                .or(() -> trustsRevokedCa && !chain.isEmpty()
-                        ? first(CertificatePath.of(chain, trusted).anchors())
-                        : Optional.empty());
-    }
-
-    private Optional<String> first(List<X509Certificate> certificates) {
-        return certificates.stream()
+        Stream<X509Certificate> anchors = trustsRevokedCa
+                ? chain.stream().flatMap(each -> CertificatePath.of(List.of(each), trusted).anchors().stream())
+                : Stream.empty();
+        return Stream.concat(chain.stream(), anchors)
                 .filter(file::contains)
                 .findFirst()
                 .map(each -> CertificatePath.name(each) + " was revoked");

@@ -14,6 +14,7 @@ import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -358,6 +359,20 @@ class RenewalTest {
         assertContains("CN=issuing was revoked", clients.revoked(List.of(app.getCertificate())));
         assertEquals(Optional.empty(), clients.revoked(List.of()));
         assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+    }
+
+    @Test
+    void aSelfIssuedCertificateInTheChainDoesNotHideARevokedCa() throws Exception {
+        X509Bundle issuing = ca("issuing", 900).buildIssuedBy(root);
+        X509Bundle team = ca("team", 800).buildIssuedBy(issuing);
+        X509Bundle selfIssued = ca("team", 850).keyPair(team.getKeyPair()).buildIssuedBy(team);
+        X509Bundle leaf = KeyFiles.issued("app", team);
+        X509Certificate[] chain = {leaf.getCertificate(), selfIssued.getCertificate(), team.getCertificate()};
+        X509Bundle app = X509Bundle.fromCertificatePath(chain, issuing.getCertificate(), leaf.getKeyPair());
+        trust(root, issuing);
+        assertEquals(Optional.empty(), connect(app));
+        write("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
+        assertContains("CN=issuing was revoked", connect(app));
     }
 
     @Test
