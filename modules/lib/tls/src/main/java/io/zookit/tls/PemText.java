@@ -29,8 +29,6 @@ final class PemText {
     /** Header that marks the legacy encryption that preceded PKCS#8. */
     private static final String OLD_ENCRYPTION = "Proc-Type:";
 
-    private static final String PKCS7 = "PKCS7";
-
     private final List<Block> blocks;
 
     /** Whether the file also has content in DER or UTF-16, as concatenating files can produce. */
@@ -123,7 +121,7 @@ final class PemText {
     }
 
     /**
-     * Returns the blocks that can hold certificate revocation lists.
+     * Returns the blocks that must hold certificate revocation lists. These are all but the certificates, because the label of a list varies.
      *
      * @throws IOException if a list in another format would be skipped
      */
@@ -131,9 +129,7 @@ final class PemText {
         if (hasOtherFormat) {
             throw new IOException("it has binary data or UTF-16 where PEM text is expected");
         }
-        return blocks.stream()
-                .filter(block -> block.label().endsWith("CRL") || block.label().equals(PKCS7))
-                .toList();
+        return blocks.stream().filter(block -> !block.isCertificate()).toList();
     }
 
     /** Returns the first private key block, in any format. */
@@ -154,7 +150,7 @@ final class PemText {
             if (block.isCertificate()) {
                 certificates.add(
                         (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(block.content())));
-            } else if (block.label().equals(PKCS7)) {
+            } else if (block.label().equals("PKCS7")) {
                 factory.generateCertificates(new ByteArrayInputStream(block.content()))
                         .forEach(each -> certificates.add((X509Certificate) each));
             }

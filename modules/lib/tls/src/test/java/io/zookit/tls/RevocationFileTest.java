@@ -123,6 +123,11 @@ class RevocationFileTest {
     }
 
     @Test
+    void aListIsReadWhateverItsLabel() throws Exception {
+        assertBoth(first + KeyFiles.pem("CERTIFICATE REVOCATION LIST", decoded(second)));
+    }
+
+    @Test
     void derAndPkcs7AreRead() throws Exception {
         assertBoth(text(decoded(first)) + text(decoded(second)) + "\n");
         assertBoth(text(decoded(first)) + second);
@@ -151,6 +156,7 @@ class RevocationFileTest {
                 second.substring(0, second.indexOf("-----END")),
                 second.replaceFirst("\n....", "\n"),
                 text(decoded(second)),
+                other.getPrivateKeyPEM(),
                 text(second.getBytes(StandardCharsets.UTF_16LE)))) {
             StoreException refusal = assertThrows(StoreException.class, () -> read(first + damaged), damaged);
             assertTrue(refusal.text().contains("ca.crl is not a certificate revocation list"), refusal.text());
