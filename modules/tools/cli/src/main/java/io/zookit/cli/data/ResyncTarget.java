@@ -10,11 +10,15 @@ import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
+import io.zookit.wire.ServerLine;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -22,11 +26,18 @@ import java.util.TreeSet;
  *
  * @param config the configuration of the stopped member
  * @param members the leader's membership. Its version is 0 unless it may replace the configured lines
+ * @param isVerified false if the lines come from the znode of Apache ZooKeeper, which an old snapshot may have supplied
  * @param epoch the leader's epoch
  * @param agreeing the servers that have completed a test write, and have the leader's digest
  * @param isConfirmed whether they include a quorum with confirmed data
  */
-record ResyncTarget(Config config, MembershipText members, long epoch, Set<Long> agreeing, boolean isConfirmed) {
+record ResyncTarget(
+        Config config,
+        MembershipText members,
+        boolean isVerified,
+        long epoch,
+        Set<Long> agreeing,
+        boolean isConfirmed) {
 
     /**
      * Checks the status of an ensemble that has a leader, after test writes.
@@ -54,12 +65,12 @@ record ResyncTarget(Config config, MembershipText members, long epoch, Set<Long>
                 .filter(member -> member.report().text(Field.UNCONFIRMED) != null)
                 .forEach(member -> confirmed.remove(member.id()));
         MemberStatus leader = status.leader().orElseThrow().report();
-        // The znode of Apache ZooKeeper may come from an old snapshot, and name the hosts of another ensemble.
         boolean isVerified = leader.text(Field.UNVERIFIED_LINES) == null;
         long version = config.reconfigEnabled() && isVerified ? running.version() : 0;
         return new ResyncTarget(
                 config,
                 MembershipText.parse(String.join("\n", running.lines())).withVersion(version),
+                isVerified,
                 epochOf(leader),
                 agreeing,
                 running.faultTolerance(confirmed).isPresent());
@@ -107,19 +118,38 @@ record ResyncTarget(Config config, MembershipText members, long epoch, Set<Long>
         if (!members.servers().containsKey(serverId()) && !config.flag("shadow.enabled")) {
             out.println("This server is not a member of that ensemble. To add it, see docs/operate/membership.md.");
         } else if (needsOtherLines()) {
-            out.println("The server lines in " + file + " do not match the ensemble. Replace them with these:");
-            members.lines().forEach(line -> out.println("    " + line));
+            printLines(file, out);
         }
         out.println("Start the server. It copies the data from the leader.");
     }
 
+    private void printLines(String file, PrintWriter out) {
+        if (!isVerified) {
+            out.println("The server lines in " + file + " differ from /zookeeper/config, which may be outdated."
+                    + " Compare them with those in the leader's configuration.");
+            return;
+        }
+        out.println("The server lines in " + file + " do not match the ensemble. Replace them with these:");
+        members.lines().forEach(line -> out.println("    " + line));
+        for (ServerLine line : otherVoters(members).servers().values()) {
+            if (line.quorumAddress().isWildcard()) {
+                out.println("In server." + line.id() + ", replace "
+                        + line.quorumAddress().host() + " with the host of that server.");
+            }
+        }
+    }
+
+    /** A stored membership with a version replaces the lines. */
     private boolean needsOtherLines() {
-        Set<Long> others = members.voters();
-        others.remove(serverId());
-        Set<Long> configured = lines().voters();
-        return config.reconfigEnabled()
-                ? members.isUnversioned() && others.stream().noneMatch(configured::contains)
-                : !members.hasSameQuorumAs(lines());
+        boolean namesOtherVoters = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
+                .isEmpty();
+        return members.isUnversioned() && !(namesOtherVoters && members.hasSameQuorumAs(lines()));
+    }
+
+    private MembershipText otherVoters(MembershipText all) {
+        SortedMap<Long, ServerLine> servers = new TreeMap<>(all.servers());
+        servers.values().removeIf(line -> !line.voter() || line.id() == serverId());
+        return new MembershipText(0, servers, new TreeMap<>(), new TreeMap<>());
     }
 
     private MembershipText lines() {

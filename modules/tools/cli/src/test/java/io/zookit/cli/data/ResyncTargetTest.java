@@ -1,0 +1,76 @@
+package io.zookit.cli.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.zookit.config.Config;
+import io.zookit.wire.MembershipText;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ResyncTargetTest {
+    private static final String START = "Start the server. It copies the data from the leader.";
+
+    @TempDir
+    Path directory;
+
+    private static String lines(String... hosts) {
+        StringBuilder text = new StringBuilder();
+        for (int index = 0; index < hosts.length; index++) {
+            text.append("server." + (index + 1) + "=" + hosts[index] + ":2888:3888\n");
+        }
+        return text.toString();
+    }
+
+    /** Returns the output for server 1. */
+    private List<String> nextSteps(String configured, String running, boolean isVerified) throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        String settings = "initLimit=5\nsyncLimit=2\nclientPort=2181\nstandaloneEnabled=false\ndataDir=" + directory;
+        Config config = Config.parse("zoo.cfg", configured + settings, Map.of());
+        StringWriter out = new StringWriter();
+        new ResyncTarget(config, MembershipText.parse(running), isVerified, 1, Set.of(2L, 3L), true)
+                .printNextSteps("zoo.cfg", new PrintWriter(out));
+        return out.toString().lines().toList();
+    }
+
+    @Test
+    void linesWithTheSameIdsButOtherHostsMustBeReplaced() throws IOException {
+        assertEquals(
+                List.of(
+                        "The server lines in zoo.cfg do not match the ensemble. Replace them with these:",
+                        "    server.1=a:2888:3888:participant",
+                        "    server.2=0.0.0.0:2888:3888:participant",
+                        "    server.3=c:2888:3888:participant",
+                        "In server.2, replace 0.0.0.0 with the host of that server.",
+                        START),
+                nextSteps(lines("a", "x", "y"), lines("a", "0.0.0.0", "c"), true));
+    }
+
+    @Test
+    void linesThatNameTheOtherVotersStay() throws IOException {
+        String running = lines("a", "0.0.0.0", "c") + "server.4=d:2888:3888:observer";
+        assertEquals(List.of(START), nextSteps(lines("localhost", "b", "c"), running, true));
+    }
+
+    @Test
+    void aMembershipWithAVersionNeedsNoEdit() throws IOException {
+        assertEquals(List.of(START), nextSteps(lines("a"), lines("a", "b", "c") + "version=100000000", true));
+    }
+
+    @Test
+    void linesFromAnOldSnapshotAreNotRecommended() throws IOException {
+        assertEquals(
+                List.of(
+                        "The server lines in zoo.cfg differ from /zookeeper/config, which may be outdated."
+                                + " Compare them with those in the leader's configuration.",
+                        START),
+                nextSteps(lines("a", "b", "c"), lines("v", "w", "x", "y", "z"), false));
+    }
+}
