@@ -155,7 +155,10 @@ public final class MembershipRules {
         return LINES + Long.toHexString(hash.getValue()) + "\n";
     }
 
-    /** Returns each {@link #linesComment} in a stored value. There are several after {@code force-quorum} or {@code resync}; 1.2.0 reads only the first. */
+    /**
+     * Returns each {@link #linesComment} in a stored value. There are several after {@code force-quorum} or {@code resync}; 1.2.0 reads
+     * only the first.
+     */
     public static String linesCommentIn(String stored) {
         return stored.lines()
                 .takeWhile(line -> line.startsWith(LINES))

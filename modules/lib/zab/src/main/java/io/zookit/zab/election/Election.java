@@ -334,8 +334,7 @@ public final class Election {
             flags.add(VoteFlag.NEEDS_ABSTAINERS);
         }
         // The membership of a conflicting history must not replace that of the others. Neither must that of a server
-        // without
-        // data whose vote does not show this, because it reports the history of its candidate.
+        // without data, which looks like one with data once its vote reports the history of a candidate.
         boolean hidesMissingData =
                 vote.leader() != Membership.NO_SERVER && !eligibility.state().mayLead();
         VotedMembership membership = new VotedMembership(
