@@ -96,9 +96,9 @@ class SystemdUnitIT {
                 fails fallocate --length 1G /var/lib/zookit/data/filler
                 fails cp /dev/zero /var/lib/zookit/data/filler-2
                 client 'zk.delete("/0")'
-                eventually warned 'Cannot record the position'
+                eventually warned 'Cannot save a value'
                 for i in {1..9}; do client "zk.delete('/$i')"; done
-                test "$(warned -c 'Cannot record the position')" = 1
+                test "$(warned -c 'Cannot save a value')" = 1
                 fails warned -e 'restart the server' -e INFO
                 rm /var/lib/zookit/data/filler*
                 eventually client 'zk.create("/freed")'

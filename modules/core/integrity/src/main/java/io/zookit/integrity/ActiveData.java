@@ -1,21 +1,24 @@
 package io.zookit.integrity;
 
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.StoredValue;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** An open storage with the state that belongs to its files. A repair replaces them together. */
 record ActiveData(Storage storage, CachedValues values, PositionRecorder position) {
     /** See {@link CachedValues} for the parameters. */
-    static ActiveData of(Storage storage, Set<String> ignoredValues, LongConsumer onOrigin) {
-        CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin);
+    static ActiveData of(
+            Storage storage, Set<String> ignoredValues, LongConsumer onOrigin, Consumer<StorageException> onDeferred) {
+        CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin, onDeferred);
         var unused = values.get(StoredValue.UNSYNCED.key());
         return new ActiveData(storage, values, new PositionRecorder(values));
     }
 
     static ActiveData empty(String location, Map<String, byte[]> values) {
-        return of(new EmptyStorage(location, values), Set.of(), origin -> {});
+        return of(new EmptyStorage(location, values), Set.of(), origin -> {}, failure -> {});
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.integrity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.StoredValue;
@@ -10,17 +11,26 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a running server's values in memory too, so that it does not depend on their files and can rewrite a damaged one.
  * Writes the membership twice. Thread-safe, also for several writers.
+ *
+ * <p>A full disk must not stop reads. If a restart can do without the newest state of a value, a failed write therefore
+ * leaves it in memory for {@link #retryFailedWrites}.
  */
 final class CachedValues implements ValueStore {
+    /** The values that may be outdated on disk, besides a commit floor above 0. {@link PositionRecorder} has its own rule. */
+    private static final Set<String> DEFERRABLE = Set.of(
+            StoredValue.MEMBERSHIP_SETTLED.key(), StoredValue.CLIENT_DEMAND.key(), StoredValue.VOTER_LIMITS.key());
+
     private final ValueStore stored;
     private final Map<String, byte[]> cache = new ConcurrentSkipListMap<>();
 
@@ -30,13 +40,21 @@ final class CachedValues implements ValueStore {
     /** The values that were corrupt at startup, and that the server does not need. They count as absent. */
     private final Set<String> ignored;
 
-    private final LongConsumer onOrigin;
+    /** The values whose last write has failed. Guarded by {@link #writing}. */
+    private final Map<String, byte[]> unsaved = new TreeMap<>();
 
-    /** @param onOrigin receives the origin before each write of the commit floor */
-    CachedValues(ValueStore stored, Set<String> ignored, LongConsumer onOrigin) {
+    private final LongConsumer onOrigin;
+    private final Consumer<StorageException> onDeferred;
+
+    /**
+     * @param onOrigin receives the origin before each write of the commit floor
+     * @param onDeferred receives the failure of a write that will be retried
+     */
+    CachedValues(ValueStore stored, Set<String> ignored, LongConsumer onOrigin, Consumer<StorageException> onDeferred) {
         this.stored = stored;
         this.ignored = ignored;
         this.onOrigin = onOrigin;
+        this.onDeferred = onDeferred;
     }
 
     @Override
@@ -83,12 +101,23 @@ final class CachedValues implements ValueStore {
     public void put(String name, byte[] value) {
         writing.lock();
         try {
+            boolean isDeferrable = DEFERRABLE.contains(name);
             if (name.equals(StoredValue.COMMITTED.key())) {
-                onOrigin.accept(CommitMark.parse(new String(value, UTF_8))
-                        .orElse(CommitMark.NONE)
-                        .origin());
+                CommitMark mark = CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE);
+                onOrigin.accept(mark.origin());
+                // A floor of 0 precedes the removal of the history.
+                isDeferrable = mark.floor() != 0;
             }
-            stored.put(name, value);
+            try {
+                unsaved.remove(name);
+                stored.put(name, value);
+            } catch (StorageException failure) {
+                if (!isDeferrable) {
+                    throw failure;
+                }
+                unsaved.put(name, value.clone());
+                onDeferred.accept(failure);
+            }
             if (!isWrittenByThePlugin(name)) {
                 cache.put(name, value.clone());
             }
@@ -100,13 +129,24 @@ final class CachedValues implements ValueStore {
         }
     }
 
+    /** Repeats the writes that have failed, and returns whether all values are stored now. */
+    boolean retryFailedWrites() {
+        writing.lock();
+        try {
+            new TreeMap<>(unsaved).forEach(this::put);
+            return unsaved.isEmpty();
+        } finally {
+            writing.unlock();
+        }
+    }
+
     /** Writes each value again whose stored form is missing, corrupt or outdated, and returns their names. */
     List<String> rewriteDamaged() {
         List<String> rewritten = new ArrayList<>();
         writing.lock();
         try {
             cache.forEach((name, value) -> {
-                if (!Arrays.equals(value, StoredValues.ifIntact(stored, name))) {
+                if (!unsaved.containsKey(name) && !Arrays.equals(value, StoredValues.ifIntact(stored, name))) {
                     stored.put(name, value);
                     rewritten.add(name);
                 }

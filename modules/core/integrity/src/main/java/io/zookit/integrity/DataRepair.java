@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public final class DataRepair implements AutoCloseable {
     /** Whether a write has reported damage, which the background check cannot see. */
     private volatile boolean writesFindDamage;
 
-    private volatile boolean positionSaveFails;
+    private final AtomicBoolean savesFail = new AtomicBoolean();
 
     private volatile Wait obstacle = NO_LEADER;
 
@@ -101,7 +102,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     private ActiveData activeData(Storage open, StoredValues values) {
-        return ActiveData.of(open, values.problems().keySet(), site::recordOrigin);
+        return ActiveData.of(open, values.problems().keySet(), site::recordOrigin, this::saveFailed);
     }
 
     /** Completes an interrupted repair. Returns false if the files are to be checked as usual. */
@@ -359,7 +360,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     private void startEmpty(Map<String, byte[]> kept) {
-        ActiveData fresh = ActiveData.of(files, Set.of(), site::recordOrigin);
+        ActiveData fresh = ActiveData.of(files, Set.of(), site::recordOrigin, this::saveFailed);
         // The mark comes first, for a build that does not resume an interrupted repair.
         new TreeMap<>(kept).descendingMap().forEach(fresh.values()::put);
         site.finishSetAside();
@@ -413,7 +414,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /**
-     * Records what the log contains, if that has changed. A lasting failure is logged once, because it only weakens later checks.
+     * Records what the log contains, if that has changed, and retries the failed writes of other values. A lasting failure is logged once.
      *
      * @param withEnd whether to include the end of the log, which must not be truncated concurrently. A running member omits
      *     it, because it saves its commit floor
@@ -426,15 +427,20 @@ public final class DataRepair implements AutoCloseable {
                 data.position().reached(logged);
             }
             data.position().save();
-            positionSaveFails = false;
+            if (data.values().retryFailedWrites()) {
+                savesFail.set(false);
+            }
         } catch (StorageException failure) {
-            if (failure.isDamage()) {
-                writesFindDamage = true;
-            }
-            if (!positionSaveFails) {
-                LOG.warn("Cannot record the position of the log: {}. Retrying in the background", failure.getMessage());
-            }
-            positionSaveFails = true;
+            saveFailed(failure);
+        }
+    }
+
+    private void saveFailed(StorageException failure) {
+        if (failure.isDamage()) {
+            writesFindDamage = true;
+        }
+        if (!savesFail.getAndSet(true)) {
+            LOG.warn("Cannot save a value: {}. No data is lost; retrying in the background", failure.getMessage());
         }
     }
 

@@ -3,16 +3,63 @@ package io.zookit.integrity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.StoredValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CachedValuesTest {
     private final MemoryStorage stored = new MemoryStorage();
-    private final CachedValues values = new CachedValues(stored, Set.of("ignored"), origin -> {});
+    private final List<StorageException> deferred = new ArrayList<>();
+    private final CachedValues values = new CachedValues(stored, Set.of("ignored"), origin -> {}, deferred::add);
+
+    private void fillDisk() {
+        stored.failures.put("put", new StorageException("No space left on device", null));
+    }
+
+    @ParameterizedTest
+    @EnumSource(StoredValue.class)
+    void onlyAValueThatMayBeOutdatedOutlivesAFailedWrite(StoredValue value) {
+        Set<String> deferrable = Set.of("committed", "membershipSettled", "clientDemand", "voterLimits");
+        fillDisk();
+        if (!deferrable.contains(value.key())) {
+            assertThrows(StorageException.class, () -> values.put(value.key(), "5 7".getBytes(UTF_8)));
+            return;
+        }
+        values.put(value.key(), "5 7".getBytes(UTF_8));
+        values.put(value.key(), "6 7".getBytes(UTF_8));
+        assertEquals(2, deferred.size());
+        assertEquals(List.of(), values.rewriteDamaged(), "a pending write is not damage");
+        assertFalse(values.retryFailedWrites());
+
+        stored.failures.clear();
+
+        assertTrue(values.retryFailedWrites());
+        assertEquals("6 7", stored.text(value.key()));
+    }
+
+    @Test
+    void aFloorOfZeroMustBeStoredAndCancelsAPendingFloor() {
+        fillDisk();
+        values.put("committed", "5 7".getBytes(UTF_8));
+        assertThrows(StorageException.class, () -> values.put("committed", "0 0".getBytes(UTF_8)));
+        values.put("committed", "5 7".getBytes(UTF_8));
+        stored.failures.clear();
+
+        values.put("committed", "0 0".getBytes(UTF_8));
+
+        assertTrue(values.retryFailedWrites());
+        assertEquals("0 0", stored.text("committed"));
+    }
 
     @Test
     void corruptMissingAndOutdatedValuesAreServedFromMemoryAndRewritten() {

@@ -56,7 +56,8 @@ class DurablePositionTest {
 
     @Test
     void truncationLowersTheStoredPosition() {
-        PositionRecorder recorder = new PositionRecorder(new CachedValues(stored, Set.of(), origin -> {}));
+        PositionRecorder recorder =
+                new PositionRecorder(new CachedValues(stored, Set.of(), origin -> {}, failure -> {}));
         recorder.reached(9);
         recorder.save();
         assertEquals(9, durableZxid());

@@ -194,6 +194,7 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
 
     @Override
     public void put(String name, byte[] value) {
+        access("put");
         failures.remove(name);
         values.put(name, value.clone());
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TrackedLogTest {
     private final MemoryStorage storage = new MemoryStorage();
-    private final ActiveData data = ActiveData.of(storage, Set.of(), origin -> {});
+    private final ActiveData data = ActiveData.of(storage, Set.of(), origin -> {}, failure -> {});
     private final TrackedLog log = new TrackedLog(() -> data);
 
     private void append(long... zxids) {

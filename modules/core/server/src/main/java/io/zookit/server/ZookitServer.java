@@ -8,8 +8,11 @@ import io.zookit.kernel.StartException;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.consensus.Role;
+import io.zookit.storage.Directories;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,6 +38,7 @@ public final class ZookitServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
 
     private static final long ROLE_POLL_MILLIS = 10;
+    private static final long FULL_VOLUME_BYTES = 1 << 20;
 
     /** What outlives a {@link #restart}. */
     private final ClosingStack attachments = new ClosingStack();
@@ -44,6 +48,7 @@ public final class ZookitServer implements AutoCloseable {
 
     private final String name;
     private final AuditLog audit;
+    private final List<Path> directories;
 
     /** The failure that stopped the server, or null if there was none. */
     private volatile @Nullable Throwable reason;
@@ -53,9 +58,10 @@ public final class ZookitServer implements AutoCloseable {
 
     private @Nullable Thread restarter;
 
-    private ZookitServer(String name, AuditLog audit) {
-        this.name = name;
-        this.audit = audit;
+    private ZookitServer(Config config) {
+        this.name = threadName(config);
+        this.audit = audit(config);
+        this.directories = Directories.of(config);
         this.running = new RunningServer(name, audit, this::fail, this::restart);
     }
 
@@ -73,7 +79,7 @@ public final class ZookitServer implements AutoCloseable {
      */
     public static ZookitServer start(Config config, PluginSource plugins) {
         Config identified = config.withServerId();
-        ZookitServer server = new ZookitServer(threadName(identified), audit(config));
+        ZookitServer server = new ZookitServer(identified);
         try {
             server.running.start(identified, plugins);
             return server;
@@ -262,13 +268,25 @@ public final class ZookitServer implements AutoCloseable {
                 where,
                 blamed(cause).orElse(""),
                 cause);
+        Runnable stop = () -> {
+            reportFullVolumes();
+            closeAfter(cause);
+        };
         try {
-            new NamedThreads(name, "stop").newThread(() -> closeAfter(cause)).start();
+            new NamedThreads(name, "stop").newThread(stop).start();
         } catch (OutOfMemoryError noThread) {
             // No thread can be created, so report the failure without closing the components. The process then exits,
             // which releases the resources.
             cause.addSuppressed(noThread);
             stopped.completeExceptionally(cause);
+        }
+    }
+
+    private void reportFullVolumes() {
+        for (Path directory : directories) {
+            if (directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < FULL_VOLUME_BYTES) {
+                LOG.error("The volume of {} is full. Free space there, then restart the server", directory);
+            }
         }
     }
 

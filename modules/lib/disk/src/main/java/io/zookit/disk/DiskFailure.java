@@ -37,6 +37,8 @@ public final class DiskFailure {
         String message = String.valueOf(cause.getMessage());
         String kind = cause.getClass().getSimpleName();
         String reason = kind.equals("IOException") ? message : kind + " " + message;
-        return message.contains("No space left") ? reason + "; free some space" : reason;
+        return message.contains("No space left") || message.contains("quota exceeded")
+                ? reason + "; free space on its volume"
+                : reason;
     }
 }

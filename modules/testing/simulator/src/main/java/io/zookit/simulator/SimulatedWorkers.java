@@ -10,6 +10,7 @@ import io.zookit.pipeline.thread.Workers;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.spi.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -135,7 +136,15 @@ final class SimulatedWorkers implements Workers {
             if (over) {
                 return;
             }
-            long rest = job.work();
+            long rest = 0;
+            try {
+                rest = job.work();
+            } catch (StorageException failure) {
+                // Outside the RepairScenario, no DataRepair defers the failed write of a value.
+                if (!server.disk().hasFailed()) {
+                    throw failure;
+                }
+            }
             if (rest == OVER) {
                 over = true;
             } else if (rest != UNTIL_WOKEN) {

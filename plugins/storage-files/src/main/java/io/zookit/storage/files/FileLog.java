@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class FileLog implements TransactionLog, AutoCloseable {
 
     private static final long NOT_KNOWN = -1;
+    private static final long NEW_FILE_BYTES = 64 * 1024;
     private static final String TRUNCATE = "truncate the log in";
 
     private final DiskCalls disk;
@@ -227,7 +228,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     private void write(List<ByteBuffer> entries) throws IOException {
-        if (rollBeforePending || (writing != null && writing.entry().end() > options.fileBytesMax())) {
+        boolean rolls = rollBeforePending || (writing != null && writing.entry().end() > options.fileBytesMax());
+        // On a full disk, only the last block of the current file has room.
+        if (rolls && (gapPossible || disk.usableBytes(directory) >= NEW_FILE_BYTES)) {
             finishFile();
         }
         LogFileWriter current = writing;
@@ -393,6 +396,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
             PurgedFiles.delete(disk, all.get(i).path());
             files.remove(all.get(i));
         }
+    }
+
+    @Override
+    public void preallocate() {
+        links.retrySave();
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.zookit.storage.files;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.spi.storage.ValueStore;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records which zxid directly precedes the first record of a log file when the epoch changes between two files. The log
@@ -14,6 +17,8 @@ import java.util.List;
  */
 final class LogLinks {
     static final String NAME = "logLinks";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogLinks.class);
 
     /**
      * The maximum number of links; the oldest ones are dropped. All links are stored in one value of at most 64 KiB,
@@ -25,6 +30,7 @@ final class LogLinks {
 
     private final ValueStore values;
     private volatile List<String> links;
+    private boolean isUnsaved;
 
     LogLinks(ValueStore values, List<String> repairs) {
         this.values = values;
@@ -45,11 +51,32 @@ final class LogLinks {
         }
     }
 
-    /** Durably records that one record directly follows another. */
+    /** Records that one record directly follows another. Readers assume a gap without the link, so its write may fail. */
     void add(long next, long previous) {
+        boolean replacesLink = previousOf(next) != 0;
         List<String> more = new ArrayList<>(links);
         more.add(text(next, previous));
-        save(more);
+        try {
+            save(more);
+        } catch (StorageException failure) {
+            if (replacesLink) {
+                throw failure;
+            }
+            LOGGER.warn("Cannot save a value: {}. No data is lost; retrying later", failure.getMessage());
+            links = List.copyOf(more);
+            isUnsaved = true;
+        }
+    }
+
+    /** Repeats a write that has failed. */
+    void retrySave() {
+        try {
+            if (isUnsaved) {
+                save(links);
+            }
+        } catch (StorageException failure) {
+            LOGGER.debug("Cannot save the links of the log files yet: {}", failure.getMessage());
+        }
     }
 
     /**
@@ -71,6 +98,7 @@ final class LogLinks {
         List<String> kept = List.copyOf(more.subList(Math.max(0, more.size() - LINKS_MAX), more.size()));
         values.put(NAME, String.join("\n", kept).getBytes(StandardCharsets.US_ASCII));
         links = kept;
+        isUnsaved = false;
     }
 
     boolean has(long next, long previous) {

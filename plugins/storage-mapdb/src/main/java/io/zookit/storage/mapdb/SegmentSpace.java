@@ -21,7 +21,7 @@ record SegmentSpace(DiskCalls disk, Path directory, LogOptions options) {
         if (usable < required) {
             throw new StorageException(
                     "not enough disk space for the next log segment in " + directory + ": " + required
-                            + " bytes are required, " + usable + " are free; free some space",
+                            + " bytes are required, " + usable + " are free; free space on its volume",
                     null);
         }
         return DiskVolume.open(

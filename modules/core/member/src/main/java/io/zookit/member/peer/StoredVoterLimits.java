@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.zookit.integrity.StoredValues;
 import io.zookit.operation.DataLimit.Budget;
-import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.tree.HeapLayout;
 import io.zookit.wire.StoredValue;
@@ -12,8 +11,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the data limits of the voters in the value {@code voterLimits}, so that the limit of a voter that is down survives
@@ -22,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * <p>Not thread-safe; used while the pipeline is built, and then only by the state thread.
  */
 public final class StoredVoterLimits {
-    private static final Logger LOG = LoggerFactory.getLogger(StoredVoterLimits.class);
     private static final String LINE = "(-?[0-9]{1,18} ){4}(true|false)";
 
     private final ValueStore values;
@@ -64,16 +60,7 @@ public final class StoredVoterLimits {
         StringBuilder text = new StringBuilder();
         current.forEach((id, budget) -> text.append(id + " " + budget.bytes() + " " + budget.reserveBytes() + " "
                 + budget.layout().regionBytes() + " " + budget.layout().compressedReferences() + "\n"));
-        background.execute(() -> write(text.toString()));
-    }
-
-    private void write(String text) {
-        try {
-            values.put(StoredValue.VOTER_LIMITS.key(), text.getBytes(UTF_8));
-        } catch (StorageException failure) {
-            LOG.warn(
-                    "Cannot store the data limits of the voters: {}. After a restart, this server may not know the limit of a voter that is down",
-                    failure.getMessage());
-        }
+        background.execute(
+                () -> values.put(StoredValue.VOTER_LIMITS.key(), text.toString().getBytes(UTF_8)));
     }
 }

@@ -21,6 +21,7 @@ final class OriginFile {
     private final Path dataDir;
     private boolean isWritten;
     private long written;
+    private boolean hasWarned;
 
     OriginFile(Path dataDir) {
         this.dataDir = dataDir;
@@ -39,7 +40,7 @@ final class OriginFile {
         }
     }
 
-    /** Writes the origin if it has changed. */
+    /** Writes the origin if it has changed, or if the last write has failed. */
     synchronized void write(long origin) {
         if (isWritten && origin == written) {
             return;
@@ -51,7 +52,11 @@ final class OriginFile {
                 Directories.replaceFile(dataDir, FILE, HexFormat.of().toHexDigits(origin) + "\n");
             }
         } catch (IOException failure) {
-            LOG.warn("Cannot write {}: {}. The next startup retries", dataDir.resolve(FILE), failure.toString());
+            isWritten = false;
+            if (!hasWarned) {
+                LOG.warn("Cannot write {}: {}. Retrying later", dataDir.resolve(FILE), failure.toString());
+            }
+            hasWarned = true;
         }
     }
 }

@@ -75,15 +75,16 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     /**
      * Takes the first measurement and starts the worker. Call before the first cycle.
      *
+     * @param scheduleCycle called while free space is low, so that a server without clients reacts too
      * @param failed receives an exception of the storage, which ends the worker
      */
-    public void start(JobRunner workers, Consumer<Throwable> failed) {
+    public void start(JobRunner workers, Runnable scheduleCycle, Consumer<Throwable> failed) {
         if (floor.bytesMax() != 0) {
             measure();
         }
         worker = workers.begin("disk-space", () -> {
             try {
-                return work();
+                return work(scheduleCycle);
             } catch (RuntimeException | Error failure) {
                 failed.accept(failure);
                 return JobRunner.OVER;
@@ -91,7 +92,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         });
     }
 
-    private long work() {
+    private long work(Runnable scheduleCycle) {
         if (closed) {
             return JobRunner.OVER;
         }
@@ -99,6 +100,9 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
             return JobRunner.UNTIL_WOKEN;
         }
         measure();
+        if (Math.min(measured.free().snapshotBytes(), measured.free().logBytes()) < floor.bytesMax()) {
+            scheduleCycle.run();
+        }
         // The storage may have consumed the wakeup from close().
         return closed ? JobRunner.OVER : INTERVAL_MILLIS;
     }
@@ -162,7 +166,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
                     "Low disk space in {}: {} bytes free{}, the minimum is {} (limits.freeSpaceFloorBytes)."
                             + " Writes are rejected until disk space is freed",
                     storage.location(),
-                    roomByNow(),
+                    Math.max(0, roomByNow()),
                     fullerVolume(),
                     floorBytes);
         } else if (before && !low) {
