@@ -82,6 +82,7 @@
 
         <!-- Libraries. All versions in the build are defined in this block. -->
         <disruptor.version>4.0.0</disruptor.version>
+        <!-- The snapshot format "table" depends on internals of this version. Check repeatsSecondPage and the reused arrays in storage-mapdb before an upgrade. -->
         <mapdb.version>3.1.0</mapdb.version>
         <mapdb.kotlin.version>1.9.25</mapdb.kotlin.version>
         <mapdb.lz4.version>1.16.0</mapdb.lz4.version>

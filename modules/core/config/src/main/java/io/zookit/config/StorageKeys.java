@@ -49,7 +49,7 @@ final class StorageKeys {
                     "snapshot.afterRestart",
                     SWITCH,
                     true,
-                    "If the data is in version-2, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs that keep only the newest files rely on it."),
+                    "With the storage files, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs that keep only the newest files rely on it."),
             prefixed(
                     "snapSizeLimitInKb",
                     number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
@@ -61,7 +61,7 @@ final class StorageKeys {
                             number(0, Long.MAX_VALUE / 1024, "KB").orLeast(),
                             0,
                             "The size above which a new log file is started; 0 or less disables"
-                                    + " the limit. Outside version-2, the limit of mapdb is then preAllocSize.")
+                                    + " the limit. The limit of mapdb is then preAllocSize.")
                     .ofPlugin(),
             prefixed(
                             "commitLogCount",

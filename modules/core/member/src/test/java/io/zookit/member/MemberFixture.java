@@ -81,7 +81,7 @@ public final class MemberFixture {
             1_000,
             0,
             0,
-            SnapshotPolicy.byTransactions(100).withSnapshotAfterReplay(),
+            SnapshotPolicy.ofZooKeeper(100, true),
             RetentionPolicy.KEEP_ALL,
             0,
             true,

@@ -23,11 +23,6 @@ public record SnapshotPolicy(
     private static final long LOG_BYTES_MIN = 256L << 20;
     private static final long OBSOLETE_BYTES_MIN = 1L << 20;
 
-    /** Creates a policy that takes no snapshot after a replay. */
-    public SnapshotPolicy(int transactions, long logBytes, boolean outgrowsData, long logBytesLimit) {
-        this(transactions, logBytes, outgrowsData, logBytesLimit, false);
-    }
-
     /**
      * Returns the policy of Apache ZooKeeper. A restart begins a new log file, and scripts that keep or copy only the newest
      * files rely on a snapshot for each one.
@@ -38,17 +33,12 @@ public record SnapshotPolicy(
 
     /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
     public static SnapshotPolicy byTransactions(int transactions) {
-        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE);
+        return ofZooKeeper(transactions, false);
     }
 
     /** Returns a policy that also requires the log to reach a minimum size and to outgrow the data. */
     public static SnapshotPolicy byGrowth(int transactions) {
-        return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE);
-    }
-
-    /** Returns a copy of this policy that also takes a snapshot after a replay. */
-    public SnapshotPolicy withSnapshotAfterReplay() {
-        return new SnapshotPolicy(transactions, logBytes, outgrowsData, logBytesLimit, true);
+        return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE, false);
     }
 
     /** Returns a copy of this policy with a limit on the log size between snapshots; 0 or less means no limit. */

@@ -159,7 +159,6 @@ public final class PipelineCore {
                 growth,
                 new Snapshots.Hooks(
                         log::requestRoll,
-                        log::zxidBeforeRoll,
                         log::syncedZxid,
                         executor::schedule,
                         consensus.snapshotTaken()),

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ final class NeededFiles {
     private final Config config;
     private final String format;
 
-    private List<File> previous = List.of();
+    private Optional<File> previousSnapshot = Optional.empty();
     private long renewedZxid = -1;
     private long renewedMillis;
     private List<File> folders = List.of();
@@ -80,15 +79,18 @@ final class NeededFiles {
         try {
             List<File> files =
                     list().stream().map(Path::toFile).filter(File::exists).toList();
+            Optional<File> snapshot = files.stream()
+                    .filter(file -> file.getName().startsWith("snapshot.") && StoredData.zxidOf(file.getName()) >= 0)
+                    .findFirst();
             if (isDue(files, lastZxid, wallMillis)) {
                 renewedZxid = lastZxid;
                 renewedMillis = wallMillis;
                 renew(files, wallMillis);
-            } else if (format.equals(StoredData.FILES) && !last(files).equals(last(previous))) {
+            } else if (format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot)) {
                 // This storage takes snapshots when ZooKeeper does, so only the other files must keep up.
-                renew(files, timeOfLast(files));
+                snapshot.ifPresent(newest -> renew(files, newest.lastModified()));
             }
-            previous = files;
+            previousSnapshot = snapshot;
         } catch (IOException | UncheckedIOException failure) {
             warn(failure.toString());
         }
@@ -103,37 +105,9 @@ final class NeededFiles {
                 .filter(file -> file.getName().endsWith("Epoch"))
                 .mapToLong(File::lastModified)
                 .anyMatch(millis -> millis > renewedMillis - CLOCK_LAG_MILLIS && millis <= wallMillis);
-        // A snapshot that was being synced during a renewal appears older than its predecessor.
-        boolean isOutOfOrder = timeOfLast(previous) > timeOfLast(files) || valuesDisplaceData(files, wallMillis);
         long ageMax = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2 ? AGE_MILLIS_MIN : AGE_MILLIS_MAX;
         boolean isOld = lastZxid != renewedZxid && Math.abs(wallMillis - renewedMillis) >= ageMax;
-        return renewedZxid < 0 || hasNewEpoch || isOutOfOrder || (isOld && !format.equals(StoredData.FILES));
-    }
-
-    /**
-     * Returns whether a job that keeps the newest files would keep several values in place of the data. One is tolerated, because the
-     * position of the log is saved every two seconds.
-     */
-    private static boolean valuesDisplaceData(List<File> files, long wallMillis) {
-        long oldestData = files.stream()
-                .filter(file -> StoredData.zxidOf(file.getName()) >= 0)
-                .mapToLong(File::lastModified)
-                .min()
-                .orElse(wallMillis);
-        long newerValues = files.stream()
-                .filter(file -> file.getName().startsWith("value."))
-                .mapToLong(File::lastModified)
-                .filter(millis -> millis > oldestData && millis <= wallMillis)
-                .count();
-        return newerValues > 1;
-    }
-
-    private static Optional<File> last(List<File> files) {
-        return files.stream().reduce((earlier, later) -> later);
-    }
-
-    private static long timeOfLast(List<File> files) {
-        return last(files).map(File::lastModified).orElse(0L);
+        return renewedZxid < 0 || hasNewEpoch || (isOld && !format.equals(StoredData.FILES));
     }
 
     private void renew(List<File> files, long wallMillis) {
@@ -157,7 +131,7 @@ final class NeededFiles {
         }
     }
 
-    /** Returns the most important files last, so that they are also the newest for a job that keeps a number of files. */
+    /** Returns the files in the order in which a server writes them, which ends with the snapshot and its log. */
     private List<Path> list() throws IOException {
         List<Path> needed = new ArrayList<>(List.of(RollbackMarker.in(config.dataDir())));
         Map<Path, List<String>> names = new LinkedHashMap<>();
@@ -186,17 +160,16 @@ final class NeededFiles {
                 if (zxid >= 0) {
                     boolean isLog = name.startsWith("log.");
                     if (zxid >= (isLog ? firstLog : snapshot)) {
-                        data.put(isLog ? zxid : Long.MAX_VALUE, folder.resolve(name));
+                        data.put(isLog ? zxid : -1, folder.resolve(name));
                     }
-                } else if (name.endsWith("Epoch")) {
+                } else if (name.endsWith("Epoch")
+                        || name.startsWith("value.")
+                        || name.startsWith("lock")
+                        || name.equals(LostLog.MARKER)) {
                     needed.add(folder.resolve(name));
-                } else if (name.startsWith("value.") || name.startsWith("lock") || name.equals(LostLog.MARKER)) {
-                    needed.add(0, folder.resolve(name));
                 }
             }
         });
-        // A member can start without its current epoch, but not with that one alone.
-        needed.sort(Comparator.comparing(file -> file.toString().endsWith("acceptedEpoch")));
         needed.addAll(data.values());
         return needed;
     }

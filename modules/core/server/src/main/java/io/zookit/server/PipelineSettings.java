@@ -25,9 +25,7 @@ import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.consensus.EnsembleConsensus;
-import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageSelection;
-import io.zookit.storage.StoredData;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,10 +113,6 @@ final class PipelineSettings {
                 : SnapshotPolicy.byGrowth(config.snapCount());
         if (StorageSelection.name(config).equals("files")) {
             policy = SnapshotPolicy.ofZooKeeper(config.snapCount(), config.flag("snapshot.afterRestart"));
-        } else if (config.flag("snapshot.afterRestart")
-                && StorageSelection.name(config).equals(StoredData.MAPDB)
-                && MapdbLayout.isInside(config)) {
-            policy = policy.withSnapshotAfterReplay();
         }
         return policy.withLogLimit(config.number("snapSizeLimitInKb") * 1024);
     }

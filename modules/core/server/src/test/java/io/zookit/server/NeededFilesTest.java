@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,14 +53,12 @@ class NeededFilesTest {
     @ParameterizedTest
     @CsvSource({"files,version-2", "mapdb,mapdb-1", "mapdb,version-2/mapdb-1", "encrypted+mapdb,encrypted+mapdb/mapdb-1"
     })
-    void startupRenewsOnlyWhatARestartNeedsAndTheDataLast(String storage, String path) throws IOException {
+    void startupRenewsOnlyWhatARestartNeedsAndTheLogLast(String storage, String path) throws IOException {
         start(storage, path);
         assertEquals(
-                List.of("value.membership", "acceptedEpoch", "log.8", "log.20", "snapshot.10"),
-                NAMES.stream()
-                        .filter(name -> time(name) > START - MINUTE)
-                        .sorted(Comparator.comparing(this::time))
-                        .toList());
+                List.of("log.8", "log.20", "snapshot.10", "value.membership", "acceptedEpoch"),
+                NAMES.stream().filter(name -> time(name) > START - MINUTE).toList());
+        assertTrue(time("snapshot.10") < time("log.8") && time("log.8") < time("log.20"));
         assertTrue(time(".") > START - MINUTE);
     }
 
@@ -82,20 +79,7 @@ class NeededFilesTest {
         write("currentEpoch", 1);
 
         assertEquals(List.of(true, false), List.of(renews(files, 0, 2), renews(files, Zxid.of(1, 1), 3)));
-        assertTrue(time("acceptedEpoch") > time("currentEpoch"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"files,version-2", "mapdb,version-2/mapdb-1"})
-    void onlyOneValueStaysNewerThanTheData(String storage, String path) throws IOException {
-        NeededFiles files = start(storage, path);
-        write("value.committed", 1);
-        assertFalse(renews(files, 1, 2));
-
-        write("value.voterLimits", 3);
-
-        assertEquals(List.of(true, false), List.of(renews(files, 2, 4), renews(files, 3, 5)));
-        assertTrue(time("log.8") > Math.max(time("value.committed"), time("value.voterLimits")));
+        assertTrue(time("acceptedEpoch") > START + MINUTE);
     }
 
     private void write(String name, int minutes) throws IOException {
@@ -109,14 +93,6 @@ class NeededFilesTest {
         assertEquals(
                 List.of(false, true, false),
                 List.of(renews(files, 499, 9), renews(files, 500, 10), renews(files, 549, 30)));
-    }
-
-    @Test
-    void aSnapshotThatWasWrittenBeforeARenewalBecomesTheNewestFile() throws IOException {
-        NeededFiles files = start("files", "version-2");
-        write("snapshot.21", -1);
-        files.renewIfDue(0, START + MINUTE);
-        assertTrue(time("snapshot.21") > time("snapshot.10"));
     }
 
     @Test

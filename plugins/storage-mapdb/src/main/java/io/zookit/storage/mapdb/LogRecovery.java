@@ -52,9 +52,6 @@ final class LogRecovery {
     /** The valid frames of a segment, which end at {@code end}, and the data after them. */
     private record Frames(long end, long lastZxid, TailScan rest) {}
 
-    /** Of a segment with more than twice this size, only this last part is scanned. Readers validate the rest. */
-    static final int SCANNED_BYTES = 32 << 20;
-
     private final DiskCalls disk;
     private final Path directory;
     private final SnapshotStore snapshots;
@@ -186,13 +183,6 @@ final class LogRecovery {
         long length = volume.length();
         FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
         long lastZxid = header.previousZxid();
-        if (length > 2L * SCANNED_BYTES) {
-            cursor.seek((length - SCANNED_BYTES) & -Long.BYTES);
-            // No torn write precedes a frame that was written after a sync.
-            boolean skips = cursor.resynchronize(length) && cursor.syncedOffset() >= cursor.offset();
-            lastZxid = skips ? cursor.previousZxid() : lastZxid;
-            cursor.seek(skips ? cursor.offset() : SegmentHeader.BYTES);
-        }
         long synced = 0;
         while (true) {
             if (cursor.next(length) != FrameCursor.Step.FRAME) {

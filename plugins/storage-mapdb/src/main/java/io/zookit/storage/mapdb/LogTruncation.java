@@ -110,9 +110,7 @@ final class LogTruncation {
     }
 
     private static FrameCursor cursorBefore(LogSegment segment, DiskVolume volume, long zxid) {
-        FrameCursor cursor = new FrameCursor(volume, segment.header(), SegmentHeader.BYTES);
-        cursor.seek(segment.index().startFor(zxid - 1, cursor, segment.readableEnd()));
-        return cursor;
+        return new FrameCursor(volume, segment.header(), segment.index().startFor(zxid - 1));
     }
 
     private static void copy(LogSegment segment, FrameCursor cursor, long lastZxid, SegmentTail target) {

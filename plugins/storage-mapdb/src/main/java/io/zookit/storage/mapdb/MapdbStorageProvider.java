@@ -63,9 +63,10 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     public Storage create(PluginContext context, DiskCalls disk) {
         Settings settings = context.settings();
         long growthBytes = 1024 * settings.number(GROWTH_KILOBYTES.name(), GROWTH_KILOBYTES_MIN, GROWTH_KILOBYTES_MAX);
+        long fileBytes = 1024 * settings.number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
         LogOptions options = new LogOptions(
                 growthBytes,
-                segmentBytesMax(context, growthBytes),
+                fileBytes > 0 ? fileBytes : growthBytes,
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
         SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());
@@ -81,15 +82,6 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 context.clock(),
                 context.random().nextLong(),
                 context.threads("snapshot-sync"));
-    }
-
-    /** Cleanup jobs for Apache ZooKeeper search {@code version-2}, and rely on one log file for each snapshot. */
-    private static long segmentBytesMax(PluginContext context, long growthBytes) {
-        long kilobytes = context.settings().number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
-        if (kilobytes > 0) {
-            return 1024 * kilobytes;
-        }
-        return context.logDirectory().endsWith("version-2") ? Long.MAX_VALUE : growthBytes;
     }
 
     private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {

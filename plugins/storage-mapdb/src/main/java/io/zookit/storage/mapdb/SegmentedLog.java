@@ -231,13 +231,15 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     private SegmentTail tailFor(int paddedLength) {
         SegmentTail current = tail;
-        // On a full disk, only the reserve of the current segment has room.
-        rollWanted = rollWanted && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
+        // On a full disk, only the reserve of the current segment has room. It must also fit below the size limit.
+        long limit = options.segmentBytesMax();
+        boolean isAtReserve = current != null && current.end() > limit - Math.min(limit / 16, Preallocator.RESERVE_BYTES);
+        rollWanted = (rollWanted || isAtReserve) && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
         if (current != null
                 && !gapAhead
                 && !current.segment().isDamaged()
                 && !rollWanted
-                && current.hasRoomFor(paddedLength, options.segmentBytesMax())) {
+                && current.hasRoomFor(paddedLength, limit)) {
             return current;
         }
         finishTail();

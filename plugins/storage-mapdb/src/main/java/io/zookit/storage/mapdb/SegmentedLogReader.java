@@ -74,10 +74,10 @@ final class SegmentedLogReader implements LogReader {
 
     private @Nullable FrameCursor openFirst() {
         LogSegment first = log.first(afterZxid, candidate -> candidate.continues(afterZxid));
-        return first == null ? null : open(first);
+        return first == null ? null : open(first, first.index().startFor(afterZxid));
     }
 
-    private @Nullable FrameCursor open(LogSegment next) {
+    private @Nullable FrameCursor open(LogSegment next, long offset) {
         closeVolume();
         segment = next;
         DiskVolume opened;
@@ -98,15 +98,11 @@ final class SegmentedLogReader implements LogReader {
         if (SegmentHeader.read(opened, next.firstZxid()).salt() != next.header().salt()) {
             throw log.changed();
         }
-        FrameCursor frames = new FrameCursor(opened, next.header(), SegmentHeader.BYTES);
-        long offset = cursor != null || afterZxid < next.firstZxid()
-                ? SegmentHeader.BYTES
-                : next.index().startFor(afterZxid, frames, Math.min(length, next.readableEnd()));
         if (offset == SegmentHeader.BYTES) {
             lastZxid = next.header().previousZxid();
             lastZxidKnown = true;
         }
-        frames.seek(offset);
+        FrameCursor frames = new FrameCursor(opened, next.header(), offset);
         cursor = frames;
         return frames;
     }
@@ -132,7 +128,7 @@ final class SegmentedLogReader implements LogReader {
                 if (successor.firstZxid() <= lastZxid && !log.contains(current)) {
                     throw log.changed();
                 }
-                return open(successor);
+                return open(successor, SegmentHeader.BYTES);
             }
             StorageException failure = failureAt(current, frames, successor);
             if (!frames.resynchronize(limit) || frames.previousZxid() > passed) {

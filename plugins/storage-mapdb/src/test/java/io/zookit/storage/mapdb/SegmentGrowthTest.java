@@ -15,7 +15,6 @@ import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,13 +35,14 @@ final class SegmentGrowthTest {
 
     private final TestClock clock = new TestClock(Instant.EPOCH);
     private SimulatedDisk disk = new SimulatedDisk();
+    private long segmentBytesMax = Long.MAX_VALUE;
 
     private Storage open() {
         return open(disk);
     }
 
     private Storage open(DiskCalls calls) {
-        LogOptions options = new LogOptions(8 << 20, Long.MAX_VALUE, true, 1_000);
+        LogOptions options = new LogOptions(8 << 20, segmentBytesMax, true, 1_000);
         Storage storage = new MapdbStorage(
                 calls, Storages.DATA, Storages.LOG, options, null, SnapshotFormat.RECORDS, clock, 42, Thread::new);
         storage.open();
@@ -77,9 +76,8 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"version-2, 0, 1", "version-2, 16, 2", "data, 0, 5", "data, 16, 2"})
-    void insideVersion2OnlyARollOrTheSizeLimitStartsASegment(
-            String name, String limit, int expected, @TempDir Path root) {
+    @CsvSource({"version-2, 0, 5", "version-2, 16, 2", "data, 0, 5", "data, 16, 2"})
+    void aRollOrTheSizeLimitStartsASegment(String name, String limit, int expected, @TempDir Path root) {
         Map<String, String> settings = Map.of("preAllocSize", "8", "txnLogSizeLimitInKb", limit);
         Path parent = root.resolve(name);
         try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), settings, parent, parent)) {
@@ -365,23 +363,29 @@ final class SegmentGrowthTest {
     }
 
     @Test
-    @Tag("slow")
-    void theStartOfALargeSegmentIsValidatedByItsReaders(@TempDir Path root) throws IOException {
-        Path parent = root.resolve("version-2");
-        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), parent, parent)) {
-            storage.open();
-            syncEach(storage, 17, LogRecovery.SCANNED_BYTES / 8);
+    void aSegmentAboveTheLimitOpensAndEndsWithTheNextRecord() {
+        try (Storage storage = open()) {
+            syncEach(storage, 10, 100_000);
         }
-        Path segment = parent.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.LOG, 1));
-        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
-            file.seek(1_000);
-            file.write(1);
+        segmentBytesMax = 200_000;
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 100);
+            assertEquals(2, segments(storage));
+            assertRecords(11, storage);
         }
-        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), parent, parent)) {
-            storage.open();
-            assertEquals(17, storage.log().lastZxid());
-            assertThrows(CorruptStorageException.class, () -> assertRecords(17, storage));
-            assertEquals(17, storage.log().unbrokenFrom());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "1000000000, 2"})
+    void theEndOfASegmentIsUsedOnlyOnAFullDisk(long free, int expected) {
+        segmentBytesMax = 1 << 20;
+        try (Storage storage = open()) {
+            syncEach(storage, 1, 990_000);
+            preallocateAfterAPause(storage);
+            disk.usableBytes(free);
+            syncEach(storage, 100, 100);
+            assertEquals(expected, segments(storage));
+            assertRecords(101, storage);
         }
     }
 

@@ -56,9 +56,11 @@ public interface StorageArchive {
     List<Segment> segments();
 
     /**
-     * Divides a large segment into consecutive parts, which {@link #read} accepts and history queries index separately. When
-     * the segment grows, only the fingerprint of its last part changes. By default, the segment is its only part.
+     * Divides a large segment into consecutive parts, which {@link #read} accepts. By default, the segment is its only part.
+     *
+     * @deprecated History queries index whole segments, and no longer call this method. Limit the size of a segment instead.
      */
+    @Deprecated
     default List<Segment> parts(Segment segment) {
         return List.of(segment);
     }

@@ -42,11 +42,6 @@ public final class Snapshots implements AutoCloseable {
     /** The limit on the heap that a snapshot may retain, until {@link #retainedBytesMax} sets another. */
     private static final long RETAINED_BYTES_DEFAULT = 64 << 20;
 
-    /** A snapshot must also start if the log is stalled, or its end is never committed. */
-    private static final long ROLL_WAIT_MILLIS_MAX = 500;
-
-    private static final long NO_DEADLINE = Long.MAX_VALUE;
-
     private final ServerContext server;
     private final ReplicaState state;
     private final ServerClock clock;
@@ -78,8 +73,7 @@ public final class Snapshots implements AutoCloseable {
 
     private @Nullable SnapshotRun run;
     private @Nullable StreamRequest streamRequest;
-    private volatile boolean suspended;
-    private long rollDeadlineMillis = NO_DEADLINE;
+    private boolean suspended;
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
 
     private record StreamRequest(long atLeastZxid, Consumer<StreamedSnapshot> receiver) {}
@@ -88,14 +82,12 @@ public final class Snapshots implements AutoCloseable {
      * The calls from the snapshots to the rest of the server.
      *
      * @param rollLog requests a new log file
-     * @param zxidBeforeRoll supplies the last zxid before that file
      * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param scheduleCycle schedules a cycle of the state thread
      * @param snapshotTaken notifies the consensus of each completed snapshot
      */
     public record Hooks(
             Runnable rollLog,
-            LongSupplier zxidBeforeRoll,
             LongSupplier syncedZxid,
             Runnable scheduleCycle,
             Runnable snapshotTaken) {}
@@ -170,32 +162,12 @@ public final class Snapshots implements AutoCloseable {
 
     private void beginIfDue(long nowMillis) {
         Reason reason = schedule.reason(nowMillis);
-        if (reason != Reason.NONE && space.hasRoom() && !suspended) {
-            rollAndBegin(reason, nowMillis);
-            return;
-        }
-        rollDeadlineMillis = NO_DEADLINE;
-        if (streamRequest != null
+        if (reason != Reason.NONE && space.hasRoom()) {
+            begin(reason, nowMillis);
+        } else if (streamRequest != null
                 && state.tree().lastZxid() >= streamRequest.atLeastZxid()
                 && (schedule.isRequestDue() || hasWriteFailed())) {
             beginStream(streamRequest.receiver());
-        }
-    }
-
-    /**
-     * Starts the snapshot when it covers the whole old log file, which a restart then does not need. A requested snapshot does not wait,
-     * because the end of that file may be committed only after a learner has received the snapshot.
-     */
-    private void rollAndBegin(Reason reason, long nowMillis) {
-        if (rollDeadlineMillis == NO_DEADLINE) {
-            rollDeadlineMillis = nowMillis + ROLL_WAIT_MILLIS_MAX;
-            hooks.rollLog().run();
-        }
-        if (schedule.hasRequest()
-                || nowMillis >= rollDeadlineMillis
-                || state.tree().lastZxid() >= hooks.zxidBeforeRoll().getAsLong()) {
-            rollDeadlineMillis = NO_DEADLINE;
-            begin(reason, nowMillis);
         }
     }
 
@@ -282,11 +254,10 @@ public final class Snapshots implements AutoCloseable {
      */
     public void restart(long replayed, long replayedBytes) {
         schedule.restart(replayed, replayedBytes);
-        rollDeadlineMillis = NO_DEADLINE;
         recoveredZxid = state.tree().lastZxid();
     }
 
-    /** Treats a truncation like a restart. Both can add a log file, and a cleanup job may keep only the newest few. */
+    /** Treats a truncation like a restart, as ZooKeeper does. */
     public void logTruncated() {
         schedule.logTruncated();
     }
@@ -352,6 +323,7 @@ public final class Snapshots implements AutoCloseable {
         }
         LOG.debug("Starting a snapshot at zxid {}: {}", Zxid.text(zxid), reason);
         boolean awaited = schedule.hasRequest();
+        hooks.rollLog().run();
         schedule.started(nowMillis);
         space.requestFulfilled();
         beginRun(started, awaited);
@@ -435,13 +407,13 @@ public final class Snapshots implements AutoCloseable {
                 || SnapshotPolicy.hasOutgrown(schedule.loggedBytes(), state.snapshotBytes());
     }
 
-    /** Returns when a snapshot or the delayed requests resume, in milliseconds of the monotonic clock. */
+    /** Returns when the traversal or the delayed requests resume, in milliseconds of the monotonic clock. */
     public long nextDeadlineMillis(long nowMillis) {
         long resume =
                 run != null && nowMillis < throttle.nextSliceMillis() ? throttle.nextSliceMillis() : Long.MAX_VALUE;
         LearnerSnapshot sending = stream;
         long stall = sending == null ? Long.MAX_VALUE : sending.deadlineMillis();
-        return Math.min(Math.min(resume, stall), Math.min(rollDeadlineMillis, backpressure.deadlineMillis()));
+        return Math.min(Math.min(resume, stall), backpressure.deadlineMillis());
     }
 
     private void slice(SnapshotRun current, long beganNanos) {

@@ -42,6 +42,7 @@ record EncodedArchive(StorageArchive stored, Coding coding, String codecId) impl
         return stored.segments();
     }
 
+    @Deprecated
     @Override
     public List<StorageArchive.Segment> parts(StorageArchive.Segment segment) {
         return stored.parts(segment);
