@@ -66,6 +66,7 @@ class OptionalPartsIT {
                 classic,
                 shared.resolve("server"),
                 "admin.serverPort=" + adminPort,
+                "autopurge.purgeInterval=1",
                 "history.retentionHours=1",
                 "DigestAuthenticationProvider.superDigest=" + SUPER_DIGEST,
                 "management.console.users=" + SUPER_DIGEST);

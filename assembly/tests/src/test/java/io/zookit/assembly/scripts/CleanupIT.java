@@ -68,12 +68,7 @@ class CleanupIT {
                 Client client = Client.connect(server)) {
             create(client, 0);
             ToolRun.tool(directory, Map.of(), "purge", storage + ":data", "--reclaim")
-                    .expect(storage.equals("files") ? 1 : 0, "left: snapshots [0x2]");
-            if (storage.equals("files")) {
-                ToolRun.tool(directory, Map.of(), "purge", "data", "--reclaim", "--server", server.connectString())
-                        .expect(0, "log.1");
-                assertTrue(Files.notExists(data.resolve("log.1")));
-            }
+                    .expect(0, "left: snapshots [0x2], log from nowhere");
             assertEquals(1, snapshots(data));
             create(client, 1);
             server.process().kill();

@@ -143,7 +143,6 @@ class DiagnosticsIT {
 
     @Test
     void aSubtreeIsUndeletedFromTheHistoryOfAnotherMember() throws Exception {
-        // Member 3 has the storage files, which keeps nothing from before a reclaim.
         ensemble.set("THIRD", ensemble.address(3));
         byte[] value = new byte[600_000];
         new Random(1).nextBytes(value);

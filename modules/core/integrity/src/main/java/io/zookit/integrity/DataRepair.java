@@ -452,6 +452,16 @@ public final class DataRepair implements AutoCloseable {
         log().markNextWrite();
     }
 
+    /**
+     * Ends the current log file, so that a purge can delete it.
+     *
+     * @param snapshotZxid the zxid of a snapshot that has just been verified
+     * @return false if the log has later transactions. The file then ends with the next one
+     */
+    public boolean releaseLog(long snapshotZxid) {
+        return log().release(snapshotZxid);
+    }
+
     /** Rewrites the damaged values, and returns their names. */
     synchronized List<String> rewriteValues() {
         return storage.values().rewriteDamaged();

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * The log of whichever storage is active. Reports epoch changes and truncations to the {@link PositionRecorder}. The methods
- * that write are synchronized, so that the background check can {@linkplain #leaveCurrentFile leave a damaged file}.
+ * that write are synchronized, so that other threads can {@linkplain #leaveCurrentFile leave the current file}.
  */
 final class TrackedLog implements TransactionLog {
     private static final long NOTHING_APPENDED = -1;
@@ -138,7 +138,10 @@ final class TrackedLog implements TransactionLog {
      * @return whether the log has left the file already
      */
     synchronized boolean leaveCurrentFile(long snapshotZxid) {
-        boolean idle = log().lastZxid() <= snapshotZxid && appendedZxid <= snapshotZxid;
+        // A leader may have replaced the history since the snapshot was verified.
+        boolean idle = log().lastZxid() <= snapshotZxid
+                && appendedZxid <= snapshotZxid
+                && data.get().storage().snapshots().zxids().contains(snapshotZxid);
         if (idle) {
             log().leaveFile(snapshotZxid);
             restarted();
@@ -146,6 +149,16 @@ final class TrackedLog implements TransactionLog {
             log().roll();
         }
         return idle;
+    }
+
+    /** Like {@link #leaveCurrentFile}, and empties the log of a storage that keeps the file as its newest. */
+    synchronized boolean release(long snapshotZxid) {
+        boolean left = leaveCurrentFile(snapshotZxid);
+        if (left && log().lastZxid() != 0) {
+            log().retire(snapshotZxid, snapshotZxid);
+            restarted();
+        }
+        return left;
     }
 
     @Override

@@ -73,6 +73,8 @@ class TrackedLogTest {
         assertEquals(1, storage.rolls);
         assertEquals(3, log.lastZxid());
 
+        assertFalse(log.leaveCurrentFile(3), "the snapshot no longer exists");
+        storage.snapshots.add(3L);
         assertTrue(log.leaveCurrentFile(3));
         assertEquals(0, log.lastZxid());
     }

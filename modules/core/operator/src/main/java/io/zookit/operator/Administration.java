@@ -120,11 +120,23 @@ public final class Administration implements StateAccess, AutoCloseable {
     /**
      * Takes a snapshot after which the caller purges, even if free space is low.
      *
-     * @return its zxid
+     * @param endsLogFile whether the purge must also be able to delete the current log file
+     * @return the zxid up to which the log is no longer needed
      * @throws ServerBusyException if the snapshot cannot be taken
      */
-    public long takeSnapshotToReclaim() {
-        return takeSnapshot(true).zxid();
+    public long takeSnapshotToReclaim(boolean endsLogFile) {
+        long zxid = takeSnapshot(true).zxid();
+        if (endsLogFile && !releaseLog(zxid)) {
+            // The old file of a busy server ends after the first snapshot, so only a second one covers all of it.
+            var unused = releaseLog(takeSnapshot(true).zxid());
+        }
+        return zxid;
+    }
+
+    private boolean releaseLog(long snapshotZxid) {
+        return SnapshotStore.verify(facts.parts().storage().snapshots(), snapshotZxid, () -> {})
+                        .isEmpty()
+                && facts.parts().repair().releaseLog(snapshotZxid);
     }
 
     /**

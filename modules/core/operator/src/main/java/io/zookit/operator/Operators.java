@@ -95,7 +95,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
             core.snapshots.purge(count);
             given.history().deleteOutdatedIndexes();
         };
-        purge = new PurgeJob(retain, parts.storage(), administration::takeSnapshotToReclaim);
+        purge = new PurgeJob(retain, parts.storage(), () -> administration.takeSnapshotToReclaim(true));
         jobs = new MemberJobs(
                 Map.of(
                         MemberQuery.Kind.HISTORY,

@@ -24,7 +24,7 @@ public final class PurgeJob implements MemberJob {
      * Creates the job.
      *
      * @param retain keeps a number of snapshots, and deletes the older files
-     * @param takeSnapshot takes a snapshot even if free space is low, and returns its zxid
+     * @param takeSnapshot takes a snapshot even if free space is low, ends the log file, and returns the zxid
      */
     public PurgeJob(IntConsumer retain, Storage storage, LongSupplier takeSnapshot) {
         this.retain = retain;

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,7 @@ public final class Purger {
     private final RetentionPolicy policy;
     private final ServerClock clock;
     private final PersistenceMetrics metrics;
+    private final LongPredicate releaseLog;
 
     /** Held during a purge; guards the verifier. */
     private final Object purging = new Object();
@@ -59,7 +61,14 @@ public final class Purger {
     private volatile long nextSnapshotBytes;
     private volatile long newestSnapshotBytes;
 
-    public Purger(Storage storage, RetentionPolicy policy, ServerClock clock, PersistenceMetrics metrics) {
+    /** @param releaseLog see {@link io.zookit.integrity.DataRepair#releaseLog} */
+    public Purger(
+            Storage storage,
+            RetentionPolicy policy,
+            ServerClock clock,
+            PersistenceMetrics metrics,
+            LongPredicate releaseLog) {
+        this.releaseLog = releaseLog;
         this.storage = storage;
         this.policy = policy;
         this.clock = clock;
@@ -250,6 +259,11 @@ public final class Purger {
         StoredFiles files = StoredFiles.list(storage.snapshots(), inventory, verifier::checkAborted);
         Map.Entry<Long, StoredFiles.Snapshot> newest = files.snapshots().lastEntry();
         newestSnapshotBytes = newest == null ? 0 : newest.getValue().bytes();
+        boolean coversLog = newest != null && storage.log().lastZxid() <= newest.getKey();
+        if (coversLog) {
+            // The next transaction can start a new file, so the plan may free the current one too.
+            files.logBytes().putIfAbsent(files.snapshots().lastKey() + 1, 0L);
+        }
         List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
         PurgePlan draft = plan(files, volumes);
         if (!afterSnapshot && draft.freedBytes() == 0) {
@@ -268,6 +282,9 @@ public final class Purger {
                     storage.location(),
                     volumes.stream().map(Volume::describe).collect(Collectors.joining("; ")),
                     Zxid.text(plan.base()));
+            if (coversLog && plan.base() == files.snapshots().lastKey()) {
+                var unusedIfWrittenSince = releaseLog.test(plan.base());
+            }
         }
         delete(inventory, plan.deletedSnapshots(), files.logBytes().keySet(), plan.base());
     }

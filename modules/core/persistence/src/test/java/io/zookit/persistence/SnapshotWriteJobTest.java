@@ -76,7 +76,7 @@ class SnapshotWriteJobTest {
                         () -> of(TransactionLog.class, Map.of())));
         return new SnapshotWriteJob(
                 storage,
-                new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics),
+                new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false),
                 ZXID,
                 0,
                 () -> logged,
@@ -112,10 +112,11 @@ class SnapshotWriteJobTest {
         Storage storage = of(
                 Storage.class,
                 Map.of("inventory", () -> Optional.of(inventory), "snapshots", SnapshotWriteJobTest::fail));
-        new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics).start((role, job) -> {
-            assertTrue(job.work() > 0);
-            return of(JobRunner.Worker.class, Map.of());
-        });
+        new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false)
+                .start((role, job) -> {
+                    assertTrue(job.work() > 0);
+                    return of(JobRunner.Worker.class, Map.of());
+                });
         assertTrue(calls.contains("reclaimSpace"), calls::toString);
     }
 
@@ -163,7 +164,7 @@ class SnapshotWriteJobTest {
                         () -> of(SnapshotStore.class, snapshots),
                         "freeSpace",
                         () -> FreeSpace.shared(1L << 40)));
-        return new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics);
+        return new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false);
     }
 
     private JobRunner.Job periodicJob(Purger purger) {

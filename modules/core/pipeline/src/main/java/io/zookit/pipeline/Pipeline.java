@@ -178,7 +178,9 @@ public final class Pipeline implements AutoCloseable {
     public void start(ClientAddresses addresses) {
         core.log.start();
         core.diskSpace.start(
-                core.parts.workers(), failure -> core.stateThread.fail("the check of the free disk space", failure));
+                core.parts.workers(),
+                core.executor::schedule,
+                failure -> core.stateThread.fail("the check of the free disk space", failure));
         core.snapshots.start();
         timer.start();
         core.parts.consensus().start(replication.replica(), core.commit.committedZxid());

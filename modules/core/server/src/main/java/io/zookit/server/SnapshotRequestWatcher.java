@@ -3,7 +3,7 @@ package io.zookit.server;
 import io.zookit.model.Zxid;
 import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,14 +15,14 @@ final class SnapshotRequestWatcher implements BackgroundJob.Task {
     private static final long POLL_MILLIS = 2_000;
 
     private final SnapshotRequestFile request;
-    private final LongSupplier takeSnapshot;
+    private final ToLongFunction<Boolean> takeSnapshot;
 
     /**
      * Creates the job.
      *
-     * @param takeSnapshot takes a snapshot and returns its zxid
+     * @param takeSnapshot takes a snapshot and returns its zxid. The argument is whether to end the log file too
      */
-    SnapshotRequestWatcher(SnapshotRequestFile request, LongSupplier takeSnapshot) {
+    SnapshotRequestWatcher(SnapshotRequestFile request, ToLongFunction<Boolean> takeSnapshot) {
         this.request = request;
         this.takeSnapshot = takeSnapshot;
     }
@@ -43,7 +43,8 @@ final class SnapshotRequestWatcher implements BackgroundJob.Task {
 
     private void serve() throws IOException {
         try {
-            LOG.info("Took the snapshot of zxid {} for purge --reclaim", Zxid.text(takeSnapshot.getAsLong()));
+            long zxid = takeSnapshot.applyAsLong(request.takeReclaimOption());
+            LOG.info("Took the snapshot of zxid {} for purge --reclaim", Zxid.text(zxid));
         } catch (RuntimeException failure) {
             LOG.warn("Cannot take a snapshot for purge --reclaim: {}", failure.getMessage());
             request.fail(String.valueOf(failure.getMessage()));

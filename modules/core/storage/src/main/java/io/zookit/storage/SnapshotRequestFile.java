@@ -16,12 +16,14 @@ public final class SnapshotRequestFile {
     private final Path requested;
     private final Path running;
     private final Path failed;
+    private final Path reclaims;
 
     /** Creates the object without accessing the disk. */
     public SnapshotRequestFile(Path dataDirectory) {
         requested = dataDirectory.resolve("snapshot-request");
         running = dataDirectory.resolve("snapshot-request.running");
         failed = dataDirectory.resolve("snapshot-request.failed");
+        reclaims = dataDirectory.resolve("snapshot-request.reclaim");
     }
 
     /** Makes a request. Called by the tool. */
@@ -30,6 +32,18 @@ public final class SnapshotRequestFile {
         // Never write to an existing file: the tool may run as root, and the file may be a link.
         Files.deleteIfExists(requested);
         Files.createFile(requested);
+    }
+
+    /** Like {@link #submit}, for a snapshot that also ends the current log file. Earlier releases ignore that option. */
+    public void submitToReclaim() throws IOException {
+        Files.deleteIfExists(reclaims);
+        Files.createFile(reclaims);
+        submit();
+    }
+
+    /** Removes the option of {@link #submitToReclaim}, and returns whether it was present. */
+    public boolean takeReclaimOption() throws IOException {
+        return Files.deleteIfExists(reclaims);
     }
 
     /** Withdraws the request, and returns false if the server has already accepted it. Called by the tool. */

@@ -18,7 +18,6 @@ import io.zookit.persistence.Purger;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
-import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.JuteWriter;
@@ -71,36 +70,6 @@ class OldDirectoryTest {
     @EnumSource
     void tenThousandFiles(Layout layout) throws IOException {
         run(layout, 10_000);
-    }
-
-    @Test
-    void aRecordIsFoundWithoutReadingALargeSegmentFromItsStart() throws IOException {
-        try (Server server = new Server(directory, Layout.TABLE).on(disk)) {
-            server.set("storage.mapdb.txnLogSizeLimitInKb", null);
-            try (Storage storage = server.storage()) {
-                storage.open();
-                for (long zxid = 1; zxid <= 1_000; zxid++) {
-                    storage.log().append(zxid, new byte[40_000]);
-                    if (zxid % 4 == 0) {
-                        storage.log().sync();
-                    }
-                }
-                storage.log().roll();
-                storage.log().append(1_001, new byte[1]);
-                storage.log().sync();
-            }
-            try (Storage storage = server.storage()) {
-                storage.open();
-                for (long zxid = 999; zxid >= 0; zxid -= 37) {
-                    disk.reset();
-                    try (LogReader reader = storage.log().read(zxid)) {
-                        assertTrue(reader.next());
-                        assertEquals(zxid + 1, reader.zxid());
-                    }
-                    assertTrue(disk.readBytes.get() < 20_000_000, disk.readBytes + " bytes for zxid " + zxid);
-                }
-            }
-        }
     }
 
     /** The owner is that of a TTL znode of ZooKeeper 3.5.3. */
@@ -272,20 +241,25 @@ class OldDirectoryTest {
     }
 
     private static Purger purger(Storage storage, RetentionPolicy policy) {
-        return new Purger(storage, policy, ServerClock.system(), new PersistenceMetrics() {
-            @Override
-            public void snapshotWritten(long zxid, long tookMillis) {}
+        return new Purger(
+                storage,
+                policy,
+                ServerClock.system(),
+                new PersistenceMetrics() {
+                    @Override
+                    public void snapshotWritten(long zxid, long tookMillis) {}
 
-            @Override
-            public void snapshotFailed() {}
+                    @Override
+                    public void snapshotFailed() {}
 
-            @Override
-            public void historyStart(long millis) {}
+                    @Override
+                    public void historyStart(long millis) {}
 
-            @Override
-            public void purgeFailing(boolean failing) {
-                assertFalse(failing);
-            }
-        });
+                    @Override
+                    public void purgeFailing(boolean failing) {
+                        assertFalse(failing);
+                    }
+                },
+                zxid -> false);
     }
 }

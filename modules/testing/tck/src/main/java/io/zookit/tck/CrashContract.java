@@ -62,6 +62,40 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy("Give up the log in durable steps that leave it readable, and let a later transaction follow the snapshot.")
+    void reclaimingTheLogLosesNothingIfThePowerFailsAtAnyCall() {
+        boolean isComplete = false;
+        for (int cut = 1; !isComplete; cut++) {
+            for (int variant = 0; variant < 4; variant++) {
+                SimulatedDisk disk = new SimulatedDisk();
+                isComplete = reclaimUntilPowerFails(disk, cut);
+                Random random = new Random(cut * 31L + variant);
+                try {
+                    SimulatedDisk after = disk.afterPowerLoss(random);
+                    long last = ReclaimWorkload.verifyAndAppend(openOn(after), isComplete ? 1 : 0);
+                    ReclaimWorkload.verifyAndAppend(openOn(after.afterPowerLoss(random)), last);
+                } catch (RuntimeException | AssertionError e) {
+                    throw new AssertionError("power cut at call " + cut + ", variant " + variant, e);
+                }
+            }
+        }
+    }
+
+    private boolean reclaimUntilPowerFails(SimulatedDisk disk, int cut) {
+        Storage storage = openOn(disk);
+        ReclaimWorkload.prepare(storage);
+        disk.cutPowerAt(cut);
+        try {
+            ReclaimWorkload.reclaimAndAppend(storage);
+            return true;
+        } catch (StorageException e) {
+            assertTrue(causedByPowerCut(e), () -> "failure not caused by the simulated power loss: " + e);
+            closeQuietly(storage);
+            return false;
+        }
+    }
+
+    @Test
     void thePowerMayFailAgainDuringRecovery() {
         for (long seed = 101; seed <= 101 + SEEDS; seed++) {
             int calls = callsOf(seed);

@@ -57,13 +57,6 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
         return new Connection(servers, given.stream().map(Credentials::parse).toList(), properties);
     }
 
-    /** Returns a connection with the same credentials and token file, but without TLS or SASL. */
-    public Connection plaintext() {
-        Map<String, String> kept = new HashMap<>(properties);
-        kept.keySet().retainAll(List.of(ClientOptions.TOKEN_FILE, ClientOptions.TOKEN_SCHEME));
-        return new Connection(servers, credentials, kept);
-    }
-
     /** Returns whether client properties enable TLS. */
     public static boolean isSecure(Map<String, String> properties) {
         return Boolean.parseBoolean(

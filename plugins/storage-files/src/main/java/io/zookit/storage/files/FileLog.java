@@ -238,6 +238,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             current.add(entries, lastAppended);
             return;
         }
+        files.releaseSpace();
         boolean isFirst = files.isEmpty();
         if (isFirst) {
             beforeFirstEntry.run();
@@ -296,6 +297,12 @@ final class FileLog implements TransactionLog, AutoCloseable {
             });
             endAt(0);
         }
+    }
+
+    @Override
+    public void leaveFile(long snapshotZxid) {
+        retire(snapshotZxid, snapshotZxid);
+        files.reserveSpace(directory);
     }
 
     private void endAt(long zxid) {

@@ -233,7 +233,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         SegmentTail current = tail;
         // On a full disk, only the reserve of the current segment has room. It must also fit below the size limit.
         long limit = options.segmentBytesMax();
-        boolean isAtReserve = current != null && current.end() > limit - Math.min(limit / 16, Preallocator.RESERVE_BYTES);
+        boolean isAtReserve =
+                current != null && current.end() > limit - Math.min(limit / 16, Preallocator.RESERVE_BYTES);
         rollWanted = (rollWanted || isAtReserve) && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
         if (current != null
                 && !gapAhead
@@ -243,6 +244,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             return current;
         }
         finishTail();
+        segments.releaseSpace();
         SegmentTail begun = beginSegment(paddedLength);
         tail = begun;
         rollWanted = false;
@@ -349,6 +351,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         } catch (RuntimeException e) {
             throw failure.record(e);
         }
+    }
+
+    @Override
+    public void leaveFile(long snapshotZxid) {
+        retire(snapshotZxid, snapshotZxid);
+        segments.reserveSpace(directory);
     }
 
     /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -82,12 +83,14 @@ public final class Snapshots implements AutoCloseable {
      * The calls from the snapshots to the rest of the server.
      *
      * @param rollLog requests a new log file
+     * @param releaseLog ends the current log file at once, on any thread, if the snapshot with a zxid covers it
      * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param scheduleCycle schedules a cycle of the state thread
      * @param snapshotTaken notifies the consensus of each completed snapshot
      */
     public record Hooks(
             Runnable rollLog,
+            LongPredicate releaseLog,
             LongSupplier syncedZxid,
             Runnable scheduleCycle,
             Runnable snapshotTaken) {}
@@ -111,7 +114,7 @@ public final class Snapshots implements AutoCloseable {
         this.statistics = statistics;
         this.workers = workers;
         this.includesDigest = options.digest();
-        this.purger = new Purger(storage, options.retention(), clock, statistics);
+        this.purger = new Purger(storage, options.retention(), clock, statistics, hooks.releaseLog());
         this.space = new SnapshotSpace(
                 state, diskSpace, storage, purger, options.retention().purges());
         this.schedule = new SnapshotSchedule(state, logGrowth, options.policy(), space, this::usesBlocks, random);

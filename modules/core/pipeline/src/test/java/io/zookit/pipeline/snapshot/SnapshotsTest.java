@@ -74,7 +74,6 @@ class SnapshotsTest {
     private long nowNanos;
     private int completed;
     private int rolls;
-    private long zxidBeforeRoll;
     private long snapshotZxid;
 
     /** The most transactions that a crash would have had to replay. */
@@ -88,21 +87,14 @@ class SnapshotsTest {
         assertTrue(completed >= 2 && completed <= 3, completed + " snapshots");
     }
 
-    @ParameterizedTest
-    @CsvSource({"false, 20, 20", "true, 20, 11", "false, 1000, 30"})
-    void anAutomaticSnapshotWaitsBrieflyForTheEndOfTheOldLogFile(boolean requested, long endZxid, long expectedZxid) {
+    @Test
+    void aSnapshotRollsTheLogOnce() {
         Snapshots snapshots = scheduler(SnapshotPolicy.ofZooKeeper(1_000, true), 1);
-        zxidBeforeRoll = endZxid;
         snapshots.restart(1, RECORD_BYTES);
-        write(snapshots, SET, RECORD_BYTES, 1, 10);
-        if (requested) {
-            snapshots.request(0);
-        }
-        write(snapshots, SET, RECORD_BYTES, 1, 20);
+        write(snapshots, SET, RECORD_BYTES, 1, 30);
         write(snapshots, SET, RECORD_BYTES, 0, 1_000);
 
         assertEquals(List.of(1, 1), List.of(rolls, completed));
-        assertEquals(expectedZxid, snapshotZxid);
     }
 
     @Test
@@ -302,7 +294,7 @@ class SnapshotsTest {
                 diskSpace,
                 storage,
                 log,
-                new Snapshots.Hooks(() -> rolls++, () -> zxidBeforeRoll, () -> Long.MAX_VALUE, () -> {}, () -> {}),
+                new Snapshots.Hooks(() -> rolls++, zxid -> false, () -> Long.MAX_VALUE, () -> {}, () -> {}),
                 new SnapshotStatistics(server, new SnapshotAt(0, -1)),
                 worker,
                 new Random(1),

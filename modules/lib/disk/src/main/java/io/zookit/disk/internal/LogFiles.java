@@ -1,15 +1,21 @@
 package io.zookit.disk.internal;
 
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.DiskFile;
 import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
+import io.zookit.disk.UnfinishedFiles;
 import io.zookit.spi.storage.StorageException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists the files of a transaction log, oldest first, and purges and retires them. Thread-safe. Reading or changing the
@@ -26,6 +32,9 @@ public final class LogFiles<F extends LogFiles.Metadata> {
         long firstZxid();
     }
 
+    private static final Logger LOGGER = LoggerFactory.getLogger(LogFiles.class);
+    private static final int RESERVE_BYTES = 1 << 20;
+
     private final DiskCalls disk;
     private final RetiredLog retired;
 
@@ -34,6 +43,8 @@ public final class LogFiles<F extends LogFiles.Metadata> {
 
     /** Immutable. Replaced under the lock of this object, and read without it. */
     private volatile List<F> files;
+
+    private volatile @Nullable Path reserve;
 
     public LogFiles(DiskCalls disk, RetiredLog retired, List<F> recovered) {
         this.disk = disk;
@@ -120,6 +131,26 @@ public final class LogFiles<F extends LogFiles.Metadata> {
         }
         files = all.subList(1, all.size());
         return all.get(0);
+    }
+
+    /** Holds space in a temporary file while the log has no file, so that sessions can be logged if another program fills the disk. */
+    public void reserveSpace(Path directory) {
+        Path file = UnfinishedFiles.of(directory.resolve("reserve"));
+        reserve = file;
+        try (DiskFile zeros = disk.open(file, DiskCalls.Access.CREATE)) {
+            zeros.write(ByteBuffer.allocate(RESERVE_BYTES), 0);
+        } catch (IOException e) {
+            LOGGER.warn("Cannot reserve space for the next log file in {}: {}", directory, e.toString());
+        }
+    }
+
+    /** Frees the {@linkplain #reserveSpace reserved space}, if there is any. */
+    public void releaseSpace() {
+        Path file = reserve;
+        reserve = null;
+        if (file != null) {
+            PurgedFiles.delete(disk, file);
+        }
     }
 
     /**

@@ -7,13 +7,14 @@ import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Has running servers purge their own files, one after another. Its methods return the exit code. */
 final class EnsemblePurge {
     /** Stands for the {@code LocalServer} in a list of members. */
     static final long LOCAL = MemberQuery.CONNECTED_SERVER;
+
+    /** An earlier release ends its log file only with a write. */
+    static final String KEEPS_LOG_FILE = " keeps its current log file. Repeat the command after the next write.";
 
     /** Runs a job on a member, and returns its output. */
     interface Jobs {
@@ -48,26 +49,14 @@ final class EnsemblePurge {
         });
     }
 
-    /**
-     * Takes a snapshot, and deletes everything before it.
-     *
-     * @param rollLog makes the servers begin a new log file, or returns why it cannot
-     */
-    int reclaim(List<Long> members, Supplier<Optional<String>> rollLog) throws InterruptedException {
-        MemberQuery query = new MemberQuery(MemberQuery.Kind.RECLAIM, 0);
+    /** Takes a snapshot, and deletes everything before it. */
+    int reclaim(List<Long> members) throws InterruptedException {
         return forEach(members, member -> {
-            Fields remaining = run(member, query);
-            if (!remaining.flag("log_precedes_snapshot")) {
-                return remaining;
+            Fields remaining = run(member, new MemberQuery(MemberQuery.Kind.RECLAIM, 0));
+            if (remaining.flag("log_precedes_snapshot")) {
+                incomplete((member == LOCAL ? "The server" : "Server " + member) + KEEPS_LOG_FILE);
             }
-            Optional<String> failure = rollLog.get();
-            if (failure.isPresent()) {
-                incomplete((member == LOCAL ? "The server" : "Server " + member)
-                        + " keeps its current log file, because only writes make it begin a new one. " + failure.get());
-                return remaining;
-            }
-            // The old log file ends after the first snapshot, so only a second one covers all of it.
-            return run(member, query);
+            return remaining;
         });
     }
 

@@ -12,7 +12,6 @@ import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
-import io.zookit.config.ToolTarget;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -20,11 +19,10 @@ import io.zookit.spi.storage.StorageInventory;
 import io.zookit.storage.StoredData;
 import io.zookit.wire.MemberQuery;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.DateFormat;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +53,7 @@ import picocli.CommandLine.Parameters;
                     + " kept, because recovery from a corrupt snapshot needs it.",
             "With PLACE, --reclaim requests the snapshot through the file snapshot-request in dataDir, and"
                     + " needs no superuser. If none is taken, it keeps the newest valid snapshot and its log, and exits"
-                    + " with 1.",
-            "A server begins a new log file only after further writes, so --reclaim also sends"
-                    + " writes that change nothing. If PLACE is a directory, or the server requires SASL, pass --server"
-                    + " and the client settings for them. With PLACE, the storage mapdb keeps a current log file of up to 64 MB."
+                    + " with 1."
         },
         mixinStandardHelpOptions = true)
 public final class PurgeCommand extends ToolCommand {
@@ -127,7 +122,7 @@ public final class PurgeCommand extends ToolCommand {
                         ExitCodes.INVALID);
             }
             return reclaim
-                    ? purge.reclaim(members, () -> LogRollover.complete(connection))
+                    ? purge.reclaim(members)
                     : purge.retain(members, counted ? count : MemberQuery.CONFIGURED_RETENTION);
         }
     }
@@ -141,7 +136,7 @@ public final class PurgeCommand extends ToolCommand {
         if (running.isPresent()) {
             EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
             List<Long> local = List.of(EnsemblePurge.LOCAL);
-            return reclaim ? purge.reclaim(local, () -> rollLog(data, context())) : purge.retain(local, count);
+            return reclaim ? purge.reclaim(local) : purge.retain(local, count);
         }
         try (DataLocation.Opened opened = data.open(context())) {
             Console.printRepairs(opened, out());
@@ -175,17 +170,14 @@ public final class PurgeCommand extends ToolCommand {
             }
             if (reclaim) {
                 // The first purge has made room for the snapshot.
-                incomplete = reclaim(data, storage, context);
+                incomplete = reclaim(data, storage);
             }
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
                 // The file names of this storage do not show what is left.
                 printLeft(
                         archive.get().snapshots().zxids(),
-                        archive.get().segments().stream()
-                                .limit(1)
-                                .map(StorageArchive.Segment::firstZxid)
-                                .toList(),
+                        logFiles(storage).stream().limit(1).toList(),
                         out);
                 return exitCode(incomplete, out);
             }
@@ -199,42 +191,21 @@ public final class PurgeCommand extends ToolCommand {
     }
 
     /** Returns a message if the log could not be deleted. */
-    private Optional<String> reclaim(DataLocation data, Storage storage, ToolContext context) {
-        Optional<Path> current = LogRollover.currentFile(data);
-        Optional<String> failure = snapshotAndPurge(data, storage);
-        if (failure.isPresent() || current.filter(Files::exists).isEmpty()) {
-            return failure;
-        }
-        String cause = rollLog(data, context).orElse("The writes did not reach this server.");
-        // The old log file ends after the first snapshot, so only a second one covers all of it.
-        return snapshotAndPurge(data, storage).or(() -> current.filter(Files::exists)
-                .map(file -> "The log file " + file + " (" + file.toFile().length()
-                        + " bytes) remains, because only writes make the server begin a new one. " + cause
-                        + " Repeat the command with --server HOST:PORT."));
+    private static Optional<String> reclaim(DataLocation data, Storage storage) {
+        List<Long> before = logFiles(storage);
+        Optional<String> failure = SnapshotRequest.send(data.config().dataDir()).map(NO_SNAPSHOT::concat);
+        storage.purgeBeside(1);
+        return failure.isPresent() || Collections.disjoint(before, logFiles(storage))
+                ? failure
+                : Optional.of("The server" + EnsemblePurge.KEEPS_LOG_FILE);
     }
 
-    /** Makes the server begin a new log file, or returns why that is not possible. */
-    private Optional<String> rollLog(DataLocation data, ToolContext context) {
-        return connection(data, context).map(LogRollover::complete).orElse(Optional.of("No client port is known."));
-    }
-
-    private Optional<String> snapshotAndPurge(DataLocation data, Storage storage) {
-        Optional<String> failure = SnapshotRequest.send(data.config().dataDir());
-        storage.purgeBeside(retained());
-        return failure.map(reason -> NO_SNAPSHOT + reason);
-    }
-
-    private Optional<Connection> connection(DataLocation data, ToolContext context) {
-        if (credentials.option().isPresent()) {
-            return Optional.of(credentials.connection(null, context.properties(), commandLine()));
-        }
-        Map<String, String> properties = new HashMap<>(credentials.properties(context.properties()));
-        // A plaintext port takes precedence, and the user's TLS and SASL settings do not apply to it.
-        properties.remove("zookeeper.client.secure");
-        return ToolTarget.of(data.config(), properties).map(target -> {
-            Connection connection = credentials.connect(target.server().toString(), target.properties(), commandLine());
-            return target.isSecure() ? connection : connection.plaintext();
-        });
+    /** Returns the first zxid of each log file, oldest first. */
+    private static List<Long> logFiles(Storage storage) {
+        return storage.archive().stream()
+                .flatMap(archive -> archive.segments().stream())
+                .map(StorageArchive.Segment::firstZxid)
+                .toList();
     }
 
     private int retained() {

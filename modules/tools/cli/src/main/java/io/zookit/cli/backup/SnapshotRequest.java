@@ -20,8 +20,9 @@ final class SnapshotRequest {
     static Optional<String> send(Path dataDirectory) {
         SnapshotRequestFile request = new SnapshotRequestFile(dataDirectory);
         try {
-            request.submit();
+            request.submitToReclaim();
             if (!ends(request::isWaiting, ACCEPT_SECONDS) && request.withdraw()) {
+                var unused = request.takeReclaimOption();
                 return Optional.of("no server responded within " + ACCEPT_SECONDS
                         + " seconds. Start the server and repeat the command");
             }

@@ -92,7 +92,7 @@ public final class ServerOptions extends TlsOptions {
     }
 
     /** Returns the connection to some servers, with the user's credentials. */
-    public Connection connect(String connectString, Map<String, String> properties, CommandLine line) {
+    private Connection connect(String connectString, Map<String, String> properties, CommandLine line) {
         try {
             Connection connection = Connection.of(connectString, credentials, TokenFile.apply(properties, tokenFile));
             if (!warned) {

@@ -174,11 +174,6 @@ public final class StoredState {
         return tree.lastZxid();
     }
 
-    /** Returns the zxid of the loaded snapshot, or 0 if there was none. */
-    long snapshotZxid() {
-        return recovered.snapshotZxid();
-    }
-
     /** Returns whether the tree differs from the last recorded digest. */
     public boolean differsFromLog() {
         return findings.differs;

@@ -84,7 +84,7 @@ class DiskSpaceMonitorTest {
     @Test
     void onlyTheWorkerChecksTheDiskOnceASecondAndRecoveryIsDetected() {
         storage.usableBytes(FLOOR - 1);
-        diskSpace.start(worker, failures::add);
+        diskSpace.start(worker, () -> {}, failures::add);
         storage.usableBytes(FLOOR);
         diskSpace.update();
         diskSpace.prepare(FreeSpaceFloor.fixed(FLOOR));
@@ -103,7 +103,7 @@ class DiskSpaceMonitorTest {
     @Test
     void fastLogGrowthTriggersAnImmediateDiskCheck() {
         storage.usableBytes(FLOOR);
-        diskSpace.start(worker, failures::add);
+        diskSpace.start(worker, () -> {}, failures::add);
         logGrowth.add((int) FLOOR / 8 - 1);
         diskSpace.update();
         assertEquals(0, worker.woken);
@@ -120,7 +120,7 @@ class DiskSpaceMonitorTest {
     @Test
     void theLogGrowthIsSubtractedWhileTheWorkerHangs() {
         storage.usableBytes(2 * FLOOR);
-        diskSpace.start(worker, failures::add);
+        diskSpace.start(worker, () -> {}, failures::add);
         logGrowth.add((int) FLOOR / 2);
         diskSpace.update();
         assertEquals(FLOOR / 2, diskSpace.bytesBeforeFloor());
@@ -154,7 +154,7 @@ class DiskSpaceMonitorTest {
     @Test
     void diskSpaceIsNotCheckedWithoutAMinimum() {
         DiskSpaceMonitor unlimited = new DiskSpaceMonitor(storage, logGrowth, FreeSpaceFloor.NONE, () -> 0);
-        unlimited.start(worker, failures::add);
+        unlimited.start(worker, () -> {}, failures::add);
         assertEquals(JobRunner.UNTIL_WOKEN, worker.step());
         unlimited.update();
         assertEquals(0, storage.spaceChecks());

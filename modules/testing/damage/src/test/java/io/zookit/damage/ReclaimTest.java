@@ -1,0 +1,172 @@
+package io.zookit.damage;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.cli.ToolRun;
+import io.zookit.client.Client;
+import io.zookit.model.CreateMode;
+import io.zookit.spi.consensus.Role;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A running server deletes its whole log, for an operator or because its disk is nearly full. */
+@Tag("slow")
+class ReclaimTest {
+    private static final String SECRET = "a value that was deleted";
+
+    private final Znodes znodes = new Znodes();
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @EnumSource
+    void anIdleServerDeletesItsLogWithoutAWrite(Layout layout) throws IOException {
+        try (Server server = new Server(directory, layout).start()) {
+            try (Client client = server.connect()) {
+                client.blocking().create("/secret", SECRET.getBytes(ISO_8859_1), CreateMode.PERSISTENT);
+                client.blocking().delete("/secret", -1);
+            }
+            znodes.write(server, 40);
+            long zxid = server.zxid();
+
+            assertReclaims(server, "log from nowhere");
+
+            assertEquals(zxid, server.zxid());
+            try (Stream<Path> files = Files.list(server.dataDir)) {
+                assertFalse(files.anyMatch(file -> file.toString().contains("snapshot-request")));
+            }
+            server.stop();
+            assertFalse(hasSecret(server));
+            znodes.write(server.start(), 5);
+            server.stop();
+            znodes.assertComplete(server.start());
+            assertTrue(server.hasMetric("data_damage_count", 0));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
+    void aBusyServerLosesNothing(Layout layout) throws IOException {
+        try (Server server = new Server(directory, layout).start()) {
+            znodes.write(server, 40);
+            CompletableFuture<Void> purge = CompletableFuture.runAsync(() -> assertReclaims(server, "left: snapshots"));
+            while (!purge.isDone()) {
+                znodes.write(server, 5);
+            }
+            purge.join();
+            server.stop();
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
+    void aMemberCatchesUpWithALeaderThatHasNoLog(Layout layout) throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
+            ensemble.start(1, 2, 3);
+            znodes.write(ensemble.server(1), 10);
+            ensemble.awaitStored();
+            ensemble.stop();
+            ensemble.start(1, 2);
+            List<Server> running = List.of(ensemble.server(1), ensemble.server(2));
+            Server leader = running.get(running.get(0).role() == Role.LEADING ? 0 : 1);
+            znodes.write(leader, 40);
+            running.forEach(member -> assertReclaims(member, "left: snapshots"));
+
+            ensemble.start(3);
+            znodes.assertComplete(ensemble.server(3));
+
+            running.forEach(member -> assertReclaims(member, "left: snapshots"));
+            ensemble.stop();
+            ensemble.start(1, 2, 3);
+            znodes.write(leader, 5);
+            ensemble.awaitStored();
+            for (int id = 1; id <= 3; id++) {
+                znodes.assertComplete(ensemble.server(id));
+                assertEquals(List.of(), ensemble.server(id).setAside());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RECORDS", "FILES", "ENCRYPTED"})
+    void aNearlyFullDiskFreesTheCurrentLogFileWithoutAWrite(Layout layout) throws IOException {
+        SmallDisk disk = new SmallDisk(directory);
+        try (Server server = new Server(directory, layout).on(disk)) {
+            server.set("autopurge.purgeInterval", 1)
+                    .set("limits.freeSpaceFloorBytes", 4 << 20)
+                    .set("storage.mapdb.txnLogSizeLimitInKb", 65_536)
+                    .start();
+            znodes.write(server, 5);
+            try (Client client = server.connect()) {
+                for (int i = 0; i < 40; i++) {
+                    client.blocking().set("/", new byte[200_000], -1);
+                }
+            }
+            long zxid = server.zxid();
+
+            disk.leaveFree(3 << 20);
+
+            Server.await("the log to be deleted", () -> disk.usableBytes(directory) > 8 << 20);
+            assertEquals(zxid, server.zxid());
+            server.stop();
+            znodes.write(server.start(), 5);
+            znodes.assertComplete(server);
+        }
+    }
+
+    /** Reports the free space of a volume that holds only one directory. */
+    private static final class SmallDisk extends FailingDisk {
+        private final Path root;
+        private volatile long capacityBytes = 1L << 40;
+
+        SmallDisk(Path root) {
+            this.root = root;
+        }
+
+        void leaveFree(long bytes) {
+            capacityBytes = size(root.toFile()) + bytes;
+        }
+
+        @Override
+        public long usableBytes(Path directory) {
+            return Math.max(0, capacityBytes - size(root.toFile()));
+        }
+
+        private static long size(File file) {
+            File[] children = file.listFiles();
+            return children == null
+                    ? file.length()
+                    : Stream.of(children).mapToLong(SmallDisk::size).sum();
+        }
+    }
+
+    private static void assertReclaims(Server server, String output) {
+        ToolRun run = server.tool("purge", "--reclaim");
+        assertTrue(run.exitCode() == 0 && run.output().contains(output), run::toString);
+    }
+
+    private static boolean hasSecret(Server server) throws IOException {
+        try (Stream<Path> files = Files.walk(server.dataDir)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, ISO_8859_1).contains(SECRET)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}
