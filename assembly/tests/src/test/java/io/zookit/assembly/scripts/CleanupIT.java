@@ -80,6 +80,24 @@ class CleanupIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"mapdb, 0, 1", "mapdb, 1, 0", "files, 0, 0"})
+    void aStorageThatNothingPurgesIsReportedOnce(String storage, int interval, long warnings) throws Exception {
+        try (Server server = Server.start(
+                DISTRIBUTION, directory, "plugin.storage=" + storage, "autopurge.purgeInterval=" + interval)) {
+            ToolRun check =
+                    ToolRun.tool(directory, Map.of(), "check-config", "zoo.cfg").expect(0);
+            for (String text : List.of(server.process().text(), check.text())) {
+                assertEquals(
+                        warnings,
+                        text.lines()
+                                .filter(line -> line.matches(".*WARN.*autopurge.purgeInterval=1.*zkCleanup.sh.*"))
+                                .count(),
+                        text);
+            }
+        }
+    }
+
     private static void create(Client client, int number) throws Exception {
         client.zk().create("/" + number, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }

@@ -17,6 +17,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -161,6 +162,17 @@ final class DataDirectories {
                     config.dataDir(),
                     unwritable.toString());
         }
+    }
+
+    /** Returns a warning if the operator may rely on a job that cannot purge the selected storage. */
+    static Optional<String> purgeWarning(Config config) {
+        String storage = StorageSelection.name(config);
+        boolean isPurged = config.autopurgePurgeIntervalHours() > 0
+                || storage.equals(StoredData.FILES)
+                || StorageSelection.format(config).get(0).equals(IN_MEMORY);
+        String warning = "autopurge is off, and neither ZooKeeper's PurgeTxnLog nor a job on version-2/log.* purges "
+                + storage + ". Set autopurge.purgeInterval=1, or schedule Zookit's bin/zkCleanup.sh";
+        return isPurged ? Optional.empty() : Optional.of(warning);
     }
 
     static DataDirectoryException unsearchable(Config config, IOException cause) {

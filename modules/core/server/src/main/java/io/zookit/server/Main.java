@@ -174,7 +174,7 @@ public final class Main {
     }
 
     private static void serve(Config config, PluginSource source, SystemdNotifier systemd) {
-        ZookitServer server = ZookitServer.start(config, source);
+        ZookitServer server = ZookitServer.start(config, source, true);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "zookit-shutdown"));
         config.text("config.file")
                 .filter(file -> ReloadSocketFile.isSupported())

@@ -92,7 +92,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     /** Runs the four phases of the startup. {@link StartupCheck} shares the first two. After a failure, the caller closes this object. */
-    void start(Config written, PluginSource source) {
+    void start(Config written, PluginSource source, boolean advisesPurging) {
         LOG.info(
                 "Zookit {} (ZooKeeper protocol {}) on Java {}. {}",
                 ProductVersion.get(),
@@ -107,6 +107,9 @@ final class RunningServer implements AutoCloseable {
         plugins.watch("start", () -> {
             ValidatedServer server = validate(config, plugins, surroundings);
             LockedData data = inspect(server, storage);
+            if (advisesPurging) {
+                DataDirectories.purgeWarning(config).ifPresent(warning -> LOG.warn("{}", warning));
+            }
             Recovered state = recover(server, data);
             serve(server, data, state);
         });

@@ -16,6 +16,7 @@ import io.zookit.storage.StorageResolver.Resolved;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Runs the validations of {@link ZookitServer#start} without starting a server. It listens on no port and changes no
@@ -82,6 +83,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         List<String> warnings = DirectoryInspection.run(storage, plugins.loaded(), true);
         // The archive needs no lock, but needs the keys of the codecs.
         var unused = plugins.storage().archive();
-        warnings.forEach(text -> problems.add(Problem.warning(text + ".")));
+        Stream.concat(warnings.stream(), DataDirectories.purgeWarning(storage.config()).stream())
+                .forEach(text -> problems.add(Problem.warning(text + ".")));
     }
 }

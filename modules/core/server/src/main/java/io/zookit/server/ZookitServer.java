@@ -78,10 +78,15 @@ public final class ZookitServer implements AutoCloseable {
      * @throws ServerFailedException if the server had a fatal failure before it accepted clients
      */
     public static ZookitServer start(Config config, PluginSource plugins) {
+        return start(config, plugins, false);
+    }
+
+    /** @param isProcess whether the server is a process of its own, for which an operator may have scheduled a cleanup job */
+    static ZookitServer start(Config config, PluginSource plugins, boolean isProcess) {
         Config identified = config.withServerId();
         ZookitServer server = new ZookitServer(identified);
         try {
-            server.running.start(identified, plugins);
+            server.running.start(identified, plugins, isProcess);
             return server;
         } catch (RuntimeException | Error failure) {
             // Read this before closing anything, because closing may cause further failures.
@@ -121,7 +126,7 @@ public final class ZookitServer implements AutoCloseable {
                 old.ends("the server restarts", true);
                 old.close();
                 running = old.successor();
-                running.start(config.get(), source);
+                running.start(config.get(), source, false);
             } catch (RuntimeException | Error failure) {
                 fail("The restart", failure);
             }
@@ -268,12 +273,8 @@ public final class ZookitServer implements AutoCloseable {
                 where,
                 blamed(cause).orElse(""),
                 cause);
-        Runnable stop = () -> {
-            reportFullVolumes();
-            closeAfter(cause);
-        };
         try {
-            new NamedThreads(name, "stop").newThread(stop).start();
+            new NamedThreads(name, "stop").newThread(() -> stopAfter(cause)).start();
         } catch (OutOfMemoryError noThread) {
             // No thread can be created, so report the failure without closing the components. The process then exits,
             // which releases the resources.
@@ -282,12 +283,14 @@ public final class ZookitServer implements AutoCloseable {
         }
     }
 
-    private void reportFullVolumes() {
+    /** Runs on its own thread, because a stalled volume blocks the query for its free space. */
+    private void stopAfter(Throwable cause) {
         for (Path directory : directories) {
             if (directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < FULL_VOLUME_BYTES) {
                 LOG.error("The volume of {} is full. Free space there, then restart the server", directory);
             }
         }
+        closeAfter(cause);
     }
 
     private void closeAfter(Throwable cause) {
