@@ -82,6 +82,9 @@ final class DirectoryInspection {
         if (state instanceof DirectoryState.InterruptedSwap) {
             throw DataSwap.interruption(config);
         }
+        if (state instanceof DirectoryState.Misplaced misplaced) {
+            throw new DataDirectoryException(misplaced.description() + ".");
+        }
         DataDirectories.validate(config, inventory);
         if (state instanceof DirectoryState.InterruptedRepair) {
             return List.of();

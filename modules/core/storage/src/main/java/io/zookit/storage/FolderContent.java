@@ -15,6 +15,8 @@ import java.util.function.Predicate;
  *
  * @param root the data directory that contains it
  * @param newestName the highest zxid in the name of a log or snapshot, or -1 if there is none
+ * @param hasMapdbNames whether a zxid in a name has all 16 digits, as only {@code mapdb} writes it
+ * @param hasApacheNames whether a zxid in a name is shorter
  * @param hasValues whether there are values of Zookit, which are all that a member has during its repair
  * @param hasEpoch whether there is an epoch in the format of Apache ZooKeeper
  * @param isReadable false if this user cannot list the directory, which then appears empty
@@ -24,6 +26,9 @@ public record FolderContent(
         Path path,
         long newestName,
         boolean hasLog,
+        boolean hasSnapshot,
+        boolean hasMapdbNames,
+        boolean hasApacheNames,
         boolean hasValues,
         boolean hasEpoch,
         boolean isReadable) {
@@ -32,15 +37,18 @@ public record FolderContent(
         return of(folder.resolveSibling(""), folder);
     }
 
-    private static FolderContent of(Path root, Path folder) throws IOException {
+    static FolderContent of(Path root, Path folder) throws IOException {
         List<String> names;
         try {
             names = Directories.names(folder);
         } catch (AccessDeniedException | NoSuchFileException notOurs) {
-            return new FolderContent(root, folder, -1, false, false, false, false);
+            return new FolderContent(root, folder, -1, false, false, false, false, false, false, false);
         }
         long newest = -1;
         boolean hasLog = false;
+        boolean hasSnapshot = false;
+        boolean hasMapdbNames = false;
+        boolean hasApacheNames = false;
         boolean hasValues = false;
         boolean hasEpoch = false;
         for (String name : names) {
@@ -48,12 +56,17 @@ public record FolderContent(
             if (zxid >= 0) {
                 newest = Math.max(newest, zxid);
                 hasLog = hasLog || name.startsWith("log.");
+                hasSnapshot = hasSnapshot || name.startsWith("snapshot.");
+                boolean isPadded = name.length() - name.lastIndexOf('.') - 1 == 2 * Long.BYTES;
+                hasMapdbNames |= isPadded;
+                hasApacheNames |= !isPadded;
             } else {
                 hasValues |= name.startsWith("value.");
                 hasEpoch |= name.equals("acceptedEpoch");
             }
         }
-        return new FolderContent(root, folder, newest, hasLog, hasValues, hasEpoch, true);
+        return new FolderContent(
+                root, folder, newest, hasLog, hasSnapshot, hasMapdbNames, hasApacheNames, hasValues, hasEpoch, true);
     }
 
     /** Lists the folders of the standard storages in a data directory, and those named {@code ID-VERSION} with data of certain plugins. */

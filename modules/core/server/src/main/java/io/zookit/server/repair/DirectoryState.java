@@ -7,6 +7,7 @@ import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
 import io.zookit.storage.LostLog;
 import io.zookit.storage.MapdbLayout;
+import io.zookit.storage.MisplacedData;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -35,6 +36,9 @@ public sealed interface DirectoryState {
 
     /** Only the zxids can show whether the selected storage is current, as after a conversion by release 1.1.0 or earlier. */
     record LegacyPair(boolean hasData) implements DirectoryState {}
+
+    /** The only data is in a directory where its storage does not look for it. */
+    record Misplaced(String description) implements DirectoryState {}
 
     /** A server would ignore data, or start without it. The reason concerns the named storage. */
     record Refused(Reason reason, String storage) implements DirectoryState {}
@@ -68,19 +72,26 @@ public sealed interface DirectoryState {
         }
     }
 
-    /** Returns the state if the files are partly moved. It scans the directories only if a journal or the folders suggest that. */
+    /** Returns the state if the files are partly or wrongly moved. */
     static Optional<DirectoryState> ifPartlyMoved(Config config) {
         List<Path> roots = Directories.of(config);
         boolean isPossible = DataSwap.isPending(config)
                 || !Files.notExists(config.dataDir().resolve(RepairJournal.FILE))
                 || (roots.stream().map(MapdbLayout::inside).anyMatch(Files::exists)
                         && roots.stream().anyMatch(MapdbLayout::isIn));
-        return isPossible ? Optional.of(read(config)).filter(DirectoryState::isPartlyMoved) : Optional.empty();
+        try {
+            return isPossible
+                    ? Optional.of(read(config)).filter(DirectoryState::isPartlyMoved)
+                    : MisplacedData.find(config, List.of()).map(Misplaced::new);
+        } catch (IOException unreadable) {
+            throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
+        }
     }
 
     private boolean isPartlyMoved() {
         return this instanceof InterruptedSwap
                 || this instanceof InterruptedRepair
+                || this instanceof Misplaced
                 || (this instanceof Refused refused && refused.reason() == Reason.TWO_LAYOUTS);
     }
 
@@ -95,6 +106,10 @@ public sealed interface DirectoryState {
 
     private static DirectoryState of(Config config, DirectoryInventory found) throws IOException {
         String selected = StorageSelection.name(config);
+        Optional<String> misplaced = MisplacedData.find(config, found.folders());
+        if (misplaced.isPresent()) {
+            return new Misplaced(misplaced.get());
+        }
         if (hasTwoLayouts(found)) {
             return new Refused(Reason.TWO_LAYOUTS, StoredData.MAPDB);
         }

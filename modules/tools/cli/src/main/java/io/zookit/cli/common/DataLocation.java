@@ -235,6 +235,9 @@ public record DataLocation(String text, Config config, Config server) {
         if (state instanceof DirectoryState.InterruptedRepair repair) {
             throw new ToolException(text + ": " + describe(repair));
         }
+        if (state instanceof DirectoryState.Misplaced misplaced) {
+            throw new ToolException(text + ": " + misplaced.description());
+        }
         if (state.equals(new DirectoryState.Refused(DirectoryState.Reason.TWO_LAYOUTS, storage()))) {
             throw new ToolException(text + " has files both inside and beside version-2: " + folders()
                     + ". See zkTool.sh check-config");
