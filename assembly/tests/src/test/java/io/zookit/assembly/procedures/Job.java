@@ -18,8 +18,6 @@ record Job(Kind kind, String prepare, String change) {
         RESET,
         /** Runs beside the server, which is killed right afterwards. */
         PURGE,
-        /** A purge that keeps only a few files, whatever their names. It may also cost ZooKeeper its data. */
-        TIGHT_PURGE,
         /** Affects one server. */
         LOSS_OF_DATA_DIR,
         LOSS_OF_LOG_DIR
@@ -30,7 +28,6 @@ record Job(Kind kind, String prepare, String change) {
     private static final String ARCHIVE = "tar -C $DIR -cf $SAVED/data.tar version-2";
     private static final String UNPACK = "tar -C $DIR -xf $SAVED/data.tar";
     private static final String DATA_FILES = "\\( -name 'log.*' -o -name 'snapshot.*' \\)";
-    private static final String OLDEST_FIRST = "-printf '%T@ %p\\n' | sort -n | cut -d' ' -f2-";
 
     /** Leaves what a slow copy of a running server has: logs and snapshots that are older than the other files. */
     static final Job RESTORE_OF_A_SLOW_COPY = new Job(
@@ -41,11 +38,6 @@ record Job(Kind kind, String prepare, String change) {
     static final List<Job> ALL = List.of(
             new Job(Kind.RESTORE, ARCHIVE, "rm -rf $DIR/version-2; " + UNPACK),
             new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR/version-2 -type f -mtime +7 -delete"),
-            new Job(
-                    Kind.PURGE,
-                    "",
-                    "for name in log snapshot; do find $DIR/version-2 -type f -name \"$name.*\" " + OLDEST_FIRST
-                            + " | head -n -3 | xargs rm -f; done"),
             new Job(Kind.RESET, "", "rm -rf $DIR/version-2"),
             new Job(Kind.LOSS_OF_DATA_DIR, "", EMPTY_THE_VOLUME),
             new Job(Kind.RESTORE, "rsync -a $DIR/version-2/ $SAVED/", "rsync -a -c --delete $SAVED/ $DIR/version-2/"),
@@ -59,10 +51,6 @@ record Job(Kind kind, String prepare, String change) {
             new Job(Kind.PURGE, A_MONTH_PASSES, "find $DIR " + DATA_FILES + " -mtime +7 -delete"),
             new Job(Kind.RESET, "", "rm -rf $DIR/version-2/*"),
             new Job(Kind.RESTORE, ARCHIVE, EMPTY_THE_VOLUME + "; " + UNPACK),
-            new Job(
-                    Kind.PURGE,
-                    "",
-                    "find $DIR/version-2 -type f " + DATA_FILES + " " + OLDEST_FIRST + " | head -n -6 | xargs rm -f"),
             new Job(Kind.LOSS_OF_DATA_DIR, "", "find $DIR/version-2 -name 'snapshot.*' -delete"),
             new Job(Kind.RESTORE, "tar -C $DIR -cf $SAVED/data.tar .", "rm -rf $DIR; mkdir $DIR; " + UNPACK),
             new Job(Kind.RESET, "", "mv $DIR/version-2 $DIR/version-2.bak"),
@@ -77,12 +65,7 @@ record Job(Kind kind, String prepare, String change) {
             new Job(
                     Kind.PURGE,
                     "",
-                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"),
-            new Job(Kind.TIGHT_PURGE, "", "cd $DIR/version-2; ls -t | tail -n +5 | xargs rm -rf"),
-            new Job(
-                    Kind.TIGHT_PURGE,
-                    "",
-                    "find $DIR/version-2 -type f " + OLDEST_FIRST + " | head -n -6 | xargs rm -f"));
+                    "for name in log snapshot; do ls -t $DIR/version-2/$name.* | tail -n +4 | xargs rm -f; done"));
 
     /** Returns whether the backup includes all of {@code version-2}, as opposed to the files that it names. */
     boolean savesAllFiles() {

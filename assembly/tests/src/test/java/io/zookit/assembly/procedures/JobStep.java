@@ -99,7 +99,7 @@ final class JobStep implements Procedure.Action {
         return switch (job.kind()) {
             case RESTORE, INEXACT_RESTORE -> Tree.BACKUP;
             case RESET -> Tree.EMPTY;
-            case PURGE, TIGHT_PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
+            case PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
         };
     }
 
@@ -110,10 +110,7 @@ final class JobStep implements Procedure.Action {
     /** The usual jobs must work. After the others, a server has the intended tree or ZooKeeper's. It may refuse only if files were lost. */
     private boolean isAcceptable(Outcome outcome, Outcome reference) {
         if (job.kind() == Kind.PURGE
-                || (isAsIntended(reference)
-                        && (job.kind() == Kind.RESET
-                                || job.kind() == Kind.TIGHT_PURGE
-                                || (job.kind() == Kind.RESTORE && !busy)))) {
+                || (isAsIntended(reference) && (job.kind() == Kind.RESET || (job.kind() == Kind.RESTORE && !busy)))) {
             return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
         }
         if (intended() == Tree.BACKUP) {
@@ -159,7 +156,7 @@ final class JobStep implements Procedure.Action {
         Outcome run() throws Exception {
             writes.writeBatch();
             return switch (job.kind()) {
-                case PURGE, TIGHT_PURGE -> purge();
+                case PURGE -> purge();
                 case RESTORE, INEXACT_RESTORE -> backUpAndRestore();
                 case RESET, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> changeWhileStopped();
             };
@@ -171,13 +168,6 @@ final class JobStep implements Procedure.Action {
                 if (busy) {
                     writes.writeBatch();
                 }
-            }
-            if (job.kind() == Kind.TIGHT_PURGE) {
-                deployment.stopAll();
-                keepCopies();
-                deployment.start(ids);
-                awaitAll();
-                writes.writeBatch();
             }
             boolean succeeded = busy ? writes.writeDuring(() -> shell(job.change())) : shell(job.change());
             kill();

@@ -40,8 +40,7 @@ final class ReplicaOptions {
     }
 
     private static SnapshotPolicy snapshots(SimulationOptions options) {
-        SnapshotPolicy policy = SnapshotPolicy.byTransactions(options.snapshotTransactions());
-        return options.has(Feature.SNAPSHOT_AFTER_REPLAY) ? policy.withSnapshotAfterReplay() : policy;
+        return SnapshotPolicy.ofZooKeeper(options.snapshotTransactions(), options.has(Feature.SNAPSHOT_AFTER_REPLAY));
     }
 
     static NodeOptions of(SimulationOptions options, long serverId) {
