@@ -2,6 +2,7 @@ package io.zookit.zab;
 
 import io.zookit.wire.PeerState;
 import io.zookit.zab.election.Election;
+import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.tracker.MembershipTracker;
@@ -68,19 +69,23 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
                 && election.mayRespond(serverId, vote);
     }
 
-    /**
-     * A server without data may have its membership from another history. It can only show that lines which this server already has
-     * have taken effect.
-     */
     private void adoptNewerMembership(long serverId, ReceivedVote vote) {
         VotedMembership theirs = vote.text().membership();
-        if (theirs == null || storage.fork().isConflict()) {
-            return;
-        }
-        boolean isCredible =
-                !vote.showsNoData() || storage.log().lastZxid() == 0 || members.hasLinesOf(theirs.active());
-        if (isCredible && members.adoptFromVote(serverId, theirs.active())) {
+        if (theirs != null
+                && !storage.fork().isConflict()
+                && (!vote.showsNoData() || acceptsFromEmptyServer(theirs.active()))
+                && members.adoptFromVote(serverId, theirs.active())) {
             roles.look();
         }
+    }
+
+    /**
+     * A server without data may have its membership from another history. A server with data takes it only if it already has those
+     * lines, or if it could otherwise never lead, because a leader admits no learner with a newer membership.
+     */
+    private boolean acceptsFromEmptyServer(Membership theirs) {
+        return storage.log().lastZxid() == 0
+                || members.hasLinesOf(theirs)
+                || (theirs.isVoter(members.self()) && election.peers().everyQuorumHasEmptyVoterAt(theirs.version()));
     }
 }

@@ -37,6 +37,9 @@ public final class PeerHistories {
     /** The last notification of each voter. */
     private final Map<Long, ReceivedVote> lastVotes = new TreeMap<>();
 
+    /** The membership version that each voter reported while it had no data. Its later votes omit that version. */
+    private final Map<Long, Long> versionsWithoutData = new TreeMap<>();
+
     public PeerHistories(LocalStorage storage, MembershipTracker members) {
         this.storage = storage;
         this.members = members;
@@ -54,6 +57,12 @@ public final class PeerHistories {
             lastVotes.remove(serverId);
         }
         VoteText text = vote.text();
+        VotedMembership theirs = text.membership();
+        if (!members.isVoter(serverId) || text.firstWrite() != null) {
+            versionsWithoutData.remove(serverId);
+        } else if (vote.showsNoData() && theirs != null) {
+            versionsWithoutData.put(serverId, theirs.active().version());
+        }
         Report earlier = reports.remove(serverId);
         withoutOrigin.remove(serverId);
         if (text.firstWrite() == null) {
@@ -65,6 +74,11 @@ public final class PeerHistories {
         } else if (earlier != null) {
             reports.put(serverId, new Report(earlier.origin(), null, 0));
         }
+    }
+
+    /** Returns whether every quorum includes a voter that has no data, and has this membership version. */
+    public boolean everyQuorumHasEmptyVoterAt(long version) {
+        return !members.activeQuorum().holds(id -> versionsWithoutData.getOrDefault(id, -1L) != version);
     }
 
     /** Returns whether a voter's last notification has supported this server in an election round or a later one. */
