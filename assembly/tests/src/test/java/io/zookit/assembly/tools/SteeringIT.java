@@ -153,6 +153,7 @@ class SteeringIT {
                 String line = fourth.line("participant", fourth.clientPort());
                 ToolRun.tool(directory, Map.of(), "member", "add", servers, line)
                         .expect(1, "Permission denied");
+                tool("member", "add", servers, line.replaceFirst(";.*", "")).expect(2, "because of the semicolon");
                 tool("member", "add", servers, line, "--timeout", "1").expect(1, "remains an observer");
                 start(ensemble, 4, 4);
                 underLoad(ledger, ensemble, "member", "promote", servers, "4").expect(0, "Promoted server 4");

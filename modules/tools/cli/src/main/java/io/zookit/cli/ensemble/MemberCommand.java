@@ -81,13 +81,13 @@ public final class MemberCommand {
                     "Add a server without a vote and, unless it is an observer, promote it once it has caught up.",
             mixinStandardHelpOptions = true)
     static final class Add extends VoterChange {
-        private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer];CLIENT_PORT";
+        private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer][;CLIENT_PORT]";
 
         @Parameters(
                 arity = "1..2",
                 paramLabel = "LINE",
                 hideParamSyntax = true,
-                description = {"'" + FORM + "'", "Over TLS, omit the client port if the other lines do."})
+                description = {"'" + FORM + "'", "Omit the client port if the other lines do."})
         private List<String> arguments = new ArrayList<>();
 
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
@@ -100,11 +100,8 @@ public final class MemberCommand {
             } catch (MembershipFormatException malformed) {
                 throw invalid("Invalid server line " + malformed.getMessage());
             }
-            if (text.contains(",")
-                    || (MembershipEditor.clientAddress(line).isEmpty()
-                            && !access(arguments).isSecure())) {
-                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM
-                        + "', in quotes because of the semicolon");
+            if (text.contains(",")) {
+                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM + "'");
             }
             return line;
         }

@@ -4,6 +4,8 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
+import io.zookit.cli.common.ExitCodes;
+import io.zookit.cli.common.ToolException;
 import io.zookit.client.Client;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
@@ -45,6 +47,15 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         EnsembleStatus status = address == null ? ensemble.status() : ensemble.statusWith(address);
         EnsembleConfig config = config(status);
         ServerLine existing = config.servers().get(id);
+        if (address == null
+                && !ensemble.isSecure()
+                && config.servers().values().stream()
+                        .allMatch(other -> clientAddress(other).isPresent())) {
+            throw new ToolException(
+                    "The line of server " + id + " has no client port, but those of all members have one. Add it, and"
+                            + " put the line in quotes because of the semicolon.",
+                    ExitCodes.INVALID);
+        }
         if (ensemble.isSecure()
                 && !line.client().isEmpty()
                 && config.servers().values().stream()
@@ -84,7 +95,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     /** Returns the client address of a line. A member without one publishes its address once it has joined. */
-    static Optional<Endpoint> clientAddress(ServerLine line) {
+    private static Optional<Endpoint> clientAddress(ServerLine line) {
         return line.clientAddress().or(line::secureClientAddress);
     }
 

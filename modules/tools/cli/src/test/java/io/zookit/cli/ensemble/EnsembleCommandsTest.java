@@ -45,7 +45,7 @@ class EnsembleCommandsTest {
                 "move-leader 127.0.0.1:1 two                  | 2 | Invalid server id",
                 "drain 127.0.0.1:1                            | 2 | Invalid server id",
                 "drain 127.0.0.1:1 2 --timeout 0              | 2 | --timeout",
-                "member add 127.0.0.1:1 server.4=zk4:2888:3888 | 2 | in quotes because of the semicolon",
+                "member add 127.0.0.1:1 server.4=zk4:2888     | 2 | Invalid server line",
                 "member promote 127.0.0.1:1 4 --weight=-1     | 2 | must not be negative",
                 "purge data --member 1                        | 2 | cannot be combined with PLACE",
                 "history /a --member 1                        | 2 | --member requires --server",
