@@ -64,6 +64,13 @@ const ELECTION_COLUMNS = [
   textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];
 
+function plan({summary, steps, loss}, index) {
+  return element('div', {class: 'plan'},
+    element('p', {}, element('strong', {}, index === 0 ? 'Plan: ' : `Alternative ${index}: `), summary),
+    element('ol', {}, steps.map(step => element('li', {}, step.text, step.lines.map(line => element('div', {}, line))))),
+    element('p', {}, loss));
+}
+
 function figure(label, value, tone) {
   return element('div', {class: tone}, element('dt', {}, label), element('dd', {}, value));
 }
@@ -114,7 +121,8 @@ export class Overview {
       element('div', {},
         element('h2', {}, stale ? `Unknown (last seen: ${label.toLowerCase()})` : label),
         element('p', {}, sentence(status.summary)),
-        status.problems.length > 0 && element('ul', {}, status.problems.map(problem => element('li', {}, sentence(problem))))),
+        status.problems.length > 0 && element('ul', {}, status.problems.map(problem => element('li', {}, sentence(problem)))),
+        status.plans.map(plan)),
       element('dl', {}, figures(status)));
     this.memberSection.hidden = false;
     this.members.show(status.members, status);

@@ -1,59 +1,64 @@
 package io.zookit.assembly.procedures;
 
+import io.zookit.assembly.fixture.Documents;
+import io.zookit.wire.Remedy;
+import io.zookit.wire.RemedyAction;
 import java.util.List;
-import java.util.Objects;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * One sentence of a printed remedy.
+ * One of the plans in {@code status --json}.
  *
- * @param server the member for which it was printed
- * @param condition the opening words that say when it applies, or an empty string
- * @param loss the statement after the semicolon, or an empty string
+ * @param kept the servers whose writes remain; empty if no write is lost
  */
-record Advice(int server, String condition, List<String> instructions, String loss) {
-    private static final Pattern FINDING =
-            Pattern.compile("Server (\\d+) .* Remedy: (.*)\\. See \\w+ in docs/runbook.md");
-    private static final Pattern SENTENCE = Pattern.compile("(?:(If [^,]*|To [^,]*|Otherwise),? )?([^;]*)(?:; (.*))?");
+record Advice(Remedy remedy, String summary, List<Step> steps, List<Integer> kept) {
+    record Step(RemedyAction action, List<Integer> servers, List<String> command, List<String> lines, String text) {}
 
-    private static final Pattern REFUSAL = Pattern.compile("write this server's id to the file|correct the server lines"
-            + "|(zkTool\\.sh \\S+ CONFIG) (continues with the readable data)");
-
-    /** Returns the alternatives for each member in the output of {@code status}. */
-    static List<List<Advice>> in(String status) {
-        return FINDING.matcher(status)
-                .results()
-                .map(finding -> Stream.of(finding.group(2).split("\\. "))
-                        .map(sentence -> parse(Integer.parseInt(finding.group(1)), sentence))
-                        .toList())
+    /** Returns the plan and its alternatives. */
+    static List<Advice> in(Map<String, Object> status) {
+        return Documents.list(status, "plans").stream()
+                .map(plan -> new Advice(
+                        Remedy.valueOf(constant(plan.get("remedy"))),
+                        Documents.text(plan, "summary"),
+                        Documents.list(plan, "steps").stream().map(Advice::step).toList(),
+                        list(plan.get("keeps_only_writes_of"), Integer.class)))
                 .toList();
     }
 
-    /** Returns the alternatives in the output of a server that has refused to start, or none if it has printed no known instruction. */
-    static List<Advice> inRefusal(int server, String output) {
-        return REFUSAL.matcher(output)
-                .results()
-                .map(found -> found.group(1) == null
-                        ? new Advice(server, "", List.of("stop this server", found.group(), "start it"), "")
-                        : new Advice(
-                                server,
-                                "",
-                                List.of("stop this server", "run " + found.group(1), "start it"),
-                                found.group(2)))
-                .distinct()
+    private static Step step(Map<String, Object> fields) {
+        return new Step(
+                RemedyAction.valueOf(constant(fields.get("action"))),
+                list(fields.get("servers"), Integer.class),
+                list(fields.get("command"), String.class),
+                list(fields.get("lines"), String.class),
+                Documents.text(fields, "text"));
+    }
+
+    private static String constant(Object code) {
+        return code.toString().toUpperCase(Locale.ROOT);
+    }
+
+    private static <T> List<T> list(Object json, Class<T> type) {
+        return json == null
+                ? List.of()
+                : ((List<?>) json).stream().map(type::cast).toList();
+    }
+
+    /** Returns the servers that the steps with an action name. */
+    List<Integer> servers(RemedyAction action) {
+        return steps.stream()
+                .filter(step -> step.action() == action)
+                .flatMap(step -> step.servers().stream())
                 .toList();
     }
 
-    private static Advice parse(int server, String sentence) {
-        MatchResult parts = SENTENCE.matcher(sentence).results().findFirst().orElseThrow();
-        String body =
-                Character.toLowerCase(parts.group(2).charAt(0)) + parts.group(2).substring(1);
-        return new Advice(
-                server,
-                Objects.toString(parts.group(1), ""),
-                List.of(body.split(", (and )?")),
-                Objects.toString(parts.group(3), ""));
+    @Override
+    public String toString() {
+        return summary
+                + steps.stream()
+                        .map(step -> "\n      " + step.text() + " " + String.join(" ", step.lines()))
+                        .collect(Collectors.joining());
     }
 }

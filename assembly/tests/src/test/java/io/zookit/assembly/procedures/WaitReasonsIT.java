@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Causes each {@link WaitReason} on one server, checks where it is shown, and lets the {@link Operator} follow the printed remedy. */
+/** Causes each {@link WaitReason} on one server, checks where it is shown, and lets the {@link Operator} follow the plan of {@code status}. */
 @Timeout(600)
 class WaitReasonsIT {
     private static final List<Integer> FIRST = List.of(1);
@@ -240,7 +240,7 @@ class WaitReasonsIT {
     }
 
     private void assertShown(WaitReason reason) throws Exception {
-        waiting.member().process().awaitLine(Pattern.quote(reason.remedy()));
+        waiting.member().process().awaitLine(Pattern.quote(reason.with("").remedy()) + ".* run zkTool.sh status");
         // The console displays the findings of the command ensemble_status.
         for (String path : List.of("/readyz", "/commands/ensemble_status")) {
             String page = HttpPage.get(adminPort, path).body();
@@ -249,7 +249,7 @@ class WaitReasonsIT {
         boolean linesLackQuorum = !Voter.isQuorum(Set.copyOf(intended.voters()), Voter.of(THREE));
         if ((reason == WaitReason.NO_PREVIOUS_QUORUM && linesLackQuorum) || reason == WaitReason.CONFLICT_WITH_LEADER) {
             waiting.runTool("check-config", waiting.member().configuration().toString())
-                    .expect(0, reason.remedy());
+                    .expect(0, reason.with("").remedy());
         }
     }
 

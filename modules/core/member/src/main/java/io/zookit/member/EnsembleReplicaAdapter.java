@@ -340,6 +340,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void membershipChanged(String text) {
+        member.waitReport.membershipChanged(text);
         tasks.addAndSchedule(() -> member.configNode.changed(text));
     }
 

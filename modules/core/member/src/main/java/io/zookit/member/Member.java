@@ -200,7 +200,7 @@ public final class Member implements Replication {
                 core.snapshots,
                 loader::load);
         elections = new ElectionHistory(serverId, server.clock());
-        waitReport = new WaitReport(parts.repair(), server.clock());
+        waitReport = new WaitReport(serverId, parts.repair(), server.clock());
         DataRepair repair = parts.repair();
         if (!repair.state().isTrusted()) {
             roles.dataIncomplete();

@@ -28,6 +28,11 @@ final class EnsembleMemberFacts {
         return controller.lastTransfer();
     }
 
+    @Nullable
+    String reconfigEnabled() {
+        return member.sharedSettings.ownValue("reconfigEnabled");
+    }
+
     Wait currentWait() {
         return member.waitReport.current();
     }

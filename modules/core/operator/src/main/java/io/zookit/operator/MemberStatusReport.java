@@ -14,8 +14,13 @@ import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.tree.Znode;
+import io.zookit.wire.StoredValue;
+import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +62,10 @@ record MemberStatusReport(
             status.set(Field.REPAIR_OBSTACLE, repair.obstacle().detail());
             repair.readableZxid().ifPresent(zxid -> status.set(Field.READABLE_ZXID, zxid));
         }
-        facts.currentWait()
-                .ifPresent(wait ->
-                        status.set(Field.WAIT_REASON, wait.reason().code()).set(Field.WAIT_ADVICE, wait.text()));
         if (ensemble != null) {
+            facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
             status.set(Field.ID, options.machine().serverId())
+                    .set(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
@@ -72,6 +76,19 @@ record MemberStatusReport(
         MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
         addDetails(facts, measured, details);
         return status.conditions(details.build()).build();
+    }
+
+    /** No session can read the membership without a leader, so the ids that a plan needs are open to anyone. */
+    private void addWait(Wait wait, EnsembleMemberFacts ensemble, MemberStatus.Builder status) {
+        status.set(Field.WAIT_REASON, wait.reason().code())
+                .set(Field.WAIT_DIAGNOSIS, wait.diagnosis())
+                .set(Field.WAIT_ADVICE, wait.text())
+                .memberIds(Field.MEMBER_IDS, Objects.requireNonNullElse(ensemble.membership(), ""));
+        if (wait.reason() == WaitReason.NO_PREVIOUS_QUORUM) {
+            byte[] stored = repair.storage().values().get(StoredValue.MEMBERSHIP.key());
+            status.memberIds(
+                    Field.PREVIOUS_MEMBER_IDS, stored == null ? "" : new String(stored, StandardCharsets.UTF_8));
+        }
     }
 
     private void addDetails(PipelineFacts facts, Map<String, List<Double>> measured, MemberStatus.Builder status) {

@@ -42,6 +42,7 @@ final class Assessment {
         Set<Long> ids = new HashSet<>();
         // Two addresses may lead to the same member. The one that responded is kept.
         this.observations = all.stream()
+                .map(seen -> JoinFailure.explain(seen, all))
                 .sorted(Comparator.comparing((Observation seen) -> seen.id() == null ? Long.MAX_VALUE : seen.id())
                         .thenComparing(seen -> !seen.responded()))
                 .filter(seen -> seen.id() == null || ids.add(seen.id()))
@@ -227,7 +228,8 @@ final class Assessment {
                 tolerance.isPresent() ? tolerance.getAsInt() : null,
                 List.copyOf(problems),
                 members,
-                ElectionMerge.of(observations, leader != null));
+                ElectionMerge.of(observations, leader != null),
+                Planner.plans(config, observations));
     }
 
     private boolean isPartialView() {
@@ -250,7 +252,8 @@ final class Assessment {
                 null,
                 competingQuorums,
                 members,
-                ElectionMerge.of(observations, true));
+                ElectionMerge.of(observations, true),
+                Planner.plans(config, observations));
     }
 
     /** Returns a sentence for each missing value that may hide a problem. */

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param faultTolerance the number of further failures that the quorum survives, or {@code null} without a quorum
  * @param problems one sentence for each finding
  * @param elections the recent elections, newest first
+ * @param plans the ways to end the waits or a split brain: the recommended one, and then its alternatives
  */
 public record EnsembleStatus(
         long timeMillis,
@@ -38,7 +39,8 @@ public record EnsembleStatus(
         @Nullable Integer faultTolerance,
         List<String> problems,
         List<Member> members,
-        List<Election> elections) {
+        List<Election> elections,
+        List<Plan> plans) {
     /** The overall health. */
     public enum Health {
         /** Every member serves, and nothing needs attention. */
@@ -172,6 +174,7 @@ public record EnsembleStatus(
         fields.put("fault_tolerance", faultTolerance);
         fields.put("membership_known", config != null || standalone());
         fields.put("problems", problems);
+        fields.put("plans", plans.stream().map(Plan::fields).toList());
         fields.put("members", members.stream().map(this::fields).toList());
         fields.put("elections", elections.stream().map(EnsembleStatus::fields).toList());
         return fields;
@@ -208,6 +211,7 @@ public record EnsembleStatus(
         Long readable = report.number(Field.READABLE_ZXID);
         fields.put("readable_zxid", readable == null ? null : Zxid.text(readable));
         fields.put("wait_reason", report.text(Field.WAIT_REASON));
+        fields.put("wait_cause", report.text(Field.WAIT_CAUSE));
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
         fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));

@@ -61,7 +61,11 @@ final class Findings {
 
     private static String withoutLeader(MemberStatus report) {
         String integrity = String.valueOf(report.text(Field.INTEGRITY));
-        String advice = report.text(Field.WAIT_ADVICE);
+        String diagnosis = report.text(Field.WAIT_DIAGNOSIS);
+        // The plan replaces the member's own remedy, which takes no account of the other members.
+        String advice = diagnosis == null
+                ? report.text(Field.WAIT_ADVICE)
+                : diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
         String state =
                 switch (integrity) {
                     case "damaged", "diverged" -> awaitingRepair(report, integrity);

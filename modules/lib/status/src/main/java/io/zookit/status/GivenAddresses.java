@@ -63,7 +63,7 @@ final class GivenAddresses {
         }
         Endpoint own =
                 book.declared(member).orElse(new Endpoint(member.quorumAddress().host(), given.port()));
-        if (isSamePort(given, own, member)) {
+        if (own.isWildcard() || isSamePort(given, own, member)) {
             return seen;
         }
         try {

@@ -1,14 +1,20 @@
 package io.zookit.status;
 
 import io.zookit.model.Escapes;
+import io.zookit.wire.ServerLine;
+import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +28,7 @@ public final class MemberStatus {
 
     private static final String CONFIG = "config.";
     private static final String ELECTION = "election.";
+    private static final Pattern MEMBER_ID = Pattern.compile("(?:^|,)(-?[0-9]{1,18})(:observer)?(?=,|$)");
     private static final Pattern ELECTION_FORM =
             Pattern.compile("(-?[0-9]{1,18}),(?:running|([0-9]{1,18}),([0-9]{1,18}),(won|lost)),(.*)");
 
@@ -69,8 +76,18 @@ public final class MemberStatus {
         REPAIR_OBSTACLE,
         /** The code of the {@link io.zookit.wire.WaitReason} of a member that does not serve. */
         WAIT_REASON,
+        /** The cause of that wait, as a sentence. */
+        WAIT_DIAGNOSIS,
         /** The cause and the remedy of that wait. */
         WAIT_ADVICE,
+        /** Why a member cannot join, if that is known. Set by the collector. */
+        WAIT_CAUSE,
+        /** The ids and roles in the membership of a member that waits, as in {@code 1,2,3,4:observer}. */
+        MEMBER_IDS,
+        /** The same for the membership that its edited server lines have not replaced yet. */
+        PREVIOUS_MEMBER_IDS,
+        /** {@code true} or {@code false}. */
+        RECONFIG_ENABLED,
         /** The zxid up to which a damaged member's files can be read. */
         READABLE_ZXID,
         /** The time for which the transaction log has made no progress. */
@@ -213,6 +230,28 @@ public final class MemberStatus {
         return EnsembleConfig.parse(text.toString());
     }
 
+    /** Like {@link #config}, but returns the {@link #memberIds} of a member that withholds the addresses. */
+    Optional<EnsembleConfig> membership() {
+        return config().or(() -> memberIds(Field.MEMBER_IDS));
+    }
+
+    /** Returns the membership in a field with ids and roles. Each line has the wildcard address. */
+    Optional<EnsembleConfig> memberIds(Field field) {
+        SortedMap<Long, ServerLine> servers = new TreeMap<>();
+        MEMBER_ID.matcher(Objects.requireNonNullElse(text(field), "")).results().forEach(found -> {
+            long id = Long.parseLong(found.group(1));
+            servers.put(
+                    id,
+                    new ServerLine(id, List.of(new ServerLine.Address("0.0.0.0", 1, 2)), found.group(2) == null, ""));
+        });
+        return servers.isEmpty() ? Optional.empty() : Optional.of(new EnsembleConfig(servers, Map.of(), Map.of(), 0));
+    }
+
+    /** Returns the reason of a member that does not serve, if it has reported one that this build defines. */
+    Optional<WaitReason> waitReason() {
+        return Optional.ofNullable(text(Field.WAIT_REASON)).flatMap(WaitReason::parse);
+    }
+
     /** Like {@link #config}, but empty unless the member certainly uses these lines. */
     Optional<EnsembleConfig> verifiedConfig() {
         return text(Field.UNVERIFIED_LINES) == null ? config() : Optional.empty();
@@ -268,6 +307,17 @@ public final class MemberStatus {
         /** Sets the membership, given in the format of {@code /zookeeper/config}. */
         public Builder config(String text) {
             text.lines().forEach(line -> putLine(CONFIG, line));
+            return this;
+        }
+
+        /** Sets a field to the ids and roles of a membership, given in the format of {@code /zookeeper/config}. */
+        public Builder memberIds(Field field, String text) {
+            EnsembleConfig.parse(text)
+                    .ifPresent(members -> set(
+                            field,
+                            members.servers().values().stream()
+                                    .map(line -> line.id() + (line.voter() ? "" : ":observer"))
+                                    .collect(Collectors.joining(","))));
             return this;
         }
 

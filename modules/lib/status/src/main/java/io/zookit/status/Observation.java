@@ -2,6 +2,8 @@ package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Endpoint;
+import io.zookit.wire.WaitReason;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +53,25 @@ record Observation(
             return this;
         }
         String text = result == WriteCheck.Result.COMPLETED ? "completed" : "timed_out";
+        return with(Field.WRITE, text);
+    }
+
+    Observation with(Field field, Object value) {
         return new Observation(
-                id,
-                address,
-                state,
-                detail,
-                report.toBuilder().set(Field.WRITE, text).build());
+                id, address, state, detail, report.toBuilder().set(field, value).build());
+    }
+
+    boolean waitsFor(WaitReason... reasons) {
+        return report.waitReason().filter(List.of(reasons)::contains).isPresent();
+    }
+
+    /** Returns whether this server waits for an operator, while another one with its id serves. */
+    boolean isDuplicateOf(Observation other) {
+        return id != null
+                && id.equals(other.id)
+                && other.serves()
+                && report.waitReason().isPresent()
+                && !waitsFor(WaitReason.ELECTING, WaitReason.SYNCHRONIZING);
     }
 
     boolean responded() {

@@ -42,6 +42,21 @@ final class ServerLineCheck {
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
     }
 
+    /** Returns whether two members report different voters, or different addresses for them. */
+    static boolean differ(MemberStatus first, MemberStatus second) {
+        Optional<EnsembleConfig> own = first.config();
+        Optional<EnsembleConfig> other = second.config();
+        if (own.isPresent() && other.isPresent()) {
+            return !MembershipDifferences.between(
+                            own.get().voterLines(), other.get().voterLines())
+                    .isEmpty();
+        }
+        return first.membership()
+                .flatMap(ids ->
+                        second.membership().filter(others -> !others.voters().equals(ids.voters())))
+                .isPresent();
+    }
+
     /** Takes one line from the reference, if only its host differs. */
     private static EnsembleConfig withHostOf(EnsembleConfig reference, @Nullable Long id, EnsembleConfig own) {
         ServerLine ours = id == null ? null : own.servers().get(id);
@@ -72,14 +87,7 @@ final class ServerLineCheck {
         }
         try {
             network.connect(dialed.electionAddress());
-            return new Observation(
-                    id,
-                    seen.address(),
-                    seen.state(),
-                    seen.detail(),
-                    seen.report().toBuilder()
-                            .set(MemberStatus.Field.HOST_ALIAS, true)
-                            .build());
+            return seen.with(MemberStatus.Field.HOST_ALIAS, true);
         } catch (ProbeException unreachable) {
             // The difference is then reported.
             return seen;

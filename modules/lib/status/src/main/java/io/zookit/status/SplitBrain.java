@@ -1,6 +1,7 @@
 package io.zookit.status;
 
 import io.zookit.status.MemberStatus.Field;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,10 +16,17 @@ import java.util.stream.Collectors;
 final class SplitBrain {
     private SplitBrain() {}
 
+    /** Returns the leaders that have a quorum, the one with the highest epoch first. */
+    static List<Observation> leaders(List<Observation> all) {
+        return all.stream()
+                .filter(seen -> seen.hasRole("leader") && hasQuorum(seen, all))
+                .sorted(Comparator.comparingLong(Assessment::epoch).reversed())
+                .toList();
+    }
+
     /** Returns a sentence for each of the competing quorums, or none if there is at most one. */
     static List<String> quorums(List<Observation> all) {
-        List<String> quorums = all.stream()
-                .filter(seen -> seen.hasRole("leader") && hasQuorum(seen, all))
+        List<String> quorums = leaders(all).stream()
                 .map(leader -> "Server " + leader.id() + " leads the servers " + members(leader, all) + " in epoch "
                         + Assessment.epoch(leader) + ".")
                 // Two addresses may lead to the same member.

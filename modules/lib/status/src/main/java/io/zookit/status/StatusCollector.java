@@ -81,7 +81,11 @@ public final class StatusCollector {
         EnsembleConfig members = adoptConfig(given);
         if (members != null) {
             assignIds(members, given);
-            given = tasks.map(given, seen -> givenAddresses.atOwnAddress(seen, members), seen -> seen);
+            List<Observation> own = tasks.map(given, seen -> givenAddresses.atOwnAddress(seen, members), seen -> seen);
+            // A given address may lead to a clone of the member that responds at its own address.
+            Stream<Observation> clones = given.stream()
+                    .filter(seen -> !own.contains(seen) && own.stream().anyMatch(seen::isDuplicateOf));
+            given = Stream.concat(own.stream(), clones).toList();
         }
         return complete(given, null, writes);
     }

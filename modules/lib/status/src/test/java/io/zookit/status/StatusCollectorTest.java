@@ -218,6 +218,27 @@ class StatusCollectorTest {
     }
 
     @Test
+    void aCloneAtAGivenAddressIsListedBesideTheMember() throws InterruptedException {
+        healthy();
+        zookit("clone:2181", leaderless(3).set(Field.WAIT_REASON, "cannot_join"));
+        EnsembleStatus status = collect("zk1,clone");
+        assertEquals("1:serving 2:serving 3:serving null:leaderless", states(status));
+        assertEquals(List.of("clone:2181"), status.plans().get(0).steps().get(0).lines());
+    }
+
+    @Test
+    void theWildcardInAMembersOwnLineDoesNotReplaceAGivenAddress() throws InterruptedException {
+        MemberStatus.Builder alone = MemberStatus.builder()
+                .set(Field.ID, 1)
+                .set(Field.STATE, "serving")
+                .set(Field.ROLE, "leader")
+                .config("server.1=0.0.0.0:2888:3888");
+        zookit("zk2:2181", alone);
+        zookit("0.0.0.0:2181", alone);
+        assertEquals("zk2:2181", collect("zk2").members().get(0).address().toString());
+    }
+
+    @Test
     void oneAddressFindsAllMembers() throws InterruptedException {
         healthy();
         EnsembleStatus status = collect("zk1");

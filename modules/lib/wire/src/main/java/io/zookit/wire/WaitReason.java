@@ -1,104 +1,35 @@
 package io.zookit.wire;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Why a running member does not vote, lead or serve, and what the operator can do. The log, {@code status}, {@code /readyz}, the
- * console and {@code check-config} all print these texts.
- *
- * <p>Each sentence of a remedy is one alternative, and states the writes that it loses. {@code WaitReasonsIT} causes each reason,
- * and executes the printed remedy.
+ * Why a running member does not vote, lead or serve, and what the operator can do. {@code WaitReasonsIT} causes each reason, and
+ * executes the plan that {@code status} derives from it.
  */
 public enum WaitReason {
-    ELECTING("An election is in progress", "Wait."),
-
-    SYNCHRONIZING(
-            "A leader is elected, and the data is being synchronized",
-            "Wait. If that restarts repeatedly, raise initLimit, and restart all members."),
-
-    NO_QUORUM(
-            "No quorum",
-            "Start the voters that are down. If they are running, " + Steps.CONNECT + " If they are lost for good, "
-                    + Steps.FORCE),
-
-    NO_PREVIOUS_QUORUM(
-            "The edited server lines have no quorum of the previous voters, which may have later writes",
-            "Start the voters that are down."
-                    + " Otherwise list a quorum of the previous voters in every zoo.cfg, and restart all members."
-                    + " If they are lost for good, stop all members,"
-                    + " run zkTool.sh stored-membership --replace CONFIG on each member with data, and start all members;"
-                    + " writes that they lack are lost."),
-
-    VOTERS_ABSTAIN(
-            "Too few of the running voters take part in the election",
-            "Start the voters that are down. If another member reports a different reason, follow its remedy."),
-
-    CANNOT_JOIN(
-            "Enough voters respond, but this server can neither lead nor follow",
-            "If another member reports a different reason, follow its remedy. Otherwise " + Steps.CONNECT),
-
-    MISSING_DATA(
-            "Not voting in leader elections, because this server's data is missing or incomplete",
-            "Start the voters that are down. If no further voter can start, stop this server,"
-                    + " create the file initialize in its dataDir, and start it; writes that the running members lack are lost."),
-
-    STORAGE_STALLED(
-            "Not voting in leader elections, because this server's storage does not complete writes",
-            "Restore the disk of dataDir and dataLogDir."),
-
-    CONFLICT_WITH_LEADER(
-            "Conflicting data in the ensemble, whose leader does not continue this server's history",
-            Steps.KEEP_LEADERS_DATA + " To keep this server's data, " + Steps.EMPTY_OTHERS),
-
-    CONFLICT_WITHOUT_LEADER(
-            "Conflicting data in the ensemble, which has no leader",
-            "Start the voters that are down. If they are running, choose the member whose data to keep, "
-                    + Steps.EMPTY_OTHERS
-                    + " If they are lost for good, choose the member whose data to keep, stop all members,"
-                    + " run zkTool.sh force-quorum CONFIG on that member, and start it; writes that it lacks are lost."),
-
-    REPAIR_NEEDS_LEADER(
-            "The repair of this server's data needs a leader",
-            "Start the voters that are down. If no majority with intact data can start, " + Steps.FORCE),
-
-    REPAIR_NOT_AUTOMATIC(
-            "The repair of this server's data needs an operator", "If the disk is healthy, " + Steps.RESYNC + "."),
-
-    REPAIR_BLOCKED(
-            "The repair cannot set this server's data aside", "Correct that cause, stop this server, and start it."),
-
-    REPAIR_WOULD_LOSE_DATA(
-            "Conflicting data in the ensemble, so a repair could lose the only copy",
-            Steps.KEEP_LEADERS_DATA + " To keep this server's data, stop all members,"
-                    + " run zkTool.sh force-quorum CONFIG on this server, and start it; writes that it lacks are lost."),
-
-    SHADOW_WITHOUT_LEADER(
-            "This shadow follows no leader",
-            "If it is not pausing, check its credentials and its access to the election and quorum ports."
-                    + " If the ensemble was restored or replaced, stop this server, move its data away except myid, and start it.");
-
-    /** The steps that several remedies share. */
-    private static final class Steps {
-        static final String CONNECT = "open the election and quorum ports, give all members the same server lines"
-                + " and security settings, and restart those that you have changed.";
-        static final String FORCE =
-                "stop all members, run zkTool.sh force-quorum CONFIG on the member with the highest zxid,"
-                        + " and start it; writes that it lacks are lost.";
-        static final String RESYNC = "stop this server, run zkTool.sh resync CONFIG --server ADDRESSES, and start it";
-        static final String KEEP_LEADERS_DATA =
-                "To keep the leader's data, " + RESYNC + "; writes that the leader lacks are lost.";
-        static final String EMPTY_OTHERS = "stop the other members, move their data away except myid, and start them;"
-                + " writes that only they have are lost.";
-    }
+    ELECTING("An election is in progress"),
+    SYNCHRONIZING("A leader is elected, and the data is being synchronized"),
+    NO_QUORUM("No quorum"),
+    NO_PREVIOUS_QUORUM("The edited server lines have no quorum of the previous voters, which may have later writes"),
+    VOTERS_ABSTAIN("Too few of the running voters take part in the election"),
+    CANNOT_JOIN("Enough voters respond, but this server can neither lead nor follow"),
+    MISSING_DATA("Not voting in leader elections, because this server's data is missing or incomplete"),
+    STORAGE_STALLED("Not voting in leader elections, because this server's storage does not complete writes"),
+    CONFLICT_WITH_LEADER("Conflicting data in the ensemble, whose leader does not continue this server's history"),
+    CONFLICT_WITHOUT_LEADER("Conflicting data in the ensemble, which has no leader"),
+    REPAIR_NEEDS_LEADER("The repair of this server's data needs a leader"),
+    REPAIR_NOT_AUTOMATIC("The repair of this server's data needs an operator"),
+    REPAIR_BLOCKED("The repair cannot set this server's data aside"),
+    REPAIR_WOULD_LOSE_DATA("Conflicting data in the ensemble, so a repair could lose the only copy"),
+    SHADOW_WITHOUT_LEADER("This shadow follows no leader");
 
     private final String cause;
-    private final String remedy;
 
-    WaitReason(String cause, String remedy) {
+    WaitReason(String cause) {
         this.cause = cause;
-        this.remedy = remedy;
     }
 
     /** Returns the reason with a {@link #code}, if this build defines it. */
@@ -116,12 +47,30 @@ public enum WaitReason {
         return cause;
     }
 
-    public String remedy() {
-        return remedy;
+    /** Returns the alternatives, the safest first. */
+    public List<Remedy> remedies(boolean observer) {
+        Remedy keepOwnData = observer ? Remedy.FORCE_MEMBER : Remedy.EMPTY_OTHERS;
+        return switch (this) {
+            case ELECTING -> List.of(Remedy.WAIT);
+            case SYNCHRONIZING -> List.of(Remedy.WAIT, Remedy.RAISE_INIT_LIMIT);
+            case NO_QUORUM -> List.of(Remedy.START_VOTERS, Remedy.RECONNECT_ALL, Remedy.FORCE_NEWEST);
+            case NO_PREVIOUS_QUORUM -> List.of(Remedy.START_VOTERS, Remedy.UNDO_EDIT, Remedy.APPLY_EDIT);
+            case VOTERS_ABSTAIN -> List.of(Remedy.START_VOTERS);
+            case CANNOT_JOIN -> List.of(Remedy.RECONNECT_MEMBER, Remedy.RECONNECT_ALL);
+            case MISSING_DATA -> List.of(Remedy.START_VOTERS, Remedy.VOTE_WITHOUT_DATA);
+            case STORAGE_STALLED -> List.of(Remedy.RESTORE_DISK);
+            case CONFLICT_WITH_LEADER -> List.of(Remedy.KEEP_LEADER, keepOwnData);
+            case CONFLICT_WITHOUT_LEADER -> List.of(Remedy.START_VOTERS, keepOwnData);
+            case REPAIR_NEEDS_LEADER -> List.of(Remedy.START_VOTERS, Remedy.FORCE_NEWEST);
+            case REPAIR_NOT_AUTOMATIC -> List.of(Remedy.REPAIR);
+            case REPAIR_BLOCKED -> List.of(Remedy.UNBLOCK_REPAIR);
+            case REPAIR_WOULD_LOSE_DATA -> List.of(Remedy.KEEP_LEADER, Remedy.FORCE_MEMBER);
+            case SHADOW_WITHOUT_LEADER -> List.of(Remedy.CHECK_SHADOW, Remedy.EMPTY_SHADOW);
+        };
     }
 
     /** Returns a wait for this reason, with a phrase that names the servers or values concerned. */
     public Wait with(String detail) {
-        return new Wait(this, detail, "");
+        return new Wait(this, detail, "", false);
     }
 }

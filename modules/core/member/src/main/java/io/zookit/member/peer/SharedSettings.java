@@ -38,6 +38,11 @@ public final class SharedSettings {
         return differences;
     }
 
+    /** Returns this server's value of a key, or {@code null} if it shares none, as a shadow does. */
+    public @Nullable String ownValue(String key) {
+        return own.containsKey(key) ? own.get(key).get(0) : null;
+    }
+
     private void reported(List<MemberReport> members) {
         SortedMap<String, SortedSet<Long>> found = new TreeMap<>();
         for (MemberReport member : members) {

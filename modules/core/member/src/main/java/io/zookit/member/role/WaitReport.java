@@ -2,6 +2,7 @@ package io.zookit.member.role;
 
 import io.zookit.integrity.DataRepair;
 import io.zookit.spi.ServerClock;
+import io.zookit.status.EnsembleConfig;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.util.EnumMap;
@@ -17,9 +18,12 @@ public final class WaitReport {
     private final DataRepair repair;
     private final ServerClock clock;
     private final Map<WaitReason, Long> nextLogMillis = new EnumMap<>(WaitReason.class);
+    private final long serverId;
     private volatile Wait ofConsensus = Wait.ELECTING;
+    private volatile boolean observer;
 
-    public WaitReport(DataRepair repair, ServerClock clock) {
+    public WaitReport(long serverId, DataRepair repair, ServerClock clock) {
+        this.serverId = serverId;
         this.repair = repair;
         this.clock = clock;
     }
@@ -29,9 +33,16 @@ public final class WaitReport {
         return repair.state().awaitsRepair() ? repair.obstacle() : ofConsensus;
     }
 
+    /** Records the membership, in the format of {@code /zookeeper/config}. */
+    public void membershipChanged(String text) {
+        observer = EnsembleConfig.parse(text)
+                .filter(members -> !members.voters().contains(serverId))
+                .isPresent();
+    }
+
     /** Records a report of the consensus, and logs the current reason unless it was logged recently. */
     public void update(Wait reported) {
-        ofConsensus = reported;
+        ofConsensus = reported.reason() == WaitReason.ELECTING ? reported : reported.ofObserver(observer);
         Wait wait = current();
         long now = clock.monotonicMillis();
         if (now < nextLogMillis.getOrDefault(wait.reason(), now)) {

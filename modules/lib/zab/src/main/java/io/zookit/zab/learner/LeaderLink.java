@@ -2,6 +2,7 @@ package io.zookit.zab.learner;
 
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.QuorumMessage.TouchedSession;
+import io.zookit.wire.Wait;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.role.Transitions;
@@ -98,7 +99,7 @@ public final class LeaderLink {
     void down() {
         if (up || tries == CONNECT_TRIES_MAX) {
             String peer = (upstream == leader ? "the leader" : "the observer master") + ", server " + upstream;
-            transitions.startElection(up ? "the connection to " + peer + ", was closed" : peer + ", is unreachable");
+            transitions.startElection(up ? "the connection to " + peer + Wait.CLOSED : peer + Wait.UNREACHABLE);
         } else {
             retryMillis = clock.nowMillis() + CONNECT_PAUSE_MILLIS;
         }

@@ -34,12 +34,15 @@ final class MembershipCheck {
 
         try (Storage storage = place.load(context)) {
             StoredValues values = new StoredValues(StoredValues.withoutOpening(storage), storage.location());
+            long serverId = config.withServerId().serverId().orElse(-1);
             // The file initialize lets the member vote again at its next start.
             if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage, context)
                             .orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
                 return Optional.of(Problem.warning(WaitReason.CONFLICT_WITH_LEADER
                                 .with("this server's history has forked, so it does not vote")
+                                .ofObserver(
+                                        !ConfiguredLines.parse(config).voters().contains(serverId))
                                 .text()
                         + "."));
             }
@@ -48,10 +51,7 @@ final class MembershipCheck {
             }
             long version = ConfiguredLines.version(config);
             String stored = values.membership();
-            return compare(
-                            config.withServerId().serverId().orElse(-1),
-                            ConfiguredLines.parse(config).withVersion(version),
-                            stored)
+            return compare(serverId, ConfiguredLines.parse(config).withVersion(version), stored)
                     .map(text -> Problem.warning(text + "."));
         } catch (StorageException unreadable) {
             return Optional.of(Problem.warning("the stored membership was not checked: " + unreadable.getMessage()));

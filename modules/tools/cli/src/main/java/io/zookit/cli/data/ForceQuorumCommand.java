@@ -64,10 +64,10 @@ public final class ForceQuorumCommand extends RebuildCommand {
         out().println("Server " + survivor.self().id() + " is now the only voter. "
                 + (config.needsInstallation() ? "Install the configuration and start it" : "Start it")
                 + ", then add members with empty data directories.");
-        if (data.config().reconfigEnabled()) {
-            out().println(
-                            "Each new member votes only after zkTool.sh member add, even if you restore the old server lines.");
-        }
+        out().println(
+                        data.config().reconfigEnabled()
+                                ? "Start them one at a time. Each new member votes only after zkTool.sh member add, even if you restore the old server lines."
+                                : "Restart this server with their server lines before you start them. They could otherwise form an empty ensemble.");
         return exitCode;
     }
 

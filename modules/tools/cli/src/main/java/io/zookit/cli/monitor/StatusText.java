@@ -8,6 +8,7 @@ import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,23 @@ final class StatusText {
                 .filter(member -> member.state() == MemberState.SERVING && member.detail() != null)
                 .forEach(member -> lines.add("  Note on " + member.name() + ": " + member.detail() + "."));
         differingStorages(status.members()).ifPresent(lines::add);
+        for (int i = 0; i < status.plans().size(); i++) {
+            lines.add("");
+            lines.addAll(
+                    lines(i == 0 ? "Plan" : "Alternative " + i, status.plans().get(i)));
+        }
+        return lines;
+    }
+
+    private static List<String> lines(String heading, Plan plan) {
+        List<String> lines = new ArrayList<>(List.of(heading + ": " + plan.summary()));
+        int number = 0;
+        for (Plan.Step step : plan.steps()) {
+            String label = "  " + ++number + ". ";
+            lines.add(label + step.text());
+            step.lines().forEach(line -> lines.add(" ".repeat(label.length() + 2) + line));
+        }
+        lines.add("  " + plan.loss());
         return lines;
     }
 

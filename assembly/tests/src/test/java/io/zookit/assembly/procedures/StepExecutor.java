@@ -1,0 +1,185 @@
+package io.zookit.assembly.procedures;
+
+import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.procedures.Procedure.Action;
+import io.zookit.wire.RemedyAction;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Executes the steps of a plan on the hosts of a deployment. */
+final class StepExecutor {
+    private static final Pattern INIT_LIMIT = Pattern.compile("initLimit=(\\d+)");
+    private static final Pattern ADDRESS = Pattern.compile("(?m)^(server\\.\\d+=)(127[\\d.]+:\\d+:\\d+)");
+    private static final Pattern WITHHELD_ADDRESS = Pattern.compile("(server\\.\\d+=)HOST:QUORUM_PORT:ELECTION_PORT");
+    private static final Pattern INSTALLATION = Pattern.compile("run: cp \"(.*)\" \"(.*)\"");
+
+    private final Deployment deployment;
+    private final Layout previous;
+    private final Layout intended;
+
+    /** The peer addresses in the files of all hosts, by the start of the line. */
+    private final Map<String, String> addresses = new HashMap<>();
+
+    private Optional<Action> hostRepair = Optional.empty();
+
+    private interface HostAction {
+        void applyTo(Host host) throws Exception;
+    }
+
+    StepExecutor(Deployment deployment, Layout previous, Layout intended) {
+        this.deployment = deployment;
+        this.previous = previous;
+        this.intended = intended;
+    }
+
+    void setHostRepair(Action repair) {
+        hostRepair = Optional.of(repair);
+    }
+
+    boolean canRepairHost() {
+        return hostRepair.isPresent();
+    }
+
+    List<Integer> startable(Collection<Integer> ids) {
+        return select(
+                ids,
+                id -> !deployment.started().contains(id) && !deployment.lost().contains(id));
+    }
+
+    void execute(List<Advice.Step> steps) throws Exception {
+        for (int id : intended.ids()) {
+            Path file = deployment.host(id).member().configuration();
+            ADDRESS.matcher(Files.exists(file) ? Files.readString(file) : "")
+                    .results()
+                    .forEach(line -> addresses.put(line.group(1), line.group(2)));
+        }
+        for (Advice.Step step : steps) {
+            action(step).applyTo(deployment);
+        }
+    }
+
+    private Action action(Advice.Step step) {
+        List<Integer> ids = step.servers();
+        return switch (step.action()) {
+            case WAIT -> all -> awaitService(ids);
+            case START -> all -> all.start(startable(ids));
+            case STOP -> all -> all.stop(ids);
+            case RESTART -> onEach(ids, this::restart);
+            case KEEP_STOPPED -> all -> all.lost().addAll(ids);
+            case STOP_DUPLICATE -> all -> all.stop(runningAt(step.lines()));
+            case QUERY -> throw new AssertionError("status had the addresses of all hosts");
+            // No firewall separates the hosts.
+            case OPEN_PORTS -> all -> {};
+            case ALIGN_SETTINGS -> all -> configure(ids, intended);
+            case RESTORE_LINES -> all -> configure(ids, previous);
+            case SET_LINES -> onEach(ids, host -> setLines(host, step.lines()));
+            case RAISE_INIT_LIMIT -> onEach(ids, StepExecutor::raiseInitLimit);
+            case RESTORE_DISK, CORRECT_CAUSE, CHECK_ACCESS -> hostRepair.orElseThrow();
+            case MOVE_DATA -> onEach(ids, StepExecutor::empty);
+            case CREATE_INITIALIZE ->
+                onEach(ids, host -> Files.createFile(host.member().data().resolve("initialize")));
+            case RESYNC, FORCE_QUORUM, REPLACE_MEMBERSHIP, ADD_MEMBER, CHANGE_MEMBER ->
+                onEach(ids, host -> run(host, step.command()));
+        };
+    }
+
+    private static Action onEach(List<Integer> ids, HostAction action) {
+        return all -> {
+            for (int id : ids) {
+                action.applyTo(all.host(id));
+            }
+        };
+    }
+
+    private void awaitService(List<Integer> ids) throws Exception {
+        deployment.awaitUnlessStuck(Running.PATIENCE, () -> ids.stream()
+                .allMatch(id -> deployment.host(id).member().serves()));
+    }
+
+    private List<Integer> runningAt(List<String> clientAddresses) {
+        return select(
+                deployment.running(),
+                id -> clientAddresses.contains(deployment.host(id).member().connectString()));
+    }
+
+    private void restart(Host host) throws Exception {
+        boolean served = host.member().serves();
+        host.stop();
+        deployment.start(List.of(host.member().id()));
+        Waiting.until(() -> !served || host.member().serves(), host.member()::text);
+    }
+
+    /** A server that the layout lacks is taken out of service. */
+    private void configure(List<Integer> ids, Layout layout) throws IOException {
+        deployment.configure(select(ids, layout.ids()::contains), layout);
+        deployment.lost().addAll(select(ids, id -> !layout.ids().contains(id)));
+    }
+
+    /** A server that names itself by the wildcard address continues to do so. */
+    private void setLines(Host host, List<String> lines) throws IOException {
+        boolean wildcard = Files.readString(host.member().configuration()).contains("=0.0.0.0:");
+        host.editConfiguration(text -> text.replaceAll("(?m)^((server|group|weight)\\.\\d+|dynamicConfigFile)=.*\n", "")
+                + lines.stream().map(line -> withAddress(line) + "\n").collect(Collectors.joining()));
+        if (wildcard) {
+            useWildcardAddress(host);
+        }
+    }
+
+    static void useWildcardAddress(Host host) throws IOException {
+        host.editConfiguration(
+                text -> text.replaceAll("(server\\." + host.member().id() + ")=[^:]*", "$1=0.0.0.0"));
+    }
+
+    /** Completes a server line whose address the plan leaves to the operator. */
+    private String withAddress(String line) {
+        return WITHHELD_ADDRESS.matcher(line).replaceAll(found -> "$1" + addresses.get(found.group(1)));
+    }
+
+    private static void raiseInitLimit(Host host) throws IOException {
+        host.editConfiguration(text ->
+                INIT_LIMIT.matcher(text).replaceAll(line -> "initLimit=" + 20 * Integer.parseInt(line.group(1))));
+    }
+
+    static void empty(Host host) throws IOException {
+        host.wipe();
+        for (Path volume : host.volumes()) {
+            Files.createDirectories(volume.resolve("version-2"));
+        }
+    }
+
+    /** Runs a command of {@code zkTool.sh}, and installs the replacement for a read-only {@code zoo.cfg} if it asks for that. */
+    void run(Host host, List<String> command) throws Exception {
+        String file = host.member().configuration().toString();
+        ToolRun run = host.runTool(command.stream()
+                .skip(1)
+                .map(argument -> argument.equals(RemedyAction.CONFIG) ? file : withAddress(argument))
+                .toArray(String[]::new));
+        Matcher installation = INSTALLATION.matcher(run.text());
+        if (installation.find()) {
+            Files.copy(Path.of(installation.group(1)), Path.of(file), StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            run.expect(0);
+        }
+        if (command.equals(RemedyAction.FORCE_QUORUM.command())) {
+            host.editConfiguration(UnaryOperator.identity());
+        }
+    }
+
+    private static List<Integer> select(Collection<Integer> ids, Predicate<Integer> condition) {
+        return ids.stream().filter(condition).toList();
+    }
+}

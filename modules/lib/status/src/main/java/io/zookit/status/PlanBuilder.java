@@ -1,0 +1,100 @@
+package io.zookit.status;
+
+import io.zookit.wire.Remedy;
+import io.zookit.wire.Remedy.Servers;
+import io.zookit.wire.RemedyAction;
+import io.zookit.wire.ServerLine;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Collects the steps of a {@link Plan}, and omits those that apply to no server. */
+final class PlanBuilder {
+    private final Remedy remedy;
+    private final String summary;
+    private final List<Plan.Step> steps = new ArrayList<>();
+    private List<Long> kept = List.of();
+    private String addresses = RemedyAction.ADDRESSES;
+
+    PlanBuilder(Remedy remedy, String summary) {
+        this.remedy = remedy;
+        this.summary = summary;
+    }
+
+    /** Returns a plan with only the steps of its remedy. The summary is the remedy's condition, followed by the purpose. */
+    static Plan of(Remedy remedy, String purpose, Map<Servers, Collection<Long>> servers) {
+        return conditional(remedy, purpose).remedySteps(servers).build();
+    }
+
+    static PlanBuilder conditional(Remedy remedy, String purpose) {
+        String condition = remedy.condition().isEmpty() ? "" : remedy.condition() + ", ";
+        return new PlanBuilder(remedy, Plan.capitalized(condition + purpose + "."));
+    }
+
+    /** Adds the steps of the remedy, and records which writes it keeps. */
+    PlanBuilder remedySteps(Map<Servers, Collection<Long>> servers) {
+        remedy.steps().forEach(step -> add(step.action(), Objects.requireNonNull(servers.get(step.servers()))));
+        remedy.kept().ifPresent(source -> keeping(Objects.requireNonNull(servers.get(source))));
+        return this;
+    }
+
+    PlanBuilder keeping(Collection<Long> servers) {
+        kept = List.copyOf(servers);
+        return this;
+    }
+
+    /** Sets the client addresses for the commands of the following steps. */
+    PlanBuilder connectingTo(String clientAddresses) {
+        addresses = clientAddresses;
+        return this;
+    }
+
+    PlanBuilder add(RemedyAction action, Collection<Long> servers) {
+        return add(action, servers, List.of());
+    }
+
+    PlanBuilder add(RemedyAction action, Collection<Long> servers, List<String> lines) {
+        if (!servers.isEmpty()) {
+            steps.add(new Plan.Step(action, List.copyOf(servers), command(action, ""), lines));
+        }
+        return this;
+    }
+
+    PlanBuilder setLines(Collection<Long> servers, EnsembleConfig members) {
+        List<String> lines = new ArrayList<>();
+        members.servers().values().forEach(line -> lines.add(text(line)));
+        members.lines().stream().filter(line -> !line.startsWith("server.")).forEach(lines::add);
+        if (members.voters().size() == 1) {
+            // An observer otherwise refuses to start with a single voter.
+            lines.add("standaloneEnabled=false");
+        }
+        return add(RemedyAction.SET_LINES, servers, lines);
+    }
+
+    /** Adds a step whose command takes a server line. */
+    PlanBuilder reconfigure(RemedyAction action, ServerLine line) {
+        steps.add(new Plan.Step(action, List.of(line.id()), command(action, text(line)), List.of()));
+        return this;
+    }
+
+    Plan build() {
+        return new Plan(remedy, summary, List.copyOf(steps), kept);
+    }
+
+    private List<String> command(RemedyAction action, String line) {
+        Map<String, String> values = Map.of(RemedyAction.ADDRESSES, addresses, RemedyAction.LINE, line);
+        return action.command().stream()
+                .map(argument -> values.getOrDefault(argument, argument))
+                .toList();
+    }
+
+    /** Leaves an address to the operator if the members withhold it, or report only the wildcard address. */
+    private static String text(ServerLine line) {
+        return line.quorumAddress().isWildcard()
+                ? "server." + line.id() + "=HOST:QUORUM_PORT:ELECTION_PORT:"
+                        + (line.voter() ? "participant" : "observer")
+                : line.toString();
+    }
+}

@@ -1,0 +1,328 @@
+package io.zookit.status;
+
+import static io.zookit.status.RunningMembers.without;
+import static io.zookit.wire.WaitReason.CANNOT_JOIN;
+import static io.zookit.wire.WaitReason.CONFLICT_WITHOUT_LEADER;
+import static io.zookit.wire.WaitReason.CONFLICT_WITH_LEADER;
+import static io.zookit.wire.WaitReason.ELECTING;
+import static io.zookit.wire.WaitReason.MISSING_DATA;
+import static io.zookit.wire.WaitReason.NO_PREVIOUS_QUORUM;
+import static io.zookit.wire.WaitReason.NO_QUORUM;
+import static io.zookit.wire.WaitReason.REPAIR_BLOCKED;
+import static io.zookit.wire.WaitReason.REPAIR_NEEDS_LEADER;
+import static io.zookit.wire.WaitReason.REPAIR_NOT_AUTOMATIC;
+import static io.zookit.wire.WaitReason.REPAIR_WOULD_LOSE_DATA;
+import static io.zookit.wire.WaitReason.SHADOW_WITHOUT_LEADER;
+import static io.zookit.wire.WaitReason.STORAGE_STALLED;
+import static io.zookit.wire.WaitReason.SYNCHRONIZING;
+import static io.zookit.wire.WaitReason.VOTERS_ABSTAIN;
+
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Remedy;
+import io.zookit.wire.Remedy.Servers;
+import io.zookit.wire.RemedyAction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the remedies that can work in an observed state, and orders them, the safest first. It does no I/O. */
+final class Planner {
+    private final List<Observation> all;
+    private final RunningMembers members;
+    private final DataPlans data;
+
+    private Planner(List<Observation> all) {
+        this.all = all;
+        this.members = new RunningMembers(all);
+        this.data = new DataPlans(members);
+    }
+
+    /**
+     * Returns the plan and then its alternatives. Returns none unless a server waits or there is a split brain.
+     *
+     * @param config the membership, or {@code null} if all members withhold it
+     * @param all at most one observation for each id, after {@link JoinFailure#explain}
+     */
+    static List<Plan> plans(@Nullable EnsembleConfig config, List<Observation> all) {
+        return new Planner(all).select(config);
+    }
+
+    private List<Plan> select(@Nullable EnsembleConfig config) {
+        List<Observation> leaders = SplitBrain.leaders(all);
+        if (leaders.size() > 1) {
+            return leaders.stream().map(this::keepSide).toList();
+        }
+        List<Long> waiting = members.ids(seen -> seen.report().waitReason().isPresent());
+        if (waiting.isEmpty()) {
+            return combine(List.of(duplicates(), shadows()));
+        }
+        Optional<Long> leader = Assessment.leader(all)
+                .map(Observation::id)
+                .filter(members.ids()::contains)
+                .or(() -> members.ids(Observation::serves).stream().findFirst());
+        List<List<Plan>> problems = new ArrayList<>(List.of(
+                duplicates(),
+                forEach(
+                        Remedy.RESTORE_DISK,
+                        "let the storage complete its writes",
+                        members.waitingFor(STORAGE_STALLED)),
+                forEach(Remedy.UNBLOCK_REPAIR, "let the repair proceed", members.waitingFor(REPAIR_BLOCKED))));
+        if (leader.isPresent()) {
+            problems.addAll(withLeader(leader.get()));
+        } else {
+            Optional.ofNullable(config)
+                    .or(() -> members.membership(waiting.get(0)))
+                    .ifPresent(known -> problems.add(withoutLeader(known)));
+        }
+        return combine(problems);
+    }
+
+    /** Joins the first plans for independent problems into one. The other plans become its alternatives. */
+    private static List<Plan> combine(List<List<Plan>> problems) {
+        Optional<Plan> first =
+                problems.stream().flatMap(plans -> plans.stream().limit(1)).reduce(Plan::followedBy);
+        return Stream.concat(first.stream(), problems.stream().flatMap(plans -> plans.stream()
+                        .skip(1)))
+                .toList();
+    }
+
+    private static List<Plan> forEach(Remedy remedy, String purpose, List<Long> servers) {
+        return servers.isEmpty() ? List.of() : List.of(PlanBuilder.of(remedy, purpose, Map.of(Servers.THIS, servers)));
+    }
+
+    /** The side with the highest epoch comes first, because its clients refuse servers with a lower zxid. */
+    private Plan keepSide(Observation leader) {
+        List<Long> losers = members.ids(seen -> seen.serves() ? !follows(seen, leader) : hasConflict(seen));
+        return data.keepLeader(Objects.requireNonNull(leader.id()), losers);
+    }
+
+    private static boolean follows(Observation seen, Observation leader) {
+        Long named = seen.hasRole("leader") ? seen.id() : seen.report().number(Field.LEADER);
+        return named == null ? Assessment.epoch(seen) == Assessment.epoch(leader) : named.equals(leader.id());
+    }
+
+    private static boolean hasConflict(Observation seen) {
+        return seen.waitsFor(CONFLICT_WITH_LEADER, CONFLICT_WITHOUT_LEADER, REPAIR_WOULD_LOSE_DATA);
+    }
+
+    private List<Plan> duplicates() {
+        return all.stream()
+                .filter(JoinFailure.DUPLICATE_ID::isCauseOf)
+                .map(seen -> new PlanBuilder(Remedy.STOP_DUPLICATE, "Stop a second server with the id of a member.")
+                        .add(
+                                RemedyAction.STOP_DUPLICATE,
+                                Stream.ofNullable(seen.report().number(Field.ID))
+                                        .toList(),
+                                List.of(String.valueOf(seen.address())))
+                        .build())
+                .reduce(Plan::followedBy)
+                .stream()
+                .toList();
+    }
+
+    private List<Plan> shadows() {
+        List<Long> ids = all.stream()
+                .filter(seen -> seen.waitsFor(SHADOW_WITHOUT_LEADER))
+                .flatMap(seen -> Stream.ofNullable(seen.id()))
+                .toList();
+        List<Plan> plans = new ArrayList<>(forEach(Remedy.CHECK_SHADOW, "let the shadow connect", ids));
+        plans.addAll(forEach(Remedy.EMPTY_SHADOW, "let the shadow copy the data again", ids));
+        return plans;
+    }
+
+    /** No plan for a lost quorum is offered, because it would start a second ensemble beside the leader's. */
+    private List<List<Plan>> withLeader(long leader) {
+        List<Long> damaged = members.waitingFor(REPAIR_NOT_AUTOMATIC);
+        List<Long> disconnected = members.waitingFor(
+                CANNOT_JOIN, NO_QUORUM, NO_PREVIOUS_QUORUM, VOTERS_ABSTAIN, MISSING_DATA, REPAIR_NEEDS_LEADER);
+        // A member from before a forced quorum may get no vote from the leader, and then cannot detect the conflict.
+        List<Long> former = members.membership(leader)
+                .map(current -> without(members.withData(), current.servers().keySet()))
+                .orElse(List.of());
+        List<Long> conflicting = members.ids(
+                seen -> hasConflict(seen) || (disconnected.contains(seen.id()) && former.contains(seen.id())));
+        return List.of(
+                patience(members.waitingFor(ELECTING, SYNCHRONIZING)),
+                damaged.isEmpty() ? List.of() : List.of(data.repair(leader, damaged)),
+                reconnect(leader, without(disconnected, conflicting)),
+                conflictsWith(leader, conflicting));
+    }
+
+    private List<Plan> patience(List<Long> joining) {
+        List<Plan> plans =
+                new ArrayList<>(forEach(Remedy.WAIT, "let the election and the synchronization end", joining));
+        if (!members.waitingFor(SYNCHRONIZING).isEmpty()) {
+            List<Long> leaderLast = members.ids().stream()
+                    .sorted(Comparator.comparing(id -> members.get(id).hasRole("leader")))
+                    .toList();
+            plans.add(PlanBuilder.of(Remedy.RAISE_INIT_LIMIT, "give it more time", Map.of(Servers.ALL, leaderLast)));
+        }
+        return plans;
+    }
+
+    private List<Plan> reconnect(long leader, List<Long> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        PlanBuilder plan = new PlanBuilder(Remedy.RECONNECT_MEMBER, "Connect " + Plan.names(ids) + " to the leader.");
+        // A member that withholds its lines may be connecting to a wrong address.
+        List<Long> blocked = members.ids(seen -> JoinFailure.LEADER_UNREACHABLE.isCauseOf(seen)
+                && seen.report().config().isPresent());
+        List<Long> misconfigured = without(ids, blocked);
+        plan.add(RemedyAction.OPEN_PORTS, without(ids, members.ids(JoinFailure.SERVER_LINES_DIFFER::isCauseOf)))
+                .add(RemedyAction.STOP, misconfigured)
+                .add(RemedyAction.ALIGN_SETTINGS, misconfigured)
+                .add(RemedyAction.START, misconfigured);
+        String purpose = "If an address in the lines of server " + leader + " is outdated, correct it on all members.";
+        return List.of(
+                plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + editRule()), List.of()));
+    }
+
+    private Plan reconnectAll(PlanBuilder plan, List<Long> absent) {
+        Set<Long> ids = new TreeSet<>(members.ids());
+        ids.addAll(absent);
+        return plan.remedySteps(Map.of(Servers.ALL, ids)).build();
+    }
+
+    private String editRule() {
+        return members.ids().stream().anyMatch(members::reconfigEnabled)
+                ? " With reconfigEnabled=true, new lines apply only if all members stop first."
+                : "";
+    }
+
+    /** The leader's data comes first, because its clients are served meanwhile, unless it looks like that of a rebuilt ensemble. */
+    private List<Plan> conflictsWith(long leader, List<Long> conflicting) {
+        if (conflicting.isEmpty()) {
+            return List.of();
+        }
+        List<Long> holders = largestFirst(conflicting);
+        List<Plan> plans =
+                new ArrayList<>(holders.stream().map(data::keepMember).toList());
+        boolean looksRebuilt =
+                !holders.isEmpty() && 2 * members.znodes(leader) < Math.max(1, members.znodes(holders.get(0)));
+        plans.add(looksRebuilt ? 1 : 0, data.keepLeader(leader, conflicting));
+        return plans;
+    }
+
+    /** The zxids of different histories cannot be compared. */
+    private List<Long> largestFirst(Collection<Long> ids) {
+        return members.withData().stream()
+                .filter(ids::contains)
+                .sorted(Comparator.comparing(members::znodes).reversed())
+                .toList();
+    }
+
+    private List<Plan> withoutLeader(EnsembleConfig config) {
+        List<Long> absent = members.absent(config.voters());
+        List<Long> undecided = members.ids(seen -> seen.state() == MemberState.STARTING
+                || (seen.waitsFor(ELECTING, SYNCHRONIZING) && config.voters().contains(seen.id())));
+        if (!members.waitingFor(STORAGE_STALLED, REPAIR_BLOCKED).isEmpty()) {
+            return startVoters(absent);
+        }
+        if (!undecided.isEmpty()) {
+            return patience(undecided);
+        }
+        PlanBuilder reconnect = new PlanBuilder(
+                Remedy.RECONNECT_ALL, Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + editRule());
+        if (!absent.isEmpty() && all.stream().anyMatch(seen -> seen.hasRole("standalone"))) {
+            return List.of(reconnectAll(reconnect, absent));
+        }
+        long notRunning = all.stream()
+                .filter(seen -> seen.id() == null || absent.contains(seen.id()))
+                .filter(seen -> seen.state() == MemberState.DOWN || seen.state() == MemberState.UNREACHABLE)
+                .count();
+        if (notRunning < absent.size()) {
+            return List.of(PlanBuilder.of(
+                    Remedy.QUERY_ALL, "find out the state of all voters first", Map.of(Servers.ALL, absent)));
+        }
+        List<Plan> plans = new ArrayList<>(startVoters(absent));
+        if (!members.waitingFor(NO_PREVIOUS_QUORUM).isEmpty()) {
+            return afterEdit(config, plans);
+        }
+        if (!members.ids(Planner::hasConflict).isEmpty()) {
+            largestFirst(members.ids()).forEach(id -> plans.add(data.keepMember(id)));
+        } else if (!isQuorum(config, members.ids())) {
+            plans.add(reconnectAll(reconnect, absent));
+            plans.addAll(data.forceNewest());
+        } else {
+            boolean lacksVotes = !members.waitingFor(NO_QUORUM).isEmpty();
+            List<Plan> forData = lacksVotes ? List.of() : withoutEnoughData(config);
+            if (forData.isEmpty()) {
+                plans.add(0, reconnectAll(reconnect, List.of()));
+            }
+            plans.addAll(forData);
+        }
+        return plans;
+    }
+
+    private static List<Plan> startVoters(List<Long> absent) {
+        return absent.isEmpty()
+                ? List.of()
+                : List.of(PlanBuilder.of(Remedy.START_VOTERS, "restore the quorum", Map.of(Servers.DOWN, absent)));
+    }
+
+    private static boolean isQuorum(EnsembleConfig config, Collection<Long> ids) {
+        return config.faultTolerance(Set.copyOf(ids)).isPresent();
+    }
+
+    private List<Plan> afterEdit(EnsembleConfig config, List<Plan> starts) {
+        Optional<EnsembleConfig> previous = members.withData().stream()
+                .flatMap(id -> members.get(id).report().memberIds(Field.PREVIOUS_MEMBER_IDS).stream())
+                .findFirst();
+        List<Plan> plans = new ArrayList<>();
+        if (previous.isEmpty() || isQuorum(previous.get(), config.voters())) {
+            plans.addAll(starts);
+        }
+        previous.ifPresent(before -> plans.add(PlanBuilder.of(
+                Remedy.UNDO_EDIT,
+                "undo the edit",
+                Map.of(
+                        Servers.ALL,
+                        members.ids(),
+                        Servers.PREVIOUS,
+                        before.servers().keySet()))));
+        if (isQuorum(config, members.ids()) && !members.withData().isEmpty()) {
+            plans.add(PlanBuilder.of(
+                    Remedy.APPLY_EDIT,
+                    "apply the edit without them",
+                    Map.of(Servers.ALL, members.ids(), Servers.WITH_DATA, new TreeSet<>(members.withData()))));
+        } else {
+            plans.addAll(data.forceNewest());
+        }
+        return plans;
+    }
+
+    /** Returns the plan for a quorum that runs, but in which voters abstain. Returns none if none does. */
+    private List<Plan> withoutEnoughData(EnsembleConfig config) {
+        List<Long> empty = members.waitingFor(MISSING_DATA);
+        List<Long> newest = members.withData().stream().limit(1).toList();
+        if (config.voters().stream().anyMatch(id -> members.ids().contains(id) && members.isDamaged(id))
+                || (!empty.isEmpty() && !config.voters().containsAll(newest))) {
+            return data.forceNewest();
+        }
+        // More voters than necessary could elect one of themselves, without the member that has the data.
+        List<Long> voting = new ArrayList<>(without(members.ids(), empty));
+        List<Long> needed = new ArrayList<>();
+        for (long id : empty) {
+            if (needed.isEmpty() || !isQuorum(config, voting)) {
+                needed.add(id);
+                voting.add(id);
+            }
+        }
+        String source = newest.isEmpty() ? "an empty tree" : members.describeData(newest.get(0));
+        return needed.isEmpty()
+                ? List.of()
+                : List.of(PlanBuilder.of(
+                        Remedy.VOTE_WITHOUT_DATA,
+                        "continue with " + source,
+                        Map.of(Servers.THIS, needed, Servers.WITH_DATA, newest.isEmpty() ? needed : newest)));
+    }
+}

@@ -1,0 +1,381 @@
+package io.zookit.status;
+
+import static io.zookit.wire.WaitReason.CANNOT_JOIN;
+import static io.zookit.wire.WaitReason.CONFLICT_WITHOUT_LEADER;
+import static io.zookit.wire.WaitReason.CONFLICT_WITH_LEADER;
+import static io.zookit.wire.WaitReason.ELECTING;
+import static io.zookit.wire.WaitReason.MISSING_DATA;
+import static io.zookit.wire.WaitReason.NO_PREVIOUS_QUORUM;
+import static io.zookit.wire.WaitReason.NO_QUORUM;
+import static io.zookit.wire.WaitReason.REPAIR_NEEDS_LEADER;
+import static io.zookit.wire.WaitReason.SHADOW_WITHOUT_LEADER;
+import static io.zookit.wire.WaitReason.STORAGE_STALLED;
+import static io.zookit.wire.WaitReason.VOTERS_ABSTAIN;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.status.MemberStatus.Field;
+import io.zookit.wire.Endpoint;
+import io.zookit.wire.Remedy;
+import io.zookit.wire.RemedyAction;
+import io.zookit.wire.Wait;
+import io.zookit.wire.WaitReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PlannerTest {
+    private static final String THREE = lines("1", "2", "3");
+    private static final String WITH_OBSERVER = lines("1", "2", "3", "4:observer");
+
+    private final List<MemberStatus.Builder> reports = new ArrayList<>();
+    private final List<Observation> others = new ArrayList<>();
+    private String lines = THREE;
+    private boolean reconfigEnabled;
+    private boolean withheld;
+
+    private static String lines(String... servers) {
+        return Stream.of(servers)
+                .map(server -> server.replaceFirst("(\\d)", "server.$1=zk$1:2888:3888"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private MemberStatus.Builder member(long id) {
+        MemberStatus.Builder report = MemberStatus.builder()
+                .set(Field.ID, id)
+                .set(Field.ZXID, 0x100000010L)
+                .set(Field.ZNODES, 15)
+                .set(Field.RECONFIG_ENABLED, reconfigEnabled)
+                .config(withheld ? "" : lines);
+        reports.add(report);
+        return report;
+    }
+
+    private MemberStatus.Builder waiting(long id, WaitReason reason) {
+        return member(id)
+                .set(Field.STATE, "leaderless")
+                .set(Field.WAIT_REASON, reason.code())
+                .set(Field.WAIT_DIAGNOSIS, reason.with("").diagnosis())
+                .memberIds(Field.MEMBER_IDS, lines);
+    }
+
+    /** Adds an ensemble whose first server leads. */
+    private void serving(long epoch, long znodes, long... ids) {
+        for (long id : ids) {
+            member(id)
+                    .set(Field.STATE, "serving")
+                    .set(Field.ROLE, id == ids[0] ? "leader" : id == 4 ? "observer" : "follower")
+                    .set(Field.LEADER, ids[0])
+                    .set(Field.EPOCH, epoch)
+                    .set(Field.ZNODES, 5 + znodes)
+                    .set(Field.DIGEST, "ok");
+        }
+    }
+
+    private void absent(MemberState state, long... ids) {
+        for (long id : ids) {
+            others.add(Observation.failed(address(id), state, "failed").withId(withheld ? null : id));
+        }
+    }
+
+    private static Endpoint address(long id) {
+        return new Endpoint("zk" + id, 2181);
+    }
+
+    private EnsembleStatus status() {
+        List<Observation> all = new ArrayList<>(others);
+        reports.stream()
+                .map(MemberStatus.Builder::build)
+                .forEach(report -> all.add(Observation.of(address(report.number(Field.ID)), report, null)));
+        EnsembleConfig config = Stream.concat(Assessment.leader(all).stream(), all.stream())
+                .flatMap(seen -> seen.report().config().stream())
+                .findFirst()
+                .orElse(null);
+        return new Assessment(config, all, null).status(0);
+    }
+
+    /** Asserts the steps of each plan, and after "keeps" the servers whose writes remain. */
+    private void assertPlans(String... expected) {
+        assertEquals(
+                List.of(expected),
+                status().plans().stream()
+                        .map(plan -> plan.steps().stream()
+                                        .map(step -> step.action().code() + " " + ids(step.servers()))
+                                        .collect(Collectors.joining(", "))
+                                + (plan.kept().isEmpty() ? "" : "; keeps " + ids(plan.kept())))
+                        .toList());
+    }
+
+    private static String ids(List<Long> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining());
+    }
+
+    private Plan.Step step(int plan, RemedyAction action) {
+        return status().plans().get(plan).steps().stream()
+                .filter(step -> step.action() == action)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String cause(long id) {
+        return status().member(id).orElseThrow().report().text(Field.WAIT_CAUSE);
+    }
+
+    @Test
+    void thereIsNoPlanUnlessAServerWaits() {
+        serving(1, 0, 1, 2);
+        absent(MemberState.DOWN, 3);
+        assertPlans();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachReasonHasAPlanWithAndWithoutALeader(WaitReason reason) {
+        waiting(1, reason);
+        absent(MemberState.DOWN, 2, 3);
+        assertFalse(status().plans().isEmpty());
+        others.clear();
+        serving(1, 10, 2, 3);
+        assertFalse(status().plans().isEmpty());
+        assertTrue(status().plans().stream().noneMatch(plan -> plan.remedy() == Remedy.FORCE_NEWEST));
+    }
+
+    @Test
+    void aLostQuorumIsForcedLastAndOnTheHighestZxid() {
+        lines = lines("1", "2", "3", "4", "5");
+        waiting(1, NO_QUORUM);
+        waiting(2, NO_QUORUM).set(Field.ZXID, 0x100000011L);
+        absent(MemberState.UNREACHABLE, 3, 4, 5);
+        assertPlans(
+                "start 345",
+                "stop 12345, open_ports 12345, align_settings 12345, start 12345",
+                "keep_stopped 345, stop 12, force_quorum 2, start 2, move_data 1, stop 2, set_lines 12, start 2, start 1; keeps 2");
+        assertEquals("No write is lost.", status().plans().get(0).loss());
+        assertEquals(
+                "If no majority with intact data can start, continue with server 2 (zxid 0x100000011, 10 znodes).",
+                status().plans().get(2).summary());
+        assertEquals(
+                "Writes that are not on server 2 are lost.",
+                status().plans().get(2).loss());
+    }
+
+    @Test
+    void noQuorumIsForcedWhileAVoterMayBeRunning() {
+        waiting(1, NO_QUORUM);
+        absent(MemberState.UNKNOWN, 2, 3);
+        assertPlans("query 23");
+    }
+
+    @Test
+    void membersThatWithholdTheirLinesStillGetAPlanWithIds() {
+        withheld = true;
+        lines = WITH_OBSERVER;
+        waiting(1, NO_QUORUM);
+        waiting(4, NO_QUORUM);
+        assertPlans("query 23");
+        absent(MemberState.DOWN, 2, 3);
+        assertEquals(List.of(2L, 3L), step(0, RemedyAction.START).servers());
+        assertEquals(
+                List.of(
+                        "server.1=HOST:QUORUM_PORT:ELECTION_PORT:participant",
+                        "server.4=HOST:QUORUM_PORT:ELECTION_PORT:observer",
+                        "standaloneEnabled=false"),
+                step(2, RemedyAction.SET_LINES).lines());
+    }
+
+    @Test
+    void aRunningMajorityThatCannotConnectGetsAFullStop() {
+        reconfigEnabled = true;
+        Stream.of(1, 2, 3).forEach(id -> waiting(id, id == 1 ? CANNOT_JOIN : NO_QUORUM));
+        assertPlans("stop 123, open_ports 123, align_settings 123, start 123");
+    }
+
+    @Test
+    void aMemberThatHasJustStartedIsAwaited() {
+        waiting(1, NO_QUORUM);
+        waiting(2, ELECTING);
+        absent(MemberState.DOWN, 3);
+        assertPlans("wait 2");
+    }
+
+    @Test
+    void anObserverKeepsItsDataByAForcedQuorumAndThenGetsItsRoleBack() {
+        reconfigEnabled = true;
+        lines = WITH_OBSERVER;
+        serving(1, 1, 3, 1, 2);
+        waiting(4, CONFLICT_WITH_LEADER);
+        assertPlans(
+                "stop 1234, force_quorum 4, start 4, move_data 123, set_lines 123, start 1, add_member 1, start 2, add_member 2,"
+                        + " start 3, add_member 3, change_member 4; keeps 4",
+                "stop 4, resync 4, start 4; keeps 3");
+        assertEquals(
+                "Add server 1 to the ensemble: zkTool.sh member add --server zk4:2181 'server.1=zk1:2888:3888:participant'",
+                step(0, RemedyAction.ADD_MEMBER).text());
+        assertEquals(
+                "Set the data aside on server 4: zkTool.sh resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
+                step(1, RemedyAction.RESYNC).text());
+    }
+
+    @Test
+    void theLeadersDataComesFirstUnlessItIsMuchSmaller() {
+        serving(1, 5, 2, 3);
+        MemberStatus.Builder late = waiting(1, CONFLICT_WITH_LEADER);
+        String keepLeader = "stop 1, resync 1, start 1; keeps 2";
+        String keepMember = "stop 23, move_data 23, start 23; keeps 1";
+        assertPlans(keepLeader, keepMember);
+        late.set(Field.ZNODES, 16);
+        assertPlans(keepMember, keepLeader);
+    }
+
+    @Test
+    void resyncIsNotOfferedWithoutDigests() {
+        serving(1, 10, 2, 3);
+        reports.get(1).set(Field.DIGEST, "mismatch");
+        waiting(1, CONFLICT_WITH_LEADER);
+        assertEquals(List.of(1L), step(0, RemedyAction.MOVE_DATA).servers());
+    }
+
+    @Test
+    void emptiedMembersWouldWaitForAVoterThatIsDown() {
+        waiting(1, CONFLICT_WITHOUT_LEADER);
+        waiting(2, CONFLICT_WITHOUT_LEADER).set(Field.ZNODES, 20);
+        absent(MemberState.DOWN, 3);
+        assertEquals(
+                List.of("start_voters []", "force_member [2]", "force_member [1]"),
+                status().plans().stream()
+                        .map(plan -> plan.remedy().code() + " " + plan.kept())
+                        .toList());
+    }
+
+    @Test
+    void theForcedSideOfASplitBrainLearnsTheAddressesBeforeTheOthersStart() {
+        lines = THREE.replace("zk2", "0.0.0.0");
+        serving(2, 10, 2, 3);
+        reports.get(1).config(THREE);
+        lines = "server.1=0.0.0.0:2888:3888";
+        serving(1_000, 10, 1);
+        assertPlans(
+                "stop 23, resync 23, stop 1, set_lines 123, start 1, start 23; keeps 1",
+                "stop 1, resync 1, set_lines 1, start 1; keeps 2");
+        for (int plan = 0; plan < 2; plan++) {
+            assertEquals(
+                    THREE.replace("3888", "3888:participant").lines().toList(),
+                    step(plan, RemedyAction.SET_LINES).lines());
+        }
+    }
+
+    @Test
+    void aFormerMemberThatGetsNoVoteIsAddedAgain() {
+        waiting(2, NO_QUORUM);
+        lines = lines("1");
+        serving(1_000, 10, 1);
+        assertEquals(Remedy.KEEP_LEADER, status().plans().get(0).remedy());
+        assertEquals(List.of(1L, 2L), step(0, RemedyAction.SET_LINES).servers());
+    }
+
+    @Test
+    void onlyAsManyEmptyVotersAreInitializedAsTheQuorumNeeds() {
+        lines = lines("1", "2", "3", "4", "5");
+        waiting(1, VOTERS_ABSTAIN);
+        Stream.of(2, 3, 4).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        absent(MemberState.DOWN, 5);
+        assertPlans("start 5", "stop 23, create_initialize 23, start 23; keeps 1");
+    }
+
+    @Test
+    void emptyVotersAreNotInitializedIfAnObserverHasTheData() {
+        lines = WITH_OBSERVER;
+        Stream.of(1, 2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        waiting(4, VOTERS_ABSTAIN);
+        assertPlans("stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, start 4, start 123,"
+                + " wait 1234, stop 1234, set_lines 1234, start 1234; keeps 4");
+    }
+
+    @Test
+    void aDamagedMemberCountsWithItsReadableData() {
+        waiting(1, VOTERS_ABSTAIN);
+        for (int id = 2; id <= 3; id++) {
+            waiting(id, REPAIR_NEEDS_LEADER)
+                    .set(Field.INTEGRITY, "damaged")
+                    .set(Field.ZXID, 0)
+                    .set(Field.READABLE_ZXID, 0x10000000eL + id);
+        }
+        assertEquals(List.of(3L), step(0, RemedyAction.FORCE_QUORUM).servers());
+    }
+
+    @Test
+    void startingAVoterIsNotOfferedIfTheEditedLinesLackThePreviousQuorum() {
+        lines = lines("1", "4", "5");
+        MemberStatus.Builder old = waiting(1, NO_PREVIOUS_QUORUM).memberIds(Field.PREVIOUS_MEMBER_IDS, THREE);
+        waiting(4, NO_PREVIOUS_QUORUM).set(Field.ZXID, 0);
+        absent(MemberState.DOWN, 5);
+        assertPlans("stop 14, restore_lines 123, start 123", "stop 14, replace_membership 1, start 14; keeps 1");
+        old.memberIds(Field.PREVIOUS_MEMBER_IDS, lines("1", "2", "5"));
+        assertEquals(Remedy.START_VOTERS, status().plans().get(0).remedy());
+    }
+
+    @Test
+    void independentProblemsShareOnePlan() {
+        lines = lines("1", "2", "3", "5", "6");
+        serving(1, 10, 1, 2, 3);
+        waiting(5, STORAGE_STALLED);
+        waiting(6, CONFLICT_WITH_LEADER).set(Field.ZXID, 0);
+        assertPlans("restore_disk 5, stop 6, resync 6, start 6; keeps 1");
+    }
+
+    @Test
+    void theCauseOfCannotJoinSelectsTheSteps() {
+        serving(1, 10, 2, 3);
+        MemberStatus.Builder member = waiting(1, CANNOT_JOIN);
+        String everywhere = "stop 123, open_ports 123, align_settings 123, start 123";
+        assertEquals(null, cause(1));
+        member.set(Field.WAIT_DIAGNOSIS, "the connection to the leader, server 2" + Wait.CLOSED);
+        assertEquals("connection_closed", cause(1));
+        assertPlans("open_ports 1, stop 1, align_settings 1, start 1", everywhere);
+        member.set(Field.WAIT_DIAGNOSIS, "the leader, server 2" + Wait.UNREACHABLE);
+        assertEquals("leader_unreachable", cause(1));
+        assertPlans("open_ports 1", everywhere);
+        member.config("server.2=zk2:2999:3888");
+        assertEquals("server_lines_differ", cause(1));
+        assertPlans("stop 1, align_settings 1, start 1", everywhere);
+    }
+
+    @Test
+    void aCloneIsListedWithoutAnIdAndIsStopped() {
+        serving(1, 10, 1, 2, 3);
+        MemberStatus clone = waiting(3, CANNOT_JOIN).build();
+        reports.remove(3);
+        others.add(Observation.of(new Endpoint("clone", 2181), clone, null));
+        assertPlans("stop_duplicate 3");
+        assertEquals(List.of("clone:2181"), step(0, RemedyAction.STOP_DUPLICATE).lines());
+        assertEquals(1, status().faultTolerance());
+        assertEquals("duplicate_id", status().members().get(3).report().text(Field.WAIT_CAUSE));
+    }
+
+    @Test
+    void thePlanForAShadowChangesNoMember() {
+        serving(1, 10, 1, 2, 3);
+        lines = WITH_OBSERVER;
+        waiting(4, SHADOW_WITHOUT_LEADER);
+        assertPlans("check_access 4", "stop 4, move_data 4, start 4");
+    }
+
+    @Test
+    void aServingShadowIsLeftAlone() {
+        serving(1, 10, 2, 3, 4);
+        waiting(1, CONFLICT_WITH_LEADER);
+        assertPlans("stop 1, resync 1, start 1; keeps 2", "stop 23, move_data 23, start 23; keeps 1");
+    }
+
+    @Test
+    void aCommandQuotesWhatAShellWouldInterpret() {
+        assertEquals(
+                "Add server 1 to the ensemble: add 'a'\\'';$b'",
+                new Plan.Step(RemedyAction.ADD_MEMBER, List.of(1L), List.of("add", "a';$b"), List.of()).text());
+    }
+}
