@@ -333,13 +333,27 @@ public final class DataRepair implements AutoCloseable {
             // A check in progress holds the monitor.
             current.cancel();
         }
-        return replaceFiles();
+        return replaceFiles(Map.of());
     }
 
-    private synchronized List<Path> replaceFiles() {
+    /**
+     * Like {@link #setAside}, for a stopped member that may join another history. The given values replace its own.
+     *
+     * @param acceptedEpoch the caller must have ruled out that a later promise of this member still counts
+     */
+    public List<Path> resync(long acceptedEpoch, String membership) {
+        return replaceFiles(Map.of(
+                StoredValue.ACCEPTED_EPOCH.key(),
+                Long.toString(acceptedEpoch).getBytes(UTF_8),
+                StoredValue.MEMBERSHIP.key(),
+                membership.getBytes(UTF_8)));
+    }
+
+    private synchronized List<Path> replaceFiles(Map<String, byte[]> changed) {
         ValueStore values = storage.values();
         Map<String, byte[]> kept =
                 keptValues(new StoredValues(values, files.location()), StoredValues.snapshotFormat(values));
+        kept.putAll(changed);
         storage.replace(ActiveData.empty(files.location(), kept));
         try {
             closeFiles();

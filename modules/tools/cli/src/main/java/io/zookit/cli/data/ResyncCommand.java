@@ -12,7 +12,6 @@ import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
-import io.zookit.integrity.Resync;
 import io.zookit.integrity.StoredValues;
 import io.zookit.server.repair.DirectorySite;
 import io.zookit.server.repair.IntegritySettings;
@@ -82,10 +81,7 @@ public final class ResyncCommand extends EnsembleCommand {
                 throw refusal("Cannot set the data aside: " + obstacle
                         + ". Nothing was changed; see \"Corruption\" in the runbook.");
             });
-            Resync.setAside(
-                            repair,
-                            Math.min(values.highestEpoch(), target.epoch()),
-                            target.storedMembership(values.membership()))
+            repair.resync(Math.min(values.highestEpoch(), target.epoch()), target.storedMembership(values.membership()))
                     .forEach(folder -> out().println("The old data is kept in " + folder + "."));
         } finally {
             created.giveToOwners();
