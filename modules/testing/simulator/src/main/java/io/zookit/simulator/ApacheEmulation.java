@@ -12,8 +12,8 @@ import java.util.Map;
  * negotiate no extension, so as a leader it logs no session moves and grants no leases, and as an observer master it
  * does not identify its observers. {@code ApacheOrderChecker} verifies the messages on those links.
  *
- * <p>As the leader, it may revalidate a session before its earlier writes are committed. Its votes still carry Zookit's
- * comments.
+ * <p>As the leader, it may revalidate a session before its earlier writes are committed. As a follower, it
+ * {@linkplain ApacheSynchronization keeps its log}. Its votes still carry Zookit's comments.
  */
 final class ApacheEmulation {
 

@@ -39,6 +39,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
     private final long peer;
     private final Connection<Item> connection;
     private final boolean dialer;
+    private final ApacheSynchronization apache;
 
     // The writer.
     private final Deque<Runnable> unsent = new ArrayDeque<>();
@@ -70,6 +71,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         this.peer = peer;
         this.connection = connection;
         this.dialer = dialer;
+        apache = new ApacheSynchronization(world, server);
     }
 
     long name() {
@@ -111,8 +113,12 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
             if (message != null) {
                 world.trace(server.id(), message.getClass().getSimpleName(), peer, Messages.zxidOf(message));
                 world.checkers.dispatch(checker -> checker.receives(server, name, message));
-                streams = message instanceof QuorumMessage.Snap;
-                process.member().received(name, message, unsent.size());
+                for (QuorumMessage delivered : apache.receives(message)) {
+                    if (isUp()) {
+                        streams = delivered instanceof QuorumMessage.Snap;
+                        process.member().received(name, delivered, unsent.size());
+                    }
+                }
             }
         }
         takeParts();
@@ -208,6 +214,7 @@ final class QuorumWire implements Endpoint<QuorumWire.Item>, TransferLink {
         if (!(message instanceof QuorumMessage.Proposal)) {
             world.checkers.dispatch(checker -> checker.sends(server, name, message));
         }
+        apache.sends(message);
         write(() -> put(process.apache().outgoing(message, peer)));
     }
 

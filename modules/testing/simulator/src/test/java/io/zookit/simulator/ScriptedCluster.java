@@ -7,7 +7,12 @@ import io.zookit.simulator.check.Checker;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.world.CrashMode;
+import io.zookit.spi.storage.Storage;
+import io.zookit.wire.CommitMark;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.StoredValue;
+import io.zookit.zab.storage.HistoryOrigin;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -198,6 +203,17 @@ final class ScriptedCluster {
     Runnable backUp(long id) {
         var copy = world.server(id).disk().afterKill();
         return () -> world.server(id).restore(copy);
+    }
+
+    /** Clears the commit floor of a stopped server. ZooKeeper stores none. */
+    void clearCommitFloor(long id) {
+        SimulatedServer server = world.server(id);
+        try (Storage storage = server.site(world.chance).newStorage()) {
+            storage.open();
+            String mark = new CommitMark(0, HistoryOrigin.UNKNOWN).text();
+            storage.values().put(StoredValue.COMMITTED.key(), mark.getBytes(StandardCharsets.US_ASCII));
+        }
+        server.restore(server.disk().afterKill());
     }
 
     /** Gives a server lines with the voters 1 to {@code voters}, for its next start. */

@@ -3,14 +3,10 @@ package io.zookit.simulator.check;
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.wire.ClientWrites;
-import io.zookit.wire.LearnerInfo;
 import io.zookit.wire.LoggedTxn;
-import io.zookit.wire.QuorumMessage;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Checks invariant I24: no server discards a transaction that it has applied, even if a leader requests that. It also
@@ -20,29 +16,7 @@ final class CommitFloorChecker implements Checker {
     /** The newest transaction that each server has applied, or had in a snapshot. */
     private final Map<Long, Long> applied = new HashMap<>();
 
-    /** The followers that their last leader has taken for Apache ZooKeeper. */
-    private final Set<Long> withoutExtensions = new HashSet<>();
-
     private long firstWriteZxid;
-
-    /**
-     * A follower with neither extensions nor a commit floor may be offered an old snapshot. ZooKeeper loads that only into memory, but
-     * its emulation replaces the log.
-     */
-    @Override
-    public void receives(ServerView server, long link, QuorumMessage message) {
-        if (message instanceof QuorumMessage.FollowerInfo hello) {
-            if (hello.info().protocolVersion() == LearnerInfo.PROTOCOL_VERSION) {
-                withoutExtensions.add(hello.info().serverId());
-            } else {
-                withoutExtensions.remove(hello.info().serverId());
-            }
-        } else if (message instanceof QuorumMessage.Snap snap
-                && withoutExtensions.contains(server.id())
-                && server.storage().savedFloor() == 0) {
-            applied.computeIfPresent(server.id(), (id, zxid) -> Math.min(zxid, snap.zxid()));
-        }
-    }
 
     @Override
     public void applied(ServerView server, StoredTxn txn, LoggedTxn logged, long digest, boolean isNew) {
