@@ -99,7 +99,7 @@ final class Failovers {
 
     /** Returns whether this run ends with the loss of its leader. */
     boolean losesLeader() {
-        return allSendHeartbeats(world) && chance.percent(40);
+        return world.options.has(Feature.LEADER_LOSS) && allSendHeartbeats(world);
     }
 
     /**

@@ -66,8 +66,12 @@ public enum Feature {
 
     // The end of a run.
 
+    /** The leader freezes or is isolated ({@link Failovers}). */
+    LEADER_LOSS(25),
+    /** The links of a minority fail and recover repeatedly ({@link Flapping}). */
+    FLAPPING(13),
     /** One more fault affects the healthy ensemble ({@link Availability}). */
-    SINGLE_FAULT(60),
+    SINGLE_FAULT(45),
     /** Gateway clients are compared with direct ones ({@link TwinScenario}). */
     TWINS(20),
     /** Members run standalone, and are replaced with backups ({@link ForkScenario}). */
@@ -109,6 +113,8 @@ public enum Feature {
             case KEEPER, RECIPES -> Set.of(LOCAL_SESSIONS, APACHE_MEMBERS);
             // An Apache leader neither relays the request nor grants leases.
             case SESSION_CLOSES -> Set.of(APACHE_MEMBERS);
+            // Only heartbeats detect the loss before syncLimit.
+            case LEADER_LOSS -> Set.of(APACHE_MEMBERS);
             // A repair needs a quorum of members with correct data.
             case FILE_DAMAGE -> Set.of(DIVERGENCE, MAJORITY_LOSS, EDITED_LINES);
             case DIVERGENCE -> Set.of(MAJORITY_LOSS, EDITED_LINES);
@@ -122,19 +128,21 @@ public enum Feature {
     }
 
     /** Returns the features that this one implies. They have no exclusions. */
-    private Set<Feature> prerequisites() {
+    Set<Feature> prerequisites() {
         return switch (this) {
-            case SESSION_CLOSES -> Set.of(HEARTBEATS);
+            case SESSION_CLOSES, LEADER_LOSS -> Set.of(HEARTBEATS);
             case RESTARTS, FILE_DAMAGE, DIVERGENCE -> Set.of(DATA_CHECKS);
             case TWINS -> Set.of(GATEWAY);
             default -> Set.of();
         };
     }
 
-    private boolean fits(int voters, Set<Fault> faults) {
+    /** Returns whether the feature is possible with a number of voters and some kinds of fault. */
+    boolean fits(int voters, Set<Fault> faults) {
         boolean toleratesAFailure = voters >= 3;
         return switch (this) {
-            case APACHE_MEMBERS, FILE_DAMAGE, DIVERGENCE, SINGLE_FAULT, TWINS -> toleratesAFailure;
+            case APACHE_MEMBERS, FILE_DAMAGE, DIVERGENCE, LEADER_LOSS, FLAPPING, SINGLE_FAULT, TWINS ->
+                toleratesAFailure;
             case YOUNG_LEADER_WIPE -> toleratesAFailure && faults.contains(Fault.WIPE);
             case FORKS, MAJORITY_LOSS -> toleratesAFailure && !faults.contains(Fault.RECONFIG);
             case EDITED_LINES -> faults.contains(Fault.RECONFIG);

@@ -20,6 +20,23 @@ final class RecipeClients {
     private static final int TIMEOUT_MILLIS_MAX = 16 * Ensemble.TICK_MILLIS;
     private static final long FAULT_INTERVAL_MICROS_MAX = 1_000_000;
 
+    /** A run is short, so each one concentrates on one recipe to create contention. */
+    enum Focus {
+        LOCKS,
+        ELECTION,
+        QUEUE,
+        PUBLISHING;
+
+        private List<Activity> activities() {
+            return switch (this) {
+                case LOCKS -> List.of(Activity.EXCLUSIVE_LOCK, Activity.SHARED_LOCK, Activity.FOREIGN_LOCK);
+                case ELECTION -> List.of(Activity.ELECTION, Activity.ELECTION, Activity.NUMBER);
+                case QUEUE -> List.of(Activity.PUT, Activity.TAKE, Activity.TAKE);
+                case PUBLISHING -> List.of(Activity.PUBLISH, Activity.PUBLISH, Activity.FOLLOW);
+            };
+        }
+    }
+
     private final World world;
     private final RandomStream chance;
     private final RecipeChecker checker;
@@ -36,16 +53,15 @@ final class RecipeClients {
         checker = new RecipeChecker(world.checkers.history(), RecipeApplication.QUEUE);
     }
 
+    static Focus focusOf(SimulationOptions options) {
+        return options.choice("recipe focus").of(List.of(Focus.values()));
+    }
+
     void start() {
         if (!world.options.has(Feature.RECIPES)) {
             return;
         }
-        // A run is short, so each one concentrates on one recipe to create contention.
-        List<Activity> focus = chance.of(List.of(
-                List.of(Activity.EXCLUSIVE_LOCK, Activity.SHARED_LOCK, Activity.FOREIGN_LOCK),
-                List.of(Activity.ELECTION, Activity.ELECTION, Activity.NUMBER),
-                List.of(Activity.PUT, Activity.TAKE, Activity.TAKE),
-                List.of(Activity.PUBLISH, Activity.PUBLISH, Activity.FOLLOW)));
+        List<Activity> focus = focusOf(world.options).activities();
         activities.addAll(List.of(Activity.values()));
         for (int i = 0; i < Activity.values().length; i++) {
             activities.addAll(focus);

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulation {
     private static final int FORK_EVERY = 64;
-    private static final int FLAPPING_PERCENT = 12;
     private static final long FLAPPING_MICROS = 8_000_000;
     /**
      * The time within which a connected quorum must serve (L1): the init and sync limits for each of three attempts,
@@ -219,8 +218,7 @@ public final class Simulation {
      * affect the other servers (L4).
      */
     private void flap() {
-        if (world.checkers.members().now().voters().size() < 3
-                || !world.chance.named("flaps").percent(FLAPPING_PERCENT)) {
+        if (world.checkers.members().now().voters().size() < 3 || !options.has(Feature.FLAPPING)) {
             return;
         }
         // Give the followers of a deposed leader time to detect that it was deposed.

@@ -23,7 +23,7 @@ public final class SimulationFailure extends RuntimeException {
 
     /**
      * Returns the command that reproduces the run. It includes every option that differs from those of the seed,
-     * because shrinking changes them.
+     * because shrinking and mutation tests change them.
      */
     private static String command(SimulationOptions options) {
         StringBuilder command = new StringBuilder("mvn -q verify -pl :zookit-simulator -am -Dtest=ReplayTest");
@@ -34,6 +34,10 @@ public final class SimulationFailure extends RuntimeException {
         if (!options.faults().equals(ofSeed.faults())) {
             command.append(" -Dzookit.sim.faults=")
                     .append(options.faults().stream().map(Enum::name).collect(Collectors.joining(",")));
+        }
+        if (!options.features().equals(ofSeed.features())) {
+            command.append(" -Dzookit.sim.features=")
+                    .append(options.features().stream().map(Enum::name).collect(Collectors.joining(",")));
         }
         if (options.clients() != ofSeed.clients()) {
             command.append(" -Dzookit.sim.clients=").append(options.clients());

@@ -143,32 +143,43 @@ public record SimulationOptions(
 
     /** Returns a copy with a different hash salt. */
     public SimulationOptions withHashSalt(long salt) {
-        return changed(clients, faults, salt, steps);
+        return changed(clients, faults, features, salt, steps);
     }
 
     /** Returns a copy with different faults. */
     public SimulationOptions withFaults(Set<Fault> others) {
-        return changed(clients, others, hashSalt, steps);
+        return changed(clients, others, features, hashSalt, steps);
+    }
+
+    /** Returns a copy with exactly these features and those that they imply. */
+    public SimulationOptions withFeatures(Set<Feature> others) {
+        Set<Feature> all = EnumSet.noneOf(Feature.class);
+        for (Feature feature : others) {
+            all.add(feature);
+            all.addAll(feature.prerequisites());
+        }
+        return changed(clients, faults, all, hashSalt, steps);
     }
 
     /** Returns a copy with a different number of clients. */
     public SimulationOptions withClients(int others) {
-        return changed(others, faults, hashSalt, steps);
+        return changed(others, faults, features, hashSalt, steps);
     }
 
     /** Returns a copy with a different number of steps. */
     public SimulationOptions withSteps(int others) {
-        return changed(clients, faults, hashSalt, others);
+        return changed(clients, faults, features, hashSalt, others);
     }
 
-    private SimulationOptions changed(int newClients, Set<Fault> newFaults, long newHashSalt, int newSteps) {
+    private SimulationOptions changed(
+            int newClients, Set<Fault> newFaults, Set<Feature> newFeatures, long newHashSalt, int newSteps) {
         return new SimulationOptions(
                 seed,
                 voters,
                 observers,
                 newClients,
                 newFaults,
-                features,
+                newFeatures,
                 faultMillis,
                 latency,
                 syncMicros,

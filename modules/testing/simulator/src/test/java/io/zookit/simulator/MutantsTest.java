@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 /** Verifies that the simulator detects each mutant in runs with its {@linkplain MutantFeatures features}. */
 @Tag("full")
 class MutantsTest {
-    /** The seeds that are known to pass without a mutant. */
-    private final Set<Long> passing = new HashSet<>();
+    /** The runs that are known to pass without a mutant. */
+    private final Set<SimulationOptions> passing = new HashSet<>();
 
     /** {@code -Dzookit.sim.mutants=A,B} selects some of the mutants. */
     @TestFactory
@@ -33,29 +33,27 @@ class MutantsTest {
     }
 
     private void detect(Mutant mutant) {
-        List<Long> seeds = Seeds.from(Seeds.FIRST)
-                .filter(MutantFeatures.of(mutant))
-                .limit(Seeds.SEARCH_MAX)
-                .map(SimulationOptions::seed)
-                .toList();
+        MutantFeatures needs = MutantFeatures.of(mutant);
+        List<Long> seeds = needs.seeds(Seeds.FIRST).limit(Seeds.SEARCH_MAX).toList();
         Found found = StorageMistakes.has(mutant)
-                ? StorageMistakes.with(mutant, () -> firstFailure(seeds))
-                : MistakenServers.find(mutant, seeds, Seeds.STEPS);
+                ? StorageMistakes.with(mutant, () -> firstFailure(needs, seeds))
+                : MistakenServers.find(mutant, seeds);
         assertNotNull(found, () -> mutant + " is not detected in " + seeds.size() + " runs from seed " + Seeds.FIRST);
-        if (!passing.contains(found.seed())) {
+        SimulationOptions control = needs.options(found.seed());
+        if (!passing.contains(control)) {
             // A failure without the mutant would be a bug of the server or the simulator, and no detection.
-            Simulation.run(SimulationOptions.of(found.seed(), Seeds.STEPS));
-            passing.add(found.seed());
+            Simulation.run(control);
+            passing.add(control);
         }
         System.out.printf(
                 "%s violates %s in run %d (seed %d)%n",
                 mutant, found.rule(), seeds.indexOf(found.seed()) + 1, found.seed());
     }
 
-    private static @Nullable Found firstFailure(List<Long> seeds) {
+    private static @Nullable Found firstFailure(MutantFeatures needs, List<Long> seeds) {
         for (long seed : seeds) {
             try {
-                Simulation.run(SimulationOptions.of(seed, Seeds.STEPS));
+                Simulation.run(needs.options(seed));
             } catch (SimulationFailure failure) {
                 return new Found(seed, failure.rule());
             }

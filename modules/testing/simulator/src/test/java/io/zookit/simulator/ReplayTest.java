@@ -23,19 +23,9 @@ class ReplayTest {
     void aFailureIsSeenAgain() throws IOException {
         String mistake = System.getProperty("zookit.sim.mutant");
         Mutant mutant = mistake == null ? null : Mutant.valueOf(mistake);
-        SimulationOptions options =
-                SimulationOptions.of(Long.getLong("zookit.sim.seed"), Integer.getInteger("zookit.sim.steps", 8_000));
-        String faults = System.getProperty("zookit.sim.faults");
-        if (faults != null) {
-            Set<Fault> named = EnumSet.noneOf(Fault.class);
-            for (String fault : faults.split(",")) {
-                if (!fault.isEmpty()) {
-                    named.add(Fault.valueOf(fault));
-                }
-            }
-            options = options.withFaults(named);
-        }
-        SimulationOptions all = options.withClients(Integer.getInteger("zookit.sim.clients", options.clients()));
+        long seed = Long.getLong("zookit.sim.seed");
+        SimulationOptions all =
+                mutant == null ? options(seed) : MutantFeatures.of(mutant).options(seed);
         System.out.println("what happens is written to " + TRACE.toAbsolutePath());
         try (BufferedWriter writer = Files.newBufferedWriter(TRACE)) {
             if (mutant == null) {
@@ -43,9 +33,30 @@ class ReplayTest {
             } else if (StorageMistakes.has(mutant)) {
                 StorageMistakes.with(mutant, () -> Simulation.run(all, line -> write(writer, line)));
             } else {
-                MistakenServers.replay(mutant, options.seed(), options.steps(), line -> write(writer, line));
+                MistakenServers.replay(mutant, seed, line -> write(writer, line));
             }
         }
+    }
+
+    private static SimulationOptions options(long seed) {
+        SimulationOptions drawn = SimulationOptions.of(seed, Integer.getInteger("zookit.sim.steps", Seeds.STEPS));
+        return drawn.withFaults(property("zookit.sim.faults", Fault.class, drawn.faults()))
+                .withFeatures(property("zookit.sim.features", Feature.class, drawn.features()))
+                .withClients(Integer.getInteger("zookit.sim.clients", drawn.clients()));
+    }
+
+    private static <E extends Enum<E>> Set<E> property(String name, Class<E> type, Set<E> absent) {
+        String list = System.getProperty(name);
+        if (list == null) {
+            return absent;
+        }
+        Set<E> named = EnumSet.noneOf(type);
+        for (String constant : list.split(",")) {
+            if (!constant.isEmpty()) {
+                named.add(Enum.valueOf(type, constant));
+            }
+        }
+        return named;
     }
 
     private static void write(BufferedWriter writer, String line) {

@@ -50,7 +50,8 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
     }
 
     private static void addConsensus(List<RequiredEvent> events) {
-        add(events, with(), "crash", "role LEADING", "role OBSERVING", "Trunc", "Snap", "reloads", "flaps");
+        add(events, with(), "crash", "role LEADING", "role OBSERVING", "Trunc", "Snap", "reloads");
+        add(events, with(Feature.FLAPPING), "flaps");
         add(events, with(), "fault STRANDED_REQUESTS", "fault DISK_STALL", "fault OLD_LEADER");
         add(events, withFaults(Fault.WIPE), "wiped", "marks", "installs snapshot", "abandons snapshot");
         add(
@@ -60,15 +61,16 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
                 "CommitAndActivate",
                 "InformAndActivate",
                 "reconfiguration refused");
-        add(events, with(Feature.HEARTBEATS), "Heartbeat", "MemberStates", "leader freezes", "leader is isolated");
+        add(events, with(Feature.HEARTBEATS), "Heartbeat", "MemberStates");
+        add(events, with(Feature.LEADER_LOSS), "leader freezes", "leader is isolated");
         add(events, with(Feature.LEADER_TRANSFERS), "transfer STEPPED_DOWN");
         add(events, with(Feature.EDITED_LINES), "edited lines");
         add(events, with(Feature.YOUNG_LEADER_WIPE), "wipes a young leader");
         for (Availability.SingleFault fault : Availability.SingleFault.values()) {
-            add(events, Seeds.withSingleFault(fault), "single fault " + fault);
+            add(events, with(Feature.SINGLE_FAULT).and(Seeds.draws(fault)), "single fault " + fault);
         }
         for (ForkScenario.Kind kind : ForkScenario.Kind.values()) {
-            events.add(new RequiredEvent("fork " + kind, 2, Seeds.withFork(kind)));
+            events.add(new RequiredEvent("fork " + kind, 2, with(Feature.FORKS).and(Seeds.draws(kind))));
         }
     }
 
@@ -111,7 +113,7 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
             events.add(new RequiredEvent("gateway " + event, GATEWAY_EVENTS_MIN, with(Feature.GATEWAY)));
         }
         for (TwinScenario.Outage outage : TwinScenario.Outage.values()) {
-            add(events, Seeds.withTwins(outage), "twins " + outage);
+            add(events, with(Feature.TWINS).and(Seeds.draws(outage)), "twins " + outage);
         }
         add(events, with(Feature.TWINS).and(TwinScenario::hasRandomFaults), "twins under random faults");
     }

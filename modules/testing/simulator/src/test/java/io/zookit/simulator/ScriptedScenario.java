@@ -19,6 +19,10 @@ public enum ScriptedScenario {
             SessionScripts::strandedWriteArrivesAfterAMove, Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER, "I28"),
     STRANDED_WRITE_IS_NOT_RETRIED_AFTER_A_MOVE(
             SessionScripts::strandedWriteIsNotRetriedAfterAMove, Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE, "I28"),
+    ELECTION_ENDS_THE_REQUESTS_OF_CLOSED_CONNECTIONS(
+            SessionScripts::electionEndsTheRequestsOfClosedConnections,
+            Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
+            "L22"),
     EVENT_ARRIVES_DURING_A_MOVE(SessionScripts::eventArrivesDuringAMove, Mutant.MOVE_IGNORES_THE_LATER_CURSOR, "I18"),
     LEADER_LACKS_A_PROTOCOL_EXTENSION(
             MixedEnsembleScripts::leaderLacksAProtocolExtension, Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER, "I30"),

@@ -5,10 +5,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * Selects the seeds of the tests. A test forces features on by skipping the seeds that lack them, so the seed alone
- * still reproduces a run.
- */
+/** Selects the seeds of the tests. */
 final class Seeds {
     /** The number of steps with faults in a run. */
     static final int STEPS = 8_000;
@@ -51,16 +48,23 @@ final class Seeds {
         return options -> options.faults().containsAll(List.of(faults));
     }
 
-    static Predicate<SimulationOptions> withSingleFault(Availability.SingleFault fault) {
-        return with(Feature.SINGLE_FAULT).and(options -> Availability.faultOf(options) == fault);
+    /** Returns a condition for runs whose {@link Feature#SINGLE_FAULT} would be the given one. */
+    static Predicate<SimulationOptions> draws(Availability.SingleFault fault) {
+        return options -> Availability.faultOf(options) == fault;
     }
 
-    static Predicate<SimulationOptions> withTwins(TwinScenario.Outage outage) {
-        return with(Feature.TWINS)
-                .and(options -> !TwinScenario.hasRandomFaults(options) && TwinScenario.outageOf(options) == outage);
+    /** Returns a condition for runs whose {@link Feature#TWINS} would have the given outage. */
+    static Predicate<SimulationOptions> draws(TwinScenario.Outage outage) {
+        return options -> !TwinScenario.hasRandomFaults(options) && TwinScenario.outageOf(options) == outage;
     }
 
-    static Predicate<SimulationOptions> withFork(ForkScenario.Kind kind) {
-        return with(Feature.FORKS).and(options -> ForkScenario.kindOf(options) == kind);
+    /** Returns a condition for runs whose {@link Feature#FORKS} would be of the given kind. */
+    static Predicate<SimulationOptions> draws(ForkScenario.Kind kind) {
+        return options -> ForkScenario.kindOf(options) == kind;
+    }
+
+    /** Returns a condition for runs whose {@link Feature#RECIPES} would have the given focus. */
+    static Predicate<SimulationOptions> draws(RecipeClients.Focus focus) {
+        return options -> RecipeClients.focusOf(options) == focus;
     }
 }

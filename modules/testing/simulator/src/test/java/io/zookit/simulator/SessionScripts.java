@@ -121,6 +121,32 @@ final class SessionScripts {
         cluster.recover();
     }
 
+    /** An election releases the memory of requests that are not retried, because their connections have closed. */
+    static void electionEndsTheRequestsOfClosedConnections(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.heartbeats().start();
+        ScriptedClient writer = cluster.connect(1);
+        ScriptedClient reader = cluster.connect(1);
+        cluster.block(1, 3);
+        writer.startCreate("/stranded");
+        reader.send(new ClientOperation.Sync());
+        cluster.runFor(SETTLE_MILLIS);
+        writer.disconnect();
+        reader.disconnect();
+        cluster.runFor(SETTLE_MILLIS);
+        cluster.confirm("the requests are still charged", !isIdle(cluster, 1));
+
+        cluster.kill(3);
+        cluster.await("another server leads", () -> cluster.leads(1) || cluster.leads(2));
+
+        cluster.eventually("L22", "server 1 releases the requests", () -> isIdle(cluster, 1));
+        cluster.recover();
+    }
+
+    private static boolean isIdle(ScriptedCluster cluster, long id) {
+        return cluster.process(id).replica().transientCharges().values().stream()
+                .allMatch(bytes -> bytes == 0);
+    }
+
     /** A write that reaches the leader after its session has moved does not overwrite the session's later write. */
     static void strandedWriteArrivesAfterAMove(Builder ensemble) {
         ScriptedCluster cluster = ensemble.start();

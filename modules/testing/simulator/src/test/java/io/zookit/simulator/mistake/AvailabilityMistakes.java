@@ -65,9 +65,6 @@ public final class AvailabilityMistakes {
                     Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
                     new Edit(MEMBER, "ConnectionRetention", "outageShared = shared;", "")),
             mutant(
-                    Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
-                    new Edit(PIPELINE, "ClosedConnections", "completing.forEach(responses::abandon);", "")),
-            mutant(
                     Mutant.LAGGING_MEMBER_DROPPED_AT_ONCE,
                     new Edit(ZAB, "FlowControl", "waitedMillis < clock.syncMillis()", "false")),
             mutant(

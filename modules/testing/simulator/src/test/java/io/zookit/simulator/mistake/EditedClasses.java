@@ -142,11 +142,11 @@ final class EditedClasses extends ClassLoader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /** Of the plugins only the edited one, so that every server has the mistake. */
+    /** Of the storage plugins only the edited one, so that every server has the mistake. */
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> found = Collections.list(super.getResources(name));
-        if (name.startsWith("META-INF/services/io.zookit.")) {
+        if (name.startsWith("META-INF/services/io.zookit.spi.storage.")) {
             found.removeIf(url -> !url.toString().contains(onlyPlugin));
         }
         return Collections.enumeration(found);

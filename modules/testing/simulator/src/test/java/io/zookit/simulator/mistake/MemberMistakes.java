@@ -12,13 +12,6 @@ final class MemberMistakes {
 
     private static final Map<Mutant, List<Edit>> EDITS = Map.ofEntries(
             // Sessions.
-            entry(
-                    Mutant.LEASE_WITHOUT_A_QUORUM,
-                    List.of(new Edit(
-                            ZAB,
-                            "SyncRounds",
-                            "new Response(link, message, begun + 1)",
-                            "new Response(link, message, 0)"))),
             entry(Mutant.BRANCHES_IGNORED, List.of(new Edit(ZAB, "ForkMark", "&& !leaderContinues", ""))),
             entry(
                     Mutant.BRANCHES_NOT_COMPARED,

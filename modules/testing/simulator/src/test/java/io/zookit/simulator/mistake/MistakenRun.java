@@ -1,5 +1,6 @@
 package io.zookit.simulator.mistake;
 
+import io.zookit.simulator.MutantFeatures;
 import io.zookit.simulator.Simulation;
 import io.zookit.simulator.SimulationFailure;
 import io.zookit.simulator.SimulationOptions;
@@ -7,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
 /**
- * One run, told by types of the Java library alone, since the test and the servers have different classes of the same names. Given are the seed,
- * the steps, and 1 for a listener that hears all that happens. The result is 0 when no rule was broken; the listener hears the name of the rule
- * otherwise.
+ * Runs one seed with the features that a mutant needs. It uses only JDK types, because it is called from another class loader. The
+ * arguments are the mutant's ordinal, the seed, and 1 if the listener receives the trace. After a violation, the listener receives the
+ * name of the invariant, and the result is 1.
  */
 public final class MistakenRun implements ToIntBiFunction<long[], Consumer<String>> {
     /** For the class loader. */
@@ -18,7 +19,8 @@ public final class MistakenRun implements ToIntBiFunction<long[], Consumer<Strin
     @Override
     public int applyAsInt(long[] run, Consumer<String> listener) {
         try {
-            SimulationOptions options = SimulationOptions.of(run[0], (int) run[1]);
+            SimulationOptions options =
+                    MutantFeatures.of(Mutant.values()[(int) run[0]]).options(run[1]);
             if (run[2] == 1) {
                 Simulation.run(options, listener);
             } else {

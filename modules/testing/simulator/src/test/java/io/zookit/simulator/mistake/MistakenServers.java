@@ -21,12 +21,12 @@ public final class MistakenServers {
      *
      * @return the seed and the rule, {@code null} when none of them does
      */
-    public static @Nullable Found find(Mutant mutant, List<Long> seeds, int steps) {
+    public static @Nullable Found find(Mutant mutant, List<Long> seeds) {
         return with(mutant, edited -> {
             ToIntBiFunction<long[], Consumer<String>> run = edited.make(MistakenRun.class);
             String[] rule = new String[1];
             for (long seed : seeds) {
-                if (run.applyAsInt(new long[] {seed, steps, 0}, broken -> rule[0] = broken) != 0) {
+                if (run.applyAsInt(new long[] {mutant.ordinal(), seed, 0}, broken -> rule[0] = broken) != 0) {
                     return new Found(seed, rule[0]);
                 }
             }
@@ -35,10 +35,10 @@ public final class MistakenServers {
     }
 
     /** Tells all that happens with one seed, and at the end which rule is broken. */
-    public static void replay(Mutant mutant, long seed, int steps, Consumer<String> listener) {
+    public static void replay(Mutant mutant, long seed, Consumer<String> listener) {
         with(mutant, edited -> {
             ToIntBiFunction<long[], Consumer<String>> run = edited.make(MistakenRun.class);
-            return run.applyAsInt(new long[] {seed, steps, 1}, listener);
+            return run.applyAsInt(new long[] {mutant.ordinal(), seed, 1}, listener);
         });
     }
 

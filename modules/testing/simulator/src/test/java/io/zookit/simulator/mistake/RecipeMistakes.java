@@ -8,7 +8,10 @@ public final class RecipeMistakes {
     private static final Map<Mutant, List<Edit>> EDITS = Map.of(
             Mutant.LEASE_COUNTED_FROM_RECEIPT,
             List.of(new Edit(
-                    "client", "SessionTimers", "lastReceived = now;", "lastReceived = now; acknowledged(now);")),
+                    "client",
+                    "SessionTimers",
+                    "void received(long now) {",
+                    "void received(long now) { acknowledged(now);")),
             Mutant.LOCK_CERTAIN_AFTER_CLOSE,
             List.of(edit("WaitQueueEntry", "client.isSessionCertain() && !closed", "client.isSessionCertain()")),
             Mutant.LOCK_HIDDEN_FROM_OTHER_LIBRARIES,

@@ -13,6 +13,11 @@ public final class ScenarioMistakes {
                     new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true"),
                     new Edit("zab", "Looking", "!election.eligibility().state().mayLead()", "false"),
                     new Edit("zab", "Roles", "voting.mayLead()", "true")),
+            Mutant.LEASE_WITHOUT_A_QUORUM,
+            List.of(new Edit(
+                    "zab", "SyncRounds", "new Response(link, message, begun + 1)", "new Response(link, message, 0)")),
+            Mutant.CLOSED_CONNECTION_KEEPS_ITS_CHARGE,
+            List.of(new Edit("pipeline", "ClosedConnections", "completing.forEach(responses::abandon);", "")),
             Mutant.UNSYNCED_NOT_NOTED,
             List.of(new Edit("ensemble", "StoredHistory", "save(UNSYNCED, text(unsynced));", "")),
             Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
