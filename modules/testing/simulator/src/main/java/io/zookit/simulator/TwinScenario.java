@@ -138,7 +138,7 @@ final class TwinScenario {
         addPairs(members);
         for (TwinClient client : awaitService()) {
             boolean isDirect = pairs.stream().map(Twins::direct).anyMatch(client::equals);
-            require(isDirect && outlastsConnectTimeout(members), client, "is not served");
+            require((isDirect && outlastsConnectTimeout(members)) || deposesLeaders(members), client, "is not served");
         }
         slowForces(members, 0);
     }
@@ -151,6 +151,13 @@ final class TwinScenario {
         return members.stream()
                 .anyMatch(
                         member -> 2 * process(member).disk().longestLogTaskMicros() > TIMEOUT_MICROS / members.size());
+    }
+
+    /** Returns whether slow disks cause elections. Only supervised members allow a log write to exceed {@code syncLimit}. */
+    private boolean deposesLeaders(List<SimulatedServer> members) {
+        return !Failovers.areAllSupervised(world)
+                && members.stream()
+                        .anyMatch(member -> process(member).disk().longestLogTaskMicros() > SYNC_LIMIT_MICROS);
     }
 
     private static void slowForces(List<SimulatedServer> members, long micros) {
