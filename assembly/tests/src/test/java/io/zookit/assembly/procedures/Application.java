@@ -2,6 +2,7 @@ package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ProductionSecurity;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
@@ -14,6 +15,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Writes znodes with Apache's client, and remembers which were acknowledged. Thread-safe. */
 final class Application {
@@ -69,7 +71,11 @@ final class Application {
     }
 
     static void inSession(Member member, Requests requests) throws IOException, KeeperException, InterruptedException {
-        ZooKeeperAdmin session = new ZooKeeperAdmin(member.connectString(), Client.SESSION_TIMEOUT_MILLIS, event -> {});
+        ZooKeeperAdmin session = new ZooKeeperAdmin(
+                member.connectString(),
+                Client.SESSION_TIMEOUT_MILLIS,
+                event -> {},
+                member.production().map(ProductionSecurity::apacheClient).orElseGet(ZKClientConfig::new));
         try {
             requests.send(session);
         } finally {

@@ -2,14 +2,17 @@ package io.zookit.assembly.procedures;
 
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.ProductionSecurity;
 import io.zookit.assembly.fixture.Timing;
 import io.zookit.assembly.procedures.Procedure.Option;
 import io.zookit.ports.Ports;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -39,14 +42,30 @@ final class ConfigurationTemplate {
         }
     }
 
-    List<String> lines(int id, Layout layout) {
-        List<String> lines = new ArrayList<>(common);
+    /** Returns the lines of {@code conf/zoo_production.cfg}. The checks also need {@code conf}. */
+    private static List<String> productionLines(ProductionSecurity security) throws IOException {
+        List<String> lines = new ArrayList<>(security.lines());
+        lines.removeIf(line -> line.matches("(4lw\\.commands\\.whitelist|standaloneEnabled)=.*"));
+        lines.addAll(Timing.CHECK.lines());
+        lines.addAll(List.of(
+                "4lw.commands.whitelist=srvr,conf",
+                "admin.enableServer=false",
+                "preAllocSize=64",
+                ProductionSecurity.SUPERUSER_LINE));
+        return lines;
+    }
+
+    List<String> lines(int id, Layout layout) throws IOException {
+        Optional<ProductionSecurity> production = ensemble.member(id).production();
+        List<String> lines = new ArrayList<>(production.isPresent() ? productionLines(production.get()) : common);
         lines.add("reconfigEnabled=" + layout.reconfigEnabled());
         boolean hasNoLines = layout.ids().isEmpty();
-        lines.add("standaloneEnabled=" + (hasNoLines || !options.contains(Option.STANDALONE_DISABLED)));
+        lines.add("standaloneEnabled="
+                + (hasNoLines || !(production.isPresent() || options.contains(Option.STANDALONE_DISABLED))));
         if (hasNoLines || !options.contains(Option.CLIENT_PORT_IN_LINES)) {
-            lines.add("clientPortAddress=127.0.0.1");
-            lines.add("clientPort=" + ensemble.member(id).clientPort());
+            String port = production.isPresent() ? "secureClientPort" : "clientPort";
+            lines.add(port + "Address=127.0.0.1");
+            lines.add(port + "=" + ensemble.member(id).clientPort());
         }
         lines.addAll(serverLines(layout));
         return lines;

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -74,10 +73,6 @@ final class Host {
         editedByHand = true;
     }
 
-    boolean isConfiguredWith(Layout expected) {
-        return !editedByHand && expected.equals(layout);
-    }
-
     boolean hasServerLines() {
         return !Layout.STANDALONE.equals(layout);
     }
@@ -109,7 +104,7 @@ final class Host {
     }
 
     ToolRun runTool(String... arguments) throws Exception {
-        return ToolRun.tool(home, Map.of(), arguments);
+        return member.runTool(arguments);
     }
 
     void generateConfiguration() throws IOException {
