@@ -124,6 +124,7 @@ class WaitReasonsIT {
                     situationFor(reason).cause();
                     deployment.stop(List.of(3));
                     deployment.lost().addAll(OTHERS);
+                    deployment.lost().removeAll(deployment.running());
                 },
                 0);
     }
