@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509CRL;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -77,6 +78,7 @@ final class RevocationFileReader {
         return parsed.lists();
     }
 
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     private Parsed readIfChanged(Path file, StoreSettings settings) throws IOException, StoreException {
         BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
         if (now.size() > BYTES_MAX) {
@@ -96,7 +98,16 @@ final class RevocationFileReader {
         if (before != null && checksum(Files.newInputStream(file)) == before.checksum()) {
             return new Parsed(attributes, before.checksum(), before.lists(), before.failure());
         }
-        byte[] bytes = new byte[(int) now.size()];
+        // Parsing needs three times the size of the file, and all ports notice a change at about the same time.
+        // The lock is a class of the JDK, because each plugin loads its own copy of this one.
+        synchronized (X509CRL.class) {
+            return readAndParse(file, (int) now.size(), attributes, settings);
+        }
+    }
+
+    private Parsed readAndParse(Path file, int size, List<Object> attributes, StoreSettings settings)
+            throws IOException {
+        byte[] bytes = new byte[size];
         try (InputStream in = Files.newInputStream(file)) {
             // A read of the whole file would leave a native buffer of its size with this thread.
             for (int offset = 0; offset < bytes.length; offset += LARGE_BYTES) {

@@ -27,7 +27,9 @@ final class RevocationListHeader extends X509CRL {
     private static final String PSS = "RSASSA-PSS";
 
     private final X509CRL header;
-    private final byte[] signedPart;
+
+    /** The whole list, until its signer is known. Every open connection retains the header that was current at its handshake. */
+    private volatile byte[] signedPart;
 
     /** Saves hashing the list for each handshake. The keys are those of CAs whose path has been validated. */
     private final Map<PublicKey, Boolean> signers = new ConcurrentHashMap<>();
@@ -51,7 +53,12 @@ final class RevocationListHeader extends X509CRL {
             }
             signature.initVerify(key);
             signature.update(signedPart);
-            return signature.verify(getSignature());
+            if (!signature.verify(getSignature())) {
+                return false;
+            }
+            // No other key can have signed the list.
+            signedPart = new byte[0];
+            return true;
         } catch (GeneralSecurityException | IOException otherAlgorithm) {
             return false;
         }

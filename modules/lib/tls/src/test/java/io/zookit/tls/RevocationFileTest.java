@@ -9,10 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.pkitesting.X509Bundle;
 import io.zookit.tck.PluginUnderTest;
+import java.io.ByteArrayInputStream;
 import java.io.RandomAccessFile;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -175,6 +179,22 @@ class RevocationFileTest {
         assertSame(
                 assertThrows(StoreException.class, () -> read("text")),
                 assertThrows(StoreException.class, () -> read("text")));
+    }
+
+    @Test
+    void aListIsNotRetainedOnceItsSignerIsKnown() throws Exception {
+        X509CRL list =
+                (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(decoded(first)));
+        byte[] signedPart = list.getTBSCertList();
+        WeakReference<byte[]> retained = new WeakReference<>(signedPart);
+        RevocationListHeader header = new RevocationListHeader(list, signedPart);
+        signedPart = null;
+        assertFalse(header.isSignedBy(other.getKeyPair().getPublic()));
+        assertTrue(header.isSignedBy(root.getKeyPair().getPublic()));
+        System.gc();
+        assertTrue(retained.refersTo(null));
+        assertTrue(header.isSignedBy(root.getKeyPair().getPublic()));
+        assertFalse(header.isSignedBy(app.getKeyPair().getPublic()));
     }
 
     @Test
