@@ -80,6 +80,20 @@ class CheckConfigIT {
     }
 
     @Test
+    void anUnreadableRevocationListIsAnErrorUnlessItIsEmpty() throws Exception {
+        Files.createDirectory(directory.resolve("data"));
+        Keys keys = new Keys(directory.resolve("keys"));
+        Path secret = keys.secret("tls", keys.issue("member"));
+        List<String> lines = List.of(
+                "secureClientPort=2281", "ssl.keyStore.location=" + secret, "ssl.trustStore.location=" + secret);
+        Path list = Files.writeString(secret.resolve("ca.crl"), "text");
+        String text = check(2, lines);
+        assertTrue(text.contains(list + " is not a certificate revocation list"), text);
+        Files.writeString(list, "");
+        check(0, lines);
+    }
+
+    @Test
     void upgradeStepsDependOnTheOldBuild() throws Exception {
         Files.createDirectory(directory.resolve("data"));
         List<String> lines = List.of("skipACL=true");

@@ -28,6 +28,9 @@ final class PortCertificates {
     /** Related files are often updated one after another, so only a second failure in a row is reported. Guarded by this. */
     private boolean lastReloadFailed;
 
+    /** The warnings of the last reading of the files. Guarded by this. */
+    private List<String> warned = List.of();
+
     /**
      * @param contexts one context, or one for each {@link Direction}
      * @param failures the problems of files that were not loaded
@@ -68,11 +71,12 @@ final class PortCertificates {
                 .allMatch(each -> each.authorities(settings, prefix).isPresent());
         StoreReloader reloader = new StoreReloader(rules, Revocation.read(settings, prefix, hasAuthorities));
         List<String> failures = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         List<ServerContext> contexts = new ArrayList<>();
         for (Direction direction : directions) {
             boolean verifies =
                     rules.clientAuth() != ClientAuth.NONE || (dials && contexts.size() == directions.size() - 1);
-            ServerContext context = reloader.load(settings, prefix, direction, verifies, failures);
+            ServerContext context = reloader.load(settings, prefix, direction, verifies, failures, warnings);
             contexts.add(context);
             LOG.info(
                     "TLS with {}; protocols: {}, client certificates: {}, revoked certificates: {}",
@@ -88,7 +92,16 @@ final class PortCertificates {
                     prefix,
                     prefix);
         }
-        return new PortCertificates(contexts, failures, reloader, clock);
+        PortCertificates certificates = new PortCertificates(contexts, failures, reloader, clock);
+        certificates.warnOnce(warnings);
+        return certificates;
+    }
+
+    private synchronized void warnOnce(List<String> warnings) {
+        if (!warnings.equals(warned)) {
+            warnings.forEach(warning -> LOG.warn("Continuing without a certificate revocation list: {}", warning));
+        }
+        warned = warnings;
     }
 
     ServerContext incoming() {
@@ -151,7 +164,9 @@ final class PortCertificates {
             return false;
         }
         List<String> failures = new ArrayList<>();
-        List<ServerContext> next = reloader.reload(contexts, each -> check(check, each, relevant), failures);
+        List<String> warnings = new ArrayList<>();
+        List<ServerContext> next = reloader.reload(contexts, each -> check(check, each, relevant), failures, warnings);
+        warnOnce(warnings);
         boolean changed = !next.equals(contexts);
         if (changed) {
             contexts = next;

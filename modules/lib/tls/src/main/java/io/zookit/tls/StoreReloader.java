@@ -44,8 +44,15 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
      *
      * @param verifies whether the trust store verifies certificates, so that an unreadable revocation file is an error
      * @param failures receives the reason if the revocation file is ignored
+     * @param warnings receives that reason instead if the file is empty
      */
-    ServerContext load(Settings settings, String prefix, Direction direction, boolean verifies, List<String> failures) {
+    ServerContext load(
+            Settings settings,
+            String prefix,
+            Direction direction,
+            boolean verifies,
+            List<String> failures,
+            List<String> warnings) {
         StoreSettings keys = direction
                 .keys(settings, prefix)
                 .orElseThrow(() -> settings.invalid(
@@ -55,7 +62,7 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
         try {
             StoreContent own = StoreContent.ofKeys(keys);
             Optional<StoreContent> trusted = read(direction.authorities(settings, prefix));
-            return build(new Contents(own, trusted, firstLists(trusted, verifies, failures)));
+            return build(new Contents(own, trusted, firstLists(trusted, verifies, failures, warnings)));
         } catch (StoreException unusable) {
             SettingException refusal = settings.invalid(unusable.setting(), unusable.text());
             refusal.initCause(unusable);
@@ -63,16 +70,31 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
         }
     }
 
-    private RevocationFile firstLists(Optional<StoreContent> trusted, boolean verifies, List<String> failures)
+    private RevocationFile firstLists(
+            Optional<StoreContent> trusted, boolean verifies, List<String> failures, List<String> warnings)
             throws StoreException {
         try {
-            return reader.read(trusted);
+            return nextLists(trusted, RevocationFile.NONE, warnings);
         } catch (StoreException unusable) {
-            if (verifies && !(unusable instanceof RevocationFileReader.EmptyFileException)) {
+            if (verifies) {
                 throw unusable;
             }
             failures.add(unusable.text());
             return RevocationFile.NONE;
+        }
+    }
+
+    /** An empty file is a failure only if the port keeps lists that a restart would discard. */
+    private RevocationFile nextLists(Optional<StoreContent> trusted, RevocationFile inUse, List<String> warnings)
+            throws StoreException {
+        try {
+            return reader.read(trusted);
+        } catch (RevocationFileReader.EmptyFileException empty) {
+            if (!inUse.lists().isEmpty()) {
+                throw empty;
+            }
+            warnings.add(empty.text());
+            return inUse;
         }
     }
 
@@ -81,9 +103,13 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
      *
      * @param check the self-check; a change must add no kind of fault, unless the certificate in use is invalid anyway
      * @param failures receives the reasons why changes have not taken effect
+     * @param warnings receives a message for each empty revocation file that replaces no lists
      */
     List<ServerContext> reload(
-            List<ServerContext> inUse, Function<List<ServerContext>, Map<Fault, String>> check, List<String> failures) {
+            List<ServerContext> inUse,
+            Function<List<ServerContext>, Map<Fault, String>> check,
+            List<String> failures,
+            List<String> warnings) {
         List<Contents> all = new ArrayList<>();
         List<Contents> withOldKeys = new ArrayList<>();
         List<Contents> withOldStores = new ArrayList<>();
@@ -93,7 +119,7 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
             Optional<StoreContent> trusted =
                     readOr(() -> read(old.authorities().map(StoreContent::settings)), old.authorities(), failures);
             // A directory that is being replaced must not look like one without revocations.
-            RevocationFile lists = readOr(() -> reader.read(trusted), old.lists(), failures);
+            RevocationFile lists = readOr(() -> nextLists(trusted, old.lists(), warnings), old.lists(), failures);
             lists = lists.lists().isEmpty() && !failures.isEmpty() ? old.lists() : lists;
             all.add(new Contents(keys, trusted, lists));
             withOldKeys.add(new Contents(old.keys(), trusted, lists));

@@ -293,7 +293,9 @@ class RenewalTest {
         write("ca.crl", "\n");
         start(Map.of());
         assertFalse(clients.rejectsAllClients() || quorum.isRejected());
-        assertContains("ca.crl is empty", clients.health().reloadFailure());
+        assertHealthy();
+        refresh();
+        assertHealthy();
         assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
 
         Files.delete(directory.resolve("ca.crl"));
