@@ -3,8 +3,10 @@ package io.zookit.client;
 import io.zookit.client.security.ClientSecurity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 
 /** Builds a {@link Client} on sockets and threads, and starts it. */
 final class ClientConnector {
@@ -14,9 +16,16 @@ final class ClientConnector {
     private ClientConnector() {}
 
     static Client connect(ClientOptions options, AddressSelector.Lookup lookup) {
+        return connect(options, lookup, ClientSecurity::of);
+    }
+
+    static Client connect(
+            ClientOptions options,
+            AddressSelector.Lookup lookup,
+            Function<Map<String, String>, ClientSecurity> readSecurity) {
         Random random = new Random();
         ServerList servers = ServerList.parse(options.servers(), random);
-        ClientSecurity security = ClientSecurity.of(options.properties());
+        ClientSecurity security = readSecurity.apply(options.properties());
         Optional<TokenFile> tokenFile = TokenFile.of(options.properties());
         CallbackThread callbacks = new CallbackThread("zookit-client");
         StateListeners listeners = new StateListeners();

@@ -37,6 +37,17 @@ public final class SecureSockets extends SSLSocketFactory {
         return new SecureSockets(TlsConnector.read(properties));
     }
 
+    /**
+     * Like {@link Client#connect}, but with the TLS settings of this factory instead of those in the options. The clients then share one copy of the
+     * revocation list.
+     *
+     * @throws IllegalArgumentException if an option is invalid
+     */
+    public Client connect(ClientOptions options) {
+        return ClientConnector.connect(
+                options, InetAddress::getAllByName, properties -> TlsConnector.security(tls, properties));
+    }
+
     /** Creates a client-mode engine for a non-blocking connection to a server. */
     public SSLEngine engine(String host, int port) {
         return tls.engine(host, port);

@@ -97,6 +97,18 @@ class SecureConnectionTest {
     }
 
     @Test
+    void aClientOfASocketFactoryUsesTheFilesThatTheFactoryHasLoaded() throws Exception {
+        byte[] data = {7};
+        SecureSockets sockets = SecureSockets.of(properties(trusted));
+        Files.delete(trusted);
+        try (LoopbackServer server = server("127.0.0.1", answer(data));
+                Client client =
+                        sockets.connect(ClientOptions.of(server.address()).withProperties(properties(trusted)))) {
+            assertArrayEquals(data, Client.await(client.get("/a", null)).bytes());
+        }
+    }
+
+    @Test
     void sessionIsNotSentToAnUntrustedServer(@TempDir Path directory) throws Exception {
         Path others = Files.writeString(
                 directory.resolve("others.crt"), authority("elsewhere").getCertificatePEM());

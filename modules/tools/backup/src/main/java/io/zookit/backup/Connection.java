@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param servers {@code host:port,host:port/chroot}
  * @param credentials sent to the server with addauth
  * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties, and the token file
+ * @param secureSockets the TLS settings that all sessions and four-letter commands share, or {@code null} for plaintext
  */
-public record Connection(String servers, List<Credentials> credentials, Map<String, String> properties) {
+public record Connection(
+        String servers,
+        List<Credentials> credentials,
+        Map<String, String> properties,
+        @Nullable SecureSockets secureSockets) {
     /** The environment variable for credentials, which keeps them out of the process list. */
     public static final String AUTH_VARIABLE = "ZK_AUTH";
 
@@ -41,20 +45,29 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
 
     /** A connection without TLS. */
     public Connection(String servers, List<Credentials> credentials) {
-        this(servers, credentials, Map.of());
+        this(servers, credentials, Map.of(), null);
     }
 
     /**
      * Returns the connection of a command line. Without credentials, it uses the property {@link #AUTH_VARIABLE}.
      *
-     * @throws IllegalArgumentException if the connect string or the credentials are malformed, or the token file is unusable
+     * @throws IllegalArgumentException if the connect string or the credentials are malformed, or the token file or a TLS property is unusable
      */
     public static Connection of(String servers, List<String> credentials, Map<String, String> properties) {
         var unused = TokenFile.of(properties);
         String inherited = properties.get(AUTH_VARIABLE);
         List<String> given =
                 credentials.isEmpty() && inherited != null && !inherited.isEmpty() ? List.of(inherited) : credentials;
-        return new Connection(servers, given.stream().map(Credentials::parse).toList(), properties);
+        return new Connection(
+                servers,
+                given.stream().map(Credentials::parse).toList(),
+                properties,
+                isSecure(properties) ? SecureSockets.of(properties) : null);
+    }
+
+    /** Returns a connection with the same settings to other servers. */
+    public Connection withServers(String others) {
+        return new Connection(others, credentials, properties, secureSockets);
     }
 
     /** Returns whether client properties enable TLS. */
@@ -63,22 +76,9 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
                 properties.getOrDefault("zookeeper.client.secure", "").strip());
     }
 
-    /**
-     * Returns the TLS sockets for four-letter commands, or {@code null} for plaintext.
-     *
-     * @throws IllegalArgumentException if a TLS property is invalid
-     */
-    public @Nullable SSLSocketFactory secureSockets() {
-        return isSecure(properties) ? SecureSockets.of(properties) : null;
-    }
-
-    /**
-     * Returns a warning if the client's certificate is outside its validity period.
-     *
-     * @throws IllegalArgumentException if a TLS property is invalid
-     */
+    /** Returns a warning if the client's certificate is outside its validity period, or its revocation list is unreadable. */
     public Optional<String> certificateWarning(Instant now) {
-        return isSecure(properties) ? SecureSockets.of(properties).certificateWarning(now) : Optional.empty();
+        return secureSockets == null ? Optional.empty() : secureSockets.certificateWarning(now);
     }
 
     /** A scheme and its secret, such as {@code digest} and {@code user:password}. */
@@ -116,7 +116,7 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
 
     Connection withoutChroot() {
         int slash = servers.indexOf('/');
-        return slash < 0 ? this : new Connection(servers.substring(0, slash), credentials, properties);
+        return slash < 0 ? this : withServers(servers.substring(0, slash));
     }
 
     /** Prepends the chroot to a path. */
@@ -144,7 +144,8 @@ public record Connection(String servers, List<Credentials> credentials, Map<Stri
         Map<String, String> settings = new HashMap<>(properties);
         // A drained member accepts only administrative sessions.
         settings.putIfAbsent(ClientOptions.ADMINISTRATIVE, "true");
-        Client client = Client.connect(options.withProperties(settings));
+        ClientOptions complete = options.withProperties(settings);
+        Client client = secureSockets == null ? Client.connect(complete) : secureSockets.connect(complete);
         for (Credentials each : credentials) {
             // A rejection ends the session, so the next request fails.
             var unused = client.authenticate(each.scheme(), each.secret().getBytes(StandardCharsets.UTF_8));

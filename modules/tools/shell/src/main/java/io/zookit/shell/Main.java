@@ -140,9 +140,9 @@ public final class Main {
         }
         try (Shell shell = new Shell(options, settings, in, out, err)) {
             if (Boolean.parseBoolean(options.properties().get("zookeeper.client.secure"))) {
-                SecureSockets.of(options.properties())
-                        .certificateWarning(Instant.now())
-                        .ifPresent(err::println);
+                SecureSockets sockets = SecureSockets.of(options.properties());
+                sockets.certificateWarning(Instant.now()).ifPresent(err::println);
+                shell.connectWith(sockets::connect);
             }
             boolean pure = isPure(command);
             shell.printEvents(!pure);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.security.auth.login.CredentialNotFoundException;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ final class Shell implements AutoCloseable {
     /** One instance for all watches, because the client notifies each distinct watcher once per event. */
     private final Consumer<WatchEvent> eventPrinter = this::printEvent;
 
+    private Function<ClientOptions, Client> connector = Client::connect;
     private String servers;
     private @Nullable Client client;
     /**
@@ -345,10 +347,15 @@ final class Shell implements AutoCloseable {
         }
     }
 
+    /** Sets how later sessions are opened. */
+    void connectWith(Function<ClientOptions, Client> next) {
+        connector = next;
+    }
+
     /** Opens a client. Like ZooKeeper's shell, this one continues without a login if the user has no Kerberos ticket. */
     private Client open(String where) {
         try {
-            return Client.connect(
+            return connector.apply(
                     options(where).withStateListener(this::changed).withTroubleListener(this::warn));
         } catch (IllegalArgumentException failure) {
             if (!(failure.getCause() instanceof CredentialNotFoundException)) {

@@ -29,13 +29,17 @@ public final class ClientSecurity {
      * @throws IllegalArgumentException if one is invalid; the message names it and the problem
      */
     public static ClientSecurity of(Map<String, String> properties) {
-        String file = properties.getOrDefault(LOGINS, "");
-        boolean usesSasl = !file.isEmpty() && isTrue(properties, SASL, "true");
-        return new ClientSecurity(
+        return of(
                 isTrue(properties, SECURE, "false")
                         ? TlsConnector.open(properties)
                         : (channel, host, port) -> new PlainWire(channel),
-                usesSasl ? SaslLogins.open(file, properties) : Logins.NONE);
+                properties);
+    }
+
+    static ClientSecurity of(Connector connector, Map<String, String> properties) {
+        String file = properties.getOrDefault(LOGINS, "");
+        boolean usesSasl = !file.isEmpty() && isTrue(properties, SASL, "true");
+        return new ClientSecurity(connector, usesSasl ? SaslLogins.open(file, properties) : Logins.NONE);
     }
 
     private static boolean isTrue(Map<String, String> properties, String name, String otherwise) {

@@ -35,6 +35,11 @@ public final class TlsConnector implements Connector {
         }
     }
 
+    /** Like {@link ClientSecurity#of(Map)}, with a TLS configuration that has already been read. */
+    public static ClientSecurity security(ClientTls tls, Map<String, String> properties) {
+        return ClientSecurity.of(new TlsConnector(tls), properties);
+    }
+
     @Override
     public Wire wire(SocketChannel channel, String host, int port) throws IOException {
         return new TlsWire(channel, tls.engine(host, port));

@@ -75,9 +75,7 @@ public final class ServerOptions extends TlsOptions {
     /** Returns the connection to a local server or, if that is not serving, to the members that its configuration lists. */
     public Connection connect(ToolTarget target, CommandLine line) {
         Connection own = connect(target.server().toString(), target.properties(), line);
-        return target.members().size() < 2 || serves(target.server(), own)
-                ? own
-                : connect(target.allServers(), target.properties(), line);
+        return target.members().size() < 2 || serves(target.server(), own) ? own : own.withServers(target.allServers());
     }
 
     private static boolean serves(Endpoint server, Connection connection) {
