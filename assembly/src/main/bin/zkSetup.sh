@@ -203,15 +203,19 @@ ssl_ca() (
   ssl ca -config "$work/ca.cnf" -name zookit -cert ca.crt -keyfile ca.key "$@"
 )
 
-# Prints the revocation lists of a file, except that of the current CA.
+# Prints the revocation lists of a file, except that of the current CA. Fails if openssl, which reads only the first list of its input, would miss one.
 other_lists() {
-  local list
+  local list issuer pem="$1"
   rm -f "$work"/list.*
-  if grep -q 'BEGIN X509 CRL' "$1"; then cat "$1"; else openssl crl -inform DER -in "$1"; fi |
-    work="$work" awk '{ file = ENVIRON["work"] "/list." (1000 + n); print > file } /^-----END/ { close(file); n++ }'
+  if [ "$(LC_ALL=C tr -dc '\000-\010' < "$1" | wc -c)" -gt 0 ]; then
+    pem="$work/converted"
+    openssl crl -inform DER -in "$1" -out "$pem" && openssl crl -in "$pem" -outform DER | cmp -s - "$1" || return 1
+  fi
+  work="$work" awk '{ file = ENVIRON["work"] "/list." (1000 + n); print > file } /^-----END/ { close(file); n++ }' < "$pem" || return 1
   for list in "$work"/list.*; do
-    grep -q -e '-END ' "$list" || continue
-    [ "$(openssl crl -noout -issuer -in "$list")" = "$(openssl crl -noout -issuer -in "$work/ca.crl")" ] || cat "$list"
+    grep -qE -e '-BEGIN |[A-Za-z0-9+/]{64}' "$list" || continue
+    [ "$(grep -c -e '-BEGIN ' "$list")" -eq 1 ] && issuer="$(openssl crl -noout -issuer -in "$list")" || return 1
+    [ "$issuer" = "$(openssl crl -noout -issuer -in "$work/ca.crl")" ] || cat "$list" || return 1
   done
 }
 
@@ -221,8 +225,11 @@ write_revocation_lists() {
   ssl_ca -gencrl -crldays 3650 -out "$work/ca.crl"
   for store in "$directory"/*/{conf/tls/,}ca.crt; do
     tls="${store%/*}"
-    { [ ! -s "$tls/ca.crl" ] || other_lists "$tls/ca.crl"; cat "$work/ca.crl"; } > "$work/lists"
-    cp "$work/lists" "$tls/ca.crl"
+    if { [ ! -s "$tls/ca.crl" ] || other_lists "$tls/ca.crl"; } > "$work/lists" 2> /dev/null; then
+      cat "$work/lists" "$work/ca.crl" > "$tls/ca.crl"
+    else
+      skip "$tls/ca.crl was not updated: it must contain only revocation lists in PEM, or a single one in DER. Convert it, and repeat the command."
+    fi
   done
 }
 

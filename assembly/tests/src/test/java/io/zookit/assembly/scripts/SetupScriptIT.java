@@ -223,6 +223,31 @@ class SetupScriptIT {
 
     @Test
     @Tag("premerge")
+    void aRevocationLosesNoListOfAnotherCa() throws Exception {
+        shell("zkSetup.sh ensemble localhost; zkSetup.sh ensemble localhost --dir company; cp company/ca/ca.crl pem")
+                .expect(0);
+        shell("openssl crl -in pem -outform DER -out der").expect(0);
+        String file = "ensemble/operator/ca.crl";
+        for (String content : List.of(
+                "cat der der",
+                "cat der ensemble/ca/ca.crl",
+                "openssl crl2pkcs7 -in pem",
+                "openssl crl2pkcs7 -in pem -outform DER",
+                "sed 's/^/ /' pem; cat ensemble/ca/ca.crl")) {
+            shell("{ " + content + "; } > before; cp before " + file + "; zkSetup.sh revoke operator")
+                    .expect(1, file + " was not updated");
+            shell("cmp before " + file).expect(0);
+        }
+        verify("ensemble/operator").expect(2, "revoked");
+        for (String content : List.of("cat der", "cat ensemble/ca/ca.crl pem; echo")) {
+            shell("{ " + content + "; } > " + file + "; zkSetup.sh revoke operator")
+                    .expect(0);
+            shell("cat pem ensemble/ca/ca.crl | cmp - " + file).expect(0);
+        }
+    }
+
+    @Test
+    @Tag("premerge")
     void theCertificatesOfAnotherCaAreLeftToIt() throws Exception {
         shell(
                         "zkSetup.sh ensemble localhost; zkSetup.sh ensemble localhost --dir company; cp -R company/{operator,server-1} ensemble")
