@@ -87,6 +87,11 @@ public record EnsembleStatus(
             return "true".equals(report.text(Field.DRAINING));
         }
 
+        /** Returns whether the query has rejected the member's certificate as revoked. The member may still serve other clients. */
+        public boolean isRevoked() {
+            return RevocationFindings.isRevoked(this);
+        }
+
         /** Returns the name used in messages: {@code server 2}, or the address if the id is not known. */
         public String name() {
             return id == null ? String.valueOf(address) : "server " + id;

@@ -124,8 +124,8 @@ final class MemberMonitor {
         return member.id() != null || member.report().text(MemberStatus.Field.STATE) != null;
     }
 
-    private static boolean acceptsSessions(EnsembleStatus.Member member) {
-        return member.state() == MemberState.SERVING && !member.draining();
+    static boolean acceptsSessions(EnsembleStatus.Member member) {
+        return member.state() == MemberState.SERVING && !member.draining() && !member.isRevoked();
     }
 
     private Report report(EnsembleStatus.Member member, boolean avoided) {

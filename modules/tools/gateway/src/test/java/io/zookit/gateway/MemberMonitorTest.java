@@ -1,0 +1,31 @@
+package io.zookit.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.zookit.status.EnsembleStatus.Member;
+import io.zookit.status.MemberState;
+import io.zookit.status.MemberStatus;
+import org.junit.jupiter.api.Test;
+
+class MemberMonitorTest {
+    private static Member relayed(String failure) {
+        return new Member(
+                2L,
+                null,
+                MemberState.SERVING,
+                "as reported by the leader; " + failure,
+                true,
+                false,
+                true,
+                null,
+                false,
+                MemberStatus.builder().build());
+    }
+
+    @Test
+    void aRevokedMemberAcceptsNoSessionsWhateverTheLeaderReports() {
+        assertFalse(MemberMonitor.acceptsSessions(relayed("TLS failed: its certificate was revoked")));
+        assertTrue(MemberMonitor.acceptsSessions(relayed("connection closed")));
+    }
+}
