@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,18 +83,25 @@ final class NeededFiles {
             Optional<File> snapshot = files.stream()
                     .filter(file -> file.getName().startsWith("snapshot.") && StoredData.zxidOf(file.getName()) >= 0)
                     .findFirst();
-            if (isDue(files, lastZxid, wallMillis)) {
+            // The storage files takes snapshots when ZooKeeper does, so only the other files must keep up.
+            boolean followsSnapshot = format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot);
+            // A snapshot that was being synced during a renewal appears older than its predecessor.
+            if (isDue(files, lastZxid, wallMillis)
+                    || (followsSnapshot && timeOf(snapshot) < timeOf(previousSnapshot))) {
                 renewedZxid = lastZxid;
                 renewedMillis = wallMillis;
                 renew(files, wallMillis);
-            } else if (format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot)) {
-                // This storage takes snapshots when ZooKeeper does, so only the other files must keep up.
-                snapshot.ifPresent(newest -> renew(files, newest.lastModified()));
+            } else if (followsSnapshot) {
+                renew(files, timeOf(snapshot));
             }
             previousSnapshot = snapshot;
         } catch (IOException | UncheckedIOException failure) {
             warn(failure.toString());
         }
+    }
+
+    private static long timeOf(Optional<File> file) {
+        return file.map(File::lastModified).orElse(0L);
     }
 
     private List<Long> folderTimes() {
@@ -131,7 +139,7 @@ final class NeededFiles {
         }
     }
 
-    /** Returns the files in the order in which a server writes them, which ends with the snapshot and its log. */
+    /** Returns the files in the order of their new times, which ends with the epochs, the snapshot and its log. */
     private List<Path> list() throws IOException {
         List<Path> needed = new ArrayList<>(List.of(RollbackMarker.in(config.dataDir())));
         Map<Path, List<String>> names = new LinkedHashMap<>();
@@ -170,6 +178,9 @@ final class NeededFiles {
                 }
             }
         });
+        // A job that keeps the newest entries of version-2 must spare acceptedEpoch, without which a member is damaged.
+        needed.sort(Comparator.comparing((Path file) -> file.toString().endsWith("Epoch"))
+                .thenComparing(file -> file.toString().endsWith("acceptedEpoch")));
         needed.addAll(data.values());
         return needed;
     }

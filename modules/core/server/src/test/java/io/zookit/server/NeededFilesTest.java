@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -56,9 +57,11 @@ class NeededFilesTest {
     void startupRenewsOnlyWhatARestartNeedsAndTheLogLast(String storage, String path) throws IOException {
         start(storage, path);
         assertEquals(
-                List.of("log.8", "log.20", "snapshot.10", "value.membership", "acceptedEpoch"),
-                NAMES.stream().filter(name -> time(name) > START - MINUTE).toList());
-        assertTrue(time("snapshot.10") < time("log.8") && time("log.8") < time("log.20"));
+                List.of("value.membership", "acceptedEpoch", "snapshot.10", "log.8", "log.20"),
+                NAMES.stream()
+                        .filter(name -> time(name) > START - MINUTE)
+                        .sorted(Comparator.comparing(this::time))
+                        .toList());
         assertTrue(time(".") > START - MINUTE);
     }
 
@@ -79,7 +82,15 @@ class NeededFilesTest {
         write("currentEpoch", 1);
 
         assertEquals(List.of(true, false), List.of(renews(files, 0, 2), renews(files, Zxid.of(1, 1), 3)));
-        assertTrue(time("acceptedEpoch") > START + MINUTE);
+        assertTrue(time("acceptedEpoch") > time("currentEpoch"));
+    }
+
+    @Test
+    void withFilesASnapshotThatWasWrittenBeforeARenewalBecomesTheNewest() throws IOException {
+        NeededFiles files = start("files", "version-2");
+        write("snapshot.21", -1);
+        files.renewIfDue(0, START + MINUTE);
+        assertTrue(time("snapshot.21") > time("snapshot.10"));
     }
 
     private void write(String name, int minutes) throws IOException {
