@@ -140,6 +140,16 @@ final class CachedValues implements ValueStore {
         }
     }
 
+    /** Waits for a running retry, and abandons the failed writes, because the files may soon belong to another history. */
+    void abandonFailedWrites() {
+        writing.lock();
+        try {
+            unsaved.clear();
+        } finally {
+            writing.unlock();
+        }
+    }
+
     /** Writes each value again whose stored form is missing, corrupt or outdated, and returns their names. */
     List<String> rewriteDamaged() {
         List<String> rewritten = new ArrayList<>();

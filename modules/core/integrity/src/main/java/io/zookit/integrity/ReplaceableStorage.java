@@ -26,6 +26,7 @@ final class ReplaceableStorage implements ForwardingStorage {
 
     void replace(ActiveData next) {
         data.position().close();
+        data.values().abandonFailedWrites();
         data = next;
         purgesFindDamage.set(false);
         log.restarted();

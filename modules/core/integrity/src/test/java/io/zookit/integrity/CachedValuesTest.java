@@ -12,6 +12,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,19 @@ class CachedValuesTest {
 
         assertTrue(values.retryFailedWrites());
         assertEquals("6 7", stored.text(value.key()));
+    }
+
+    @Test
+    void aReplacedStorageGetsNoPendingFloor() {
+        ActiveData old = ActiveData.of(stored, Set.of(), origin -> {}, deferred::add);
+        fillDisk();
+        old.values().put("committed", "5 7".getBytes(UTF_8));
+        stored.failures.clear();
+
+        new ReplaceableStorage(old).replace(ActiveData.empty("", Map.of()));
+
+        assertTrue(old.values().retryFailedWrites());
+        assertNull(stored.get("committed"));
     }
 
     @Test
