@@ -128,6 +128,8 @@ public final class Administration implements StateAccess, AutoCloseable {
         long zxid = takeSnapshot(true).zxid();
         if (endsLogFile && !releaseLog(zxid)) {
             // The old file of a busy server ends after the first snapshot, so only a second one covers all of it.
+            // That one may need the space of the older files.
+            snapshots.purge(1);
             var unused = releaseLog(takeSnapshot(true).zxid());
         }
         return zxid;

@@ -61,8 +61,10 @@ public final class SnapshotRequestFile {
         return Files.exists(running);
     }
 
-    /** Removes and returns the reason why the request failed, if it did. Called by the tool. */
+    /** Removes what is left of a request, and returns the reason why it failed, if it did. Called by the tool. */
     public Optional<String> takeFailure() throws IOException {
+        // A server of an earlier release leaves the option, which must not apply to a later request.
+        Files.deleteIfExists(reclaims);
         if (!Files.exists(failed)) {
             return Optional.empty();
         }

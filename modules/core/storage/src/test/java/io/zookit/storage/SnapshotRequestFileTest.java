@@ -37,6 +37,16 @@ class SnapshotRequestFileTest {
     }
 
     @Test
+    void anOptionThatTheServerIgnoresEndsWithItsRequest() throws IOException {
+        tool.submitToReclaim();
+        assertTrue(server.accept());
+        server.succeed();
+
+        assertEquals(Optional.empty(), tool.takeFailure());
+        assertFalse(server.takeReclaimOption());
+    }
+
+    @Test
     void aFailureIsReportedOnce() throws IOException {
         tool.submit();
         assertTrue(server.accept());

@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -69,6 +71,32 @@ class ReclaimTest {
             purge.join();
             server.stop();
             znodes.assertComplete(server.start());
+        }
+    }
+
+    @Test
+    void aBusyServerNeedsRoomForOnlyOneMoreSnapshot() throws IOException {
+        try (Server server = new Server(directory, Layout.TABLE)) {
+            List<Long> olderSnapshots = new CopyOnWriteArrayList<>();
+            server.on(new FailingDisk() {
+                @Override
+                public void rename(Path from, Path to) throws IOException {
+                    if (to.getFileName().toString().startsWith("snapshot.")) {
+                        olderSnapshots.add(list(to.getParent()).stream()
+                                .filter(name -> name.startsWith("snapshot."))
+                                .count());
+                        znodes.write(server, 1);
+                    }
+                    super.rename(from, to);
+                }
+            });
+            znodes.write(server.start(), 5);
+
+            assertReclaims(server, "left: snapshots");
+            assertReclaims(server, "left: snapshots");
+
+            assertEquals(List.of(0L, 1L, 1L, 1L), olderSnapshots);
+            znodes.assertComplete(server);
         }
     }
 
