@@ -2,11 +2,13 @@ package io.zookit.storage;
 
 import io.zookit.config.Config;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the files of {@code mapdb} or {@code files} that a move has left too high or too deep in a data directory. It searches only folders
@@ -15,16 +17,12 @@ import java.util.Optional;
 public record MisplacedData(String storage, boolean isEncoded) {
     private static final int DEPTH_MAX = 4;
 
-    /**
-     * Returns the cause and the remedy if the directories have such files, and no other data.
-     *
-     * @param listed the folders that a scan has listed already
-     */
-    public static Optional<String> find(Config config, List<FolderContent> listed) throws IOException {
+    /** Returns the cause and the remedy if the directories have such files, and no other data. */
+    public static Optional<String> find(Config config) throws IOException {
         List<String> format = StorageSelection.format(config);
         MisplacedData search = new MisplacedData(StorageSelection.name(config), format.size() > 1);
         boolean hasKnownNames = List.of(StoredData.MAPDB, StoredData.FILES).contains(format.get(0));
-        if (!hasKnownNames || listed.stream().anyMatch(search::isInPlace)) {
+        if (!hasKnownNames || search.hasDataInPlace(config)) {
             return Optional.empty();
         }
         List<FolderContent> found = new ArrayList<>();
@@ -32,8 +30,7 @@ public record MisplacedData(String storage, boolean isEncoded) {
             search.collect(root, root, 0, found);
         }
         // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot.
-        if (found.stream().anyMatch(search::isInPlace)
-                || found.stream().noneMatch(folder -> folder.hasMapdbNames() || folder.hasSnapshot())) {
+        if (found.stream().noneMatch(folder -> folder.hasMapdbNames() || folder.hasSnapshot())) {
             return Optional.empty();
         }
         List<String> moves = found.stream().map(search::describeMove).toList();
@@ -56,14 +53,30 @@ public record MisplacedData(String storage, boolean isEncoded) {
     }
 
     /** The data of another standard storage is in its place too. Other checks report it. */
-    private boolean isInPlace(FolderContent folder) {
-        return (folder.hasMapdbNames() && (folder.isInner() || isAt(folder, MapdbLayout.FOLDER)))
-                || (folder.hasApacheNames() && isAt(folder, StoredData.APACHE_FOLDER));
+    private boolean hasDataInPlace(Config config) throws IOException {
+        for (Path root : Directories.of(config)) {
+            for (Path parent : List.of(root, root.resolve(storage))) {
+                if ((parent.equals(root) && hasData(MapdbLayout.inside(root), true))
+                        || hasData(parent.resolve(MapdbLayout.FOLDER), true)
+                        || hasData(parent.resolve(StoredData.APACHE_FOLDER), false)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
-    private boolean isAt(FolderContent folder, String name) {
-        Path root = folder.root();
-        return List.of(root.resolve(name), root.resolve(storage).resolve(name)).contains(folder.path());
+    /** Stops at the first match, because the folder may have tens of thousands of files. An unreadable folder may have data. */
+    private static boolean hasData(Path folder, boolean ofMapdb) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .anyMatch(name -> StoredData.zxidOf(name) >= 0 && FolderContent.isMapdbName(name) == ofMapdb);
+        } catch (AccessDeniedException notOurs) {
+            return true;
+        }
     }
 
     private String describeMove(FolderContent folder) {

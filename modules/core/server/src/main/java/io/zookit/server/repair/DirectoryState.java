@@ -82,7 +82,7 @@ public sealed interface DirectoryState {
         try {
             return isPossible
                     ? Optional.of(read(config)).filter(DirectoryState::isPartlyMoved)
-                    : MisplacedData.find(config, List.of()).map(Misplaced::new);
+                    : MisplacedData.find(config).map(Misplaced::new);
         } catch (IOException unreadable) {
             throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
         }
@@ -106,7 +106,7 @@ public sealed interface DirectoryState {
 
     private static DirectoryState of(Config config, DirectoryInventory found) throws IOException {
         String selected = StorageSelection.name(config);
-        Optional<String> misplaced = MisplacedData.find(config, found.folders());
+        Optional<String> misplaced = MisplacedData.find(config);
         if (misplaced.isPresent()) {
             return new Misplaced(misplaced.get());
         }
