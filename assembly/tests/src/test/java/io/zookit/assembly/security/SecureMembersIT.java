@@ -12,6 +12,7 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.ProductionEnsemble;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -150,6 +152,26 @@ class SecureMembersIT {
                                     .count()
                             <= 1,
                     log);
+        }
+    }
+
+    /** The member rejects the tool too, so another member must relay the cause, which it does for the superuser. */
+    @Test
+    void statusReportsARevocationListThatRejectsAllClients() throws Exception {
+        ProductionEnsemble ensemble = new ProductionEnsemble(directory);
+        try {
+            ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
+                    + DigestAuthenticationProvider.generateDigest("super:secret"));
+            ensemble.start();
+            Keys sameName = new Keys(directory.resolve("other/keys"));
+            Path store = Files.copy(ensemble.tls().resolve("ca.crt"), directory.resolve("store.crt"));
+            sameName.revoke(sameName.issue("unrelated"), directory.resolve("store.crl"));
+            ensemble.giveToServer(directory);
+            ensemble.restart(2, "ssl.crl=true", "ssl.trustStore.location=" + store);
+
+            ensemble.await("zkTool.sh status $SERVERS", 1, "all clients are rejected");
+        } finally {
+            ensemble.stop();
         }
     }
 

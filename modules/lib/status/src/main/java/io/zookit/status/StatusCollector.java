@@ -146,7 +146,7 @@ public final class StatusCollector {
                     local);
         }
         all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
-        List<Observation> completed = local == null ? all : tasks.map(all, probe::relayed, seen -> seen);
+        List<Observation> completed = tasks.map(all, probe::relayed, seen -> seen);
         EnsembleConfig reference = adoptConfig(completed);
         List<Observation> checked =
                 tasks.map(completed, seen -> ServerLineCheck.checkAlias(seen, reference, network), seen -> seen);

@@ -12,7 +12,12 @@ public final class StatusQuery {
 
     /** Returns the complete status of the connected server. */
     public static Optional<MemberStatus> complete(ControlChannel channel) throws InterruptedException {
-        return status(MemberRound.run(channel, MemberQuery.CONNECTED_SERVER, COMPLETE));
+        return complete(channel, MemberQuery.CONNECTED_SERVER);
+    }
+
+    /** Returns the complete status of any member, which the connected server relays. */
+    public static Optional<MemberStatus> complete(ControlChannel channel, long serverId) throws InterruptedException {
+        return status(MemberRound.run(channel, serverId, COMPLETE));
     }
 
     /** Returns the status in a result, or empty if the query has failed. */

@@ -70,7 +70,7 @@ public final class EnsembleAccess {
         this.lookupLifetime = lookupLifetime;
         this.network = new SocketNetwork(connection.secureSockets(), probeMillis);
         this.collector = new StatusCollector(
-                network, this::identify, new NamedThreads("tool", "status"), System::currentTimeMillis);
+                network, new SessionLookup(), new NamedThreads("tool", "status"), System::currentTimeMillis);
     }
 
     /** Returns the addresses that the user has given. */
@@ -188,7 +188,38 @@ public final class EnsembleAccess {
                 .withTroubleListener(rejected));
     }
 
-    private Optional<MembershipLookup.Identity> identify(Endpoint server) {
+    private final class SessionLookup implements MembershipLookup {
+        @Override
+        public Optional<Identity> identify(Endpoint server) {
+            return lookUp(server);
+        }
+
+        /** Only a certificate problem explains why a member rejects this tool. Any other report would hide the rejection. */
+        @Override
+        public Optional<MemberStatus> relayed(long serverId) {
+            return isSecure()
+                    ? readRelayed(serverId)
+                            .filter(report -> report.text(MemberStatus.Field.CERTIFICATE_PROBLEM) != null)
+                    : Optional.empty();
+        }
+    }
+
+    private Optional<MemberStatus> readRelayed(long serverId) {
+        List<Endpoint> known = Stream.concat(lookups.keySet().stream(), servers.stream())
+                .distinct()
+                .toList();
+        try (QuerySession session = QuerySession.openFirst(this, known).orElse(null)) {
+            return session == null ? Optional.empty() : StatusQuery.complete(session, serverId);
+        } catch (ToolException | QueryException unavailable) {
+            // The status output reports that the member was not checked.
+            return Optional.empty();
+        } catch (InterruptedException abandoned) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
+    private Optional<MembershipLookup.Identity> lookUp(Endpoint server) {
         Lookup known = lookups.get(server);
         if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
             known = new Lookup(System.nanoTime(), readMembership(server));

@@ -38,7 +38,7 @@ public final class QuerySession implements ControlChannel, AutoCloseable {
                         "Found no serving member that supports this command. " + EnsembleCommand.describe(status)));
     }
 
-    private static Optional<QuerySession> openFirst(EnsembleAccess ensemble, List<Endpoint> servers)
+    static Optional<QuerySession> openFirst(EnsembleAccess ensemble, List<Endpoint> servers)
             throws InterruptedException {
         for (Endpoint server : servers) {
             if (!ensemble.runsZookit(server)) {
