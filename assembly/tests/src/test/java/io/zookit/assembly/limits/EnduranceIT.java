@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.limits.ResourceUsage.Resource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -34,8 +36,6 @@ class EnduranceIT {
     /** Each third of the run must see every member lead. */
     private static final int ROUNDS_MIN = 9;
 
-    private static final Pattern LEADER = Pattern.compile("\"leader\": *(\\d+)");
-
     @TempDir
     Path directory = Path.of("");
 
@@ -45,11 +45,11 @@ class EnduranceIT {
     /**
      * The shape of a run, which ends when it has reached both minimums.
      *
-     * @param cyclesPerRound the cycles between two samples; each freezes the leader, and then moves the leadership
-     * @param requestsPerPhase the requests before and after the elections of a cycle
+     * @param freezesPerRound how often the leader is frozen between two samples; the leadership is then moved once
+     * @param requestsPerPhase the requests before each freeze, and after the move
      */
     private record Workload(
-            int stepsPerSessionMax, int cyclesPerRound, int requestsPerPhase, int sessionsMin, Duration durationMin) {}
+            int stepsPerSessionMax, int freezesPerRound, int requestsPerPhase, int sessionsMin, Duration durationMin) {}
 
     @Test
     @EnabledIfSystemProperty(named = "zookit.endurance.minutes", matches = "[1-9][0-9]*")
@@ -60,7 +60,7 @@ class EnduranceIT {
     /** Has the sessions and elections of an hour, so it finds their leaks, but none that depend on time. */
     @Test
     void resourcesLevelOffWithShortSessions() throws Exception {
-        check(new Workload(20, 8, 700, 7_000, Duration.ZERO));
+        check(new Workload(20, 14, 400, 7_000, Duration.ZERO));
     }
 
     private void check(Workload workload) throws Exception {
@@ -91,10 +91,16 @@ class EnduranceIT {
                     round < ROUNDS_MIN || load.sessions() < workload.sessionsMin() || System.nanoTime() < deadline;
                     round++) {
                 load.start(seeds);
-                for (int cycle = 0; cycle < workload.cyclesPerRound(); cycle++) {
-                    int nextLeader = ProductionEnsemble.IDS.get((round + cycle) % ProductionEnsemble.IDS.size());
-                    runCycle(ensemble, load, workload.requestsPerPhase(), nextLeader);
+                for (int freeze = 0; freeze < workload.freezesPerRound(); freeze++) {
+                    load.awaitRequests(workload.requestsPerPhase());
+                    freezeLeader(ensemble, load, workload.requestsPerPhase() / 5);
                 }
+                ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
+                int next = ProductionEnsemble.IDS.get(round % ProductionEnsemble.IDS.size());
+                if (leader(ensemble) != next) {
+                    ensemble.run("zkTool.sh move-leader $SERVERS $ID", next);
+                }
+                load.awaitRequests(workload.requestsPerPhase());
                 load.pause();
                 sample(
                         ensemble,
@@ -112,16 +118,6 @@ class EnduranceIT {
         }
     }
 
-    private static void runCycle(ProductionEnsemble ensemble, ChurnLoad load, int requestsPerPhase, int nextLeader)
-            throws Exception {
-        load.awaitRequests(requestsPerPhase);
-        freezeLeader(ensemble, load, requestsPerPhase / 5);
-        if (leader(ensemble) != nextLeader) {
-            ensemble.run("zkTool.sh move-leader $SERVERS $ID", nextLeader);
-        }
-        load.awaitRequests(requestsPerPhase);
-    }
-
     /** Stops the leader's process until the others have served this many requests under a new one. */
     private static void freezeLeader(ProductionEnsemble ensemble, ChurnLoad load, int requests) throws Exception {
         int leader = leader(ensemble);
@@ -130,13 +126,19 @@ class EnduranceIT {
         ensemble.run("kill -CONT " + ensemble.pid(leader), leader);
     }
 
+    /** Waits for one leader and two followers. Under load, starting a tool would take longer than an election. */
     private static int leader(ProductionEnsemble ensemble) throws Exception {
-        // The exit code is 0 only if the ensemble is healthy.
-        String status = ensemble.await("zkTool.sh status --json $SERVERS", 0, "\"leader\"")
-                .text();
-        Matcher leader = LEADER.matcher(status);
-        assertTrue(leader.find(), status);
-        return Integer.parseInt(leader.group(1));
+        List<String> modes = new ArrayList<>();
+        Waiting.until(
+                () -> {
+                    modes.clear();
+                    for (int id : ProductionEnsemble.IDS) {
+                        modes.add(ensemble.mode(id));
+                    }
+                    return modes.contains("leader") && Collections.frequency(modes, "follower") == 2;
+                },
+                () -> "one leader and two followers in " + modes);
+        return ProductionEnsemble.IDS.get(modes.indexOf("leader"));
     }
 
     private void sample(ProductionEnsemble ensemble, String progress) throws Exception {
