@@ -65,7 +65,10 @@ record DataPlans(RunningMembers members) {
     Plan keepMember(long id) {
         String summary = "Keep the data of " + members.describeData(id) + ".";
         MemberStatus report = members.get(id).report();
-        boolean canBeElected = members.isVoter(id)
+        // Emptied Apache members, which report no integrity, would not wait for a member that has stored a conflict.
+        boolean canBeElected = members.canLead(id)
+                && members.ids(other -> other.report().text(Field.INTEGRITY) == null)
+                        .isEmpty()
                 && !members.isDamaged(id)
                 && absentVoters(id).isEmpty()
                 && members.ids(other -> ServerLineCheck.differ(report, other.report()))

@@ -95,6 +95,7 @@ final class PlanBuilder {
         return line.quorumAddress().isWildcard()
                 ? "server." + line.id() + "=HOST:QUORUM_PORT:ELECTION_PORT:"
                         + (line.voter() ? "participant" : "observer")
+                        + line.toString().replaceFirst("^[^;]*", "")
                 : line.toString();
     }
 }

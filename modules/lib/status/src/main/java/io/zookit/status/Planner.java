@@ -253,8 +253,9 @@ final class Planner {
             plans.add(reconnectAll(reconnect, absent));
             plans.addAll(data.forceNewest());
         } else {
-            boolean lacksVotes = !members.waitingFor(NO_QUORUM).isEmpty();
-            List<Plan> forData = lacksVotes ? List.of() : withoutEnoughData(config);
+            boolean disconnected =
+                    !members.waitingFor(NO_QUORUM).isEmpty() || isQuorum(config, members.waitingFor(CANNOT_JOIN));
+            List<Plan> forData = disconnected ? List.of() : withoutEnoughData(config);
             if (forData.isEmpty()) {
                 plans.add(0, reconnectAll(reconnect, List.of()));
             }
@@ -304,8 +305,10 @@ final class Planner {
     private List<Plan> withoutEnoughData(EnsembleConfig config) {
         List<Long> empty = members.waitingFor(MISSING_DATA);
         List<Long> newest = members.withData().stream().limit(1).toList();
+        boolean canBeElected =
+                config.voters().containsAll(newest) && newest.stream().allMatch(members::canLead);
         if (config.voters().stream().anyMatch(id -> members.ids().contains(id) && members.isDamaged(id))
-                || (!empty.isEmpty() && !config.voters().containsAll(newest))) {
+                || (!empty.isEmpty() && !canBeElected)) {
             return data.forceNewest();
         }
         // More voters than necessary could elect one of themselves, without the member that has the data.

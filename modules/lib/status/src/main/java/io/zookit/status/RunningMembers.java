@@ -91,8 +91,13 @@ final class RunningMembers {
                 .withVote(own.voter()));
     }
 
-    boolean isVoter(long id) {
+    private boolean isVoter(long id) {
         return line(id).filter(ServerLine::voter).isPresent();
+    }
+
+    /** Returns whether the others can elect a member, which excludes observers and voters with weight 0. */
+    boolean canLead(long id) {
+        return isVoter(id) && membership(id).map(own -> own.weight(id) != 0).orElse(true);
     }
 
     /** Earlier releases and Apache ZooKeeper do not report the setting, but only it gives a membership a version. */

@@ -50,6 +50,7 @@ class PlannerTest {
                 .set(Field.ID, id)
                 .set(Field.ZXID, 0x100000010L)
                 .set(Field.ZNODES, 15)
+                .set(Field.INTEGRITY, "ok")
                 .set(Field.RECONFIG_ENABLED, reconfigEnabled)
                 .config(withheld ? "" : lines);
         reports.add(report);
@@ -189,6 +190,17 @@ class PlannerTest {
     }
 
     @Test
+    void aLineWithOnlyTheWildcardAddressKeepsItsClientPort() {
+        waiting(2, NO_QUORUM);
+        lines = "server.1=0.0.0.0:2888:3888;2181";
+        reports.get(0).config(lines);
+        serving(1_000, 10, 1);
+        assertEquals(
+                "server.1=HOST:QUORUM_PORT:ELECTION_PORT:participant;0.0.0.0:2181",
+                step(0, RemedyAction.SET_LINES).lines().get(0));
+    }
+
+    @Test
     void aRunningMajorityThatCannotConnectGetsAFullStop() {
         reconfigEnabled = true;
         Stream.of(1, 2, 3).forEach(id -> waiting(id, id == 1 ? CANNOT_JOIN : NO_QUORUM));
@@ -294,6 +306,46 @@ class PlannerTest {
         waiting(4, VOTERS_ABSTAIN);
         assertPlans("stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, start 4, start 123,"
                 + " wait 1234, stop 1234, set_lines 1234, start 1234; keeps 4");
+    }
+
+    @Test
+    void aVoterWithWeightZeroKeepsItsDataByAForcedQuorum() {
+        lines = THREE + "\ngroup.1=1:2:3\nweight.1=0";
+        serving(1, 10, 2, 3);
+        waiting(1, CONFLICT_WITH_LEADER);
+        assertEquals(List.of(1L), step(1, RemedyAction.FORCE_QUORUM).servers());
+        assertTrue(step(1, RemedyAction.SET_LINES).text().contains("in place of the server, group and weight lines"));
+
+        reports.clear();
+        waiting(1, VOTERS_ABSTAIN);
+        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
+    }
+
+    @Test
+    void emptiedApacheMembersJoinAForcedQuorum() {
+        for (long id = 2; id <= 3; id++) {
+            reports.add(MemberStatus.builder()
+                    .set(Field.STATE, "serving")
+                    .set(Field.ROLE, id == 2 ? "leader" : "follower")
+                    .set(Field.ID, id)
+                    .set(Field.ZNODES, 15)
+                    .config(lines));
+        }
+        waiting(1, CONFLICT_WITH_LEADER);
+        assertPlans(
+                "stop 1, move_data 1, start 1; keeps 2",
+                "stop 123, force_quorum 1, start 1, move_data 23, stop 1, set_lines 123, start 1, start 23; keeps 1");
+    }
+
+    @Test
+    void anIntactQuorumThatCannotConnectGivesUpNoData() {
+        String reconnect = "stop 123, open_ports 123, align_settings 123, start 123";
+        Stream.of(1, 2).forEach(id -> waiting(id, CANNOT_JOIN));
+        MemberStatus.Builder third = waiting(3, MISSING_DATA).set(Field.ZXID, 0);
+        assertPlans(reconnect);
+        third.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER.code()).set(Field.INTEGRITY, "damaged");
+        assertPlans(reconnect);
     }
 
     @Test

@@ -14,7 +14,8 @@ public enum RemedyAction {
     QUERY("run zkTool.sh status again, with the addresses and the TLS settings for %s"),
     OPEN_PORTS("open the election and quorum ports to and from %s"),
     ALIGN_SETTINGS("give %s the ensemble's current server lines and security settings"),
-    SET_LINES("put these lines into zoo.cfg on %s, in place of the server lines and any dynamicConfigFile"),
+    SET_LINES(
+            "put these lines into zoo.cfg on %s, in place of the server, group and weight lines and any dynamicConfigFile"),
     RESTORE_LINES("restore the server lines from before the edit on %s"),
     RAISE_INIT_LIMIT("raise initLimit on %s"),
     RESTORE_DISK("restore the disk of dataDir and dataLogDir on %s"),
