@@ -13,7 +13,7 @@ in_pairs=("$parallel".{enabled=true,mode.default=concurrent,config.strategy=fixe
 step premerge 60 fixed "The quick and pre-merge tiers, with the rolling upgrade and back" \
   .ci/run
 step modules 45 fixed "The modules' tests with the tag full: sweeps, Lincheck, model checking and mutants" \
-  mvn verify -Pfull -pl '!assembly/tests' -Dgroups=full "${options[@]}"
+  mvn verify -Pfull -pl '!assembly/tests' -Dgroups=full --fail-at-end "${options[@]}"
 for subject in upgrades migration security ensemble faults; do
   step "$subject" 30 fixed "The tests of this subject that the pre-merge tier omits" \
     .ci/full "$subject" -Dzookit.excludedTags=premerge,soak "${options[@]}"
