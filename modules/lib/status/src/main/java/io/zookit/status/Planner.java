@@ -206,8 +206,10 @@ final class Planner {
         List<Long> holders = largestFirst(conflicting);
         List<Plan> plans =
                 new ArrayList<>(holders.stream().map(data::keepMember).toList());
-        boolean looksRebuilt =
-                !holders.isEmpty() && 2 * members.znodes(leader) < Math.max(1, members.znodes(holders.get(0)));
+        // A removed member reports no conflict, and may be larger only because znodes have been deleted since.
+        boolean looksRebuilt = !holders.isEmpty()
+                && hasConflict(members.get(holders.get(0)))
+                && 2 * members.znodes(leader) < Math.max(1, members.znodes(holders.get(0)));
         plans.add(looksRebuilt ? 1 : 0, data.keepLeader(leader, conflicting));
         return plans;
     }

@@ -291,6 +291,14 @@ class PlannerTest {
     }
 
     @Test
+    void theOldDataOfARemovedMemberNeverComesFirst() {
+        waiting(3, NO_QUORUM).set(Field.ZNODES, 1_000);
+        lines = lines("1", "2");
+        serving(2, 10, 1, 2);
+        assertEquals(List.of(1L), status().plans().get(0).kept());
+    }
+
+    @Test
     void onlyAsManyEmptyVotersAreInitializedAsTheQuorumNeeds() {
         lines = lines("1", "2", "3", "4", "5");
         waiting(1, VOTERS_ABSTAIN);
