@@ -44,8 +44,8 @@ final class OpenHashSet<E extends Hashed> {
     }
 
     private int mix(int hash) {
-        long mixed = ((long) seed << Integer.SIZE ^ hash) * MULTIPLIER;
-        return (int) ((mixed ^ mixed >>> Integer.SIZE) * MULTIPLIER >>> Integer.SIZE);
+        long mixed = (((long) seed << Integer.SIZE) ^ hash) * MULTIPLIER;
+        return (int) (((mixed ^ (mixed >>> Integer.SIZE)) * MULTIPLIER) >>> Integer.SIZE);
     }
 
     /** Returns the next slot to probe. An empty slot ends the search. */
