@@ -102,7 +102,8 @@ final class CachedValues implements ValueStore {
         writing.lock();
         try {
             boolean isDeferrable = DEFERRABLE.contains(name);
-            if (name.equals(StoredValue.COMMITTED.key())) {
+            boolean isFloor = name.equals(StoredValue.COMMITTED.key());
+            if (isFloor) {
                 CommitMark mark = CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE);
                 onOrigin.accept(mark.origin());
                 // A floor of 0 precedes the removal of the history.
@@ -112,7 +113,8 @@ final class CachedValues implements ValueStore {
                 unsaved.remove(name);
                 stored.put(name, value);
             } catch (StorageException failure) {
-                if (!isDeferrable) {
+                // No retry heals a corrupt store. A member stops instead, and is repaired at its next startup.
+                if (!isDeferrable || (isFloor && failure.isDamage())) {
                     throw failure;
                 }
                 unsaved.put(name, value.clone());
