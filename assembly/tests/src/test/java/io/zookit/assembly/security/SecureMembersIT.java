@@ -170,6 +170,7 @@ class SecureMembersIT {
             ensemble.restart(2, "ssl.crl=true", "ssl.trustStore.location=" + store);
 
             ensemble.await("zkTool.sh status $SERVERS", 1, "all clients are rejected");
+            ensemble.await("zkTool.sh status " + ensemble.address(2), 3, "Run zkTool.sh check-config on its host");
         } finally {
             ensemble.stop();
         }

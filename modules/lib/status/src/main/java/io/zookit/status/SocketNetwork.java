@@ -129,7 +129,7 @@ public final class SocketNetwork implements Network {
         return response.toString(StandardCharsets.UTF_8);
     }
 
-    private static String describe(IOException failure) {
+    private String describe(IOException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return Observation.CERTIFICATE_OUT_OF_DATE + " (" + cause.getMessage() + ")";
@@ -139,7 +139,13 @@ public final class SocketNetwork implements Network {
                 return RevocationFindings.REVOKED;
             }
         }
-        return (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();
+        String text = (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();
+        // With TLS 1.3, a server rejects the client's certificate after the handshake, and its alert may be lost.
+        boolean mayBeRejected = tls != null && (!(failure instanceof SSLException) || text.contains("fatal alert"));
+        return mayBeRejected
+                ? text + "; it may reject this client's certificate, or all of them because of its revocation list."
+                        + " Run zkTool.sh check-config on its host"
+                : text;
     }
 
     private void read(InputStream in, ByteArrayOutputStream response) throws IOException {
