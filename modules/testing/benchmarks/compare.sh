@@ -58,6 +58,5 @@ echo "distribution: $zookit, built $(date -r "$zookit/lib" '+%F %T')" >&2
 exec "${driver[@]}" \
   --zookit-home "$zookit" \
   --apache-class-path "$here/apache/conf:$here/target/apache/lib/*" \
-  --slow-disk-source "$root/assembly/tests/src/test/resources/io/zookit/assembly/fixture/slow-disk.c" \
   --directory "$here/target/servers" \
   ${words[@]+"${words[@]}"}

@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param measured the length of one measurement window
  * @param warmUp the longest warm-up of a row, or {@code null} for the default
  * @param attached the running servers of {@code --load}, or {@code null} in other modes
- * @param znodes the number of znodes that the memory trial loads
+ * @param znodes the number of znodes of the large tree, and the most of the growth trial
  * @param shape the name of the large tree's {@link TreeShape}
  * @param measures the number of rounds of each selected measure of the large tree
  * @param capacity the options of the capacity comparison, or {@code null} in other modes
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
- * @param slowDiskSource the C source of the library that delays file syncs, or {@code null} if the trial needs none
  */
 record BenchmarkOptions(
         Mode mode,
@@ -44,8 +43,7 @@ record BenchmarkOptions(
         Map<LargeTreeMeasure, Integer> measures,
         @Nullable CapacityOptions capacity,
         Path directory,
-        @Nullable Path chart,
-        @Nullable Path slowDiskSource) {
+        @Nullable Path chart) {
     static final String USAGE = """
             compare.sh [trial] [options]
 
@@ -58,12 +56,8 @@ record BenchmarkOptions(
               --load               run the rows of --only against servers that are already running; needs --ports and --pids
               --failover           the write outage when the leader of three servers is killed, and the time until it serves again
               --freeze             the same when the leader is frozen with SIGSTOP, so that its connections stay open
-              --rolling            write pauses and lost sessions during a rolling restart of three servers with 200 clients
-              --isolation          read latency of a quiet client beside expensive reads, and beside bulk writes with one slow disk
-              --memory             live heap per znode, and restart time after a kill
               --footprint          memory, CPU time and wakeups of idle servers and gateways, memory after 100,000 sets, CPU time of tools
               --counts             allocated bytes, system calls and context switches per request, classes at startup and idle wakeups
-              --snapshots          write latency, completed snapshots and log to replay, with and without concurrent snapshots
               --start              the time from launch to the first acknowledged write, with and without the CDS archive
               --old-directory      startup, idle CPU time and the first purge with 10,000 snapshots and log files
               --comeback           the time until all clients of a killed leader are served by the other two servers
@@ -93,8 +87,8 @@ record BenchmarkOptions(
               --heaps LIST         the heap sizes of --capacity in MB (256,1024)
               --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
               --rounds N           measurements on each server (3; 5 with --all and --etcd; 1 with --footprint)
-              --seconds N          length of one measurement, such as 0.5 (4; 1 with --all and --etcd; 20 with --isolation,
-                                   --large, --snapshots, --footprint, --old-directory and --profile)
+              --seconds N          length of one measurement, such as 0.5 (4; 1 with --all and --etcd; 20 with --large,
+                                   --footprint, --old-directory and --profile)
               --warm-up N          longest warm-up of a row in seconds, for --all, --counts and the profiles; the idle
                                    time before --footprint measures (30) or --old-directory does (10)
               --servers LIST       zookit, apache, null, zookit-files (the storage of a migrated member), apache-netty (Netty
@@ -105,7 +99,7 @@ record BenchmarkOptions(
               --set [NAME:]KEY=VALUE    sets a configuration key of all servers, or of the named one; repeatable
               --ports LIST         the loopback client ports for --load
               --pids LIST          the process ids for --load
-              --znodes N           znodes loaded by --memory, --snapshots, --growth and --large (1000000)
+              --znodes N           znodes loaded by --growth and --large (1000000)
               --shape NAME         the tree of --large: flat or clickhouse (flat)
               --java "OPTIONS"     JVM options of every server (-Xmx2g -XX:+UseG1GC; -Xmx1000m with --footprint)
               --directory DIR      parent of the data directories, which selects the disk (target/servers)
@@ -132,12 +126,8 @@ record BenchmarkOptions(
         TLS,
         FAILOVER,
         FREEZE,
-        ROLLING,
-        ISOLATION,
-        MEMORY,
         FOOTPRINT,
         COUNTS,
-        SNAPSHOTS,
         START,
         OLD_DIRECTORY,
         COMEBACK,
@@ -197,12 +187,8 @@ record BenchmarkOptions(
                 case "--tls" -> mode = Mode.TLS;
                 case "--failover" -> mode = Mode.FAILOVER;
                 case "--freeze" -> mode = Mode.FREEZE;
-                case "--rolling" -> mode = Mode.ROLLING;
-                case "--isolation" -> mode = Mode.ISOLATION;
-                case "--memory" -> mode = Mode.MEMORY;
                 case "--footprint" -> mode = Mode.FOOTPRINT;
                 case "--counts" -> mode = Mode.COUNTS;
-                case "--snapshots" -> mode = Mode.SNAPSHOTS;
                 case "--start" -> mode = Mode.START;
                 case "--old-directory" -> mode = Mode.OLD_DIRECTORY;
                 case "--comeback" -> mode = Mode.COMEBACK;
@@ -238,7 +224,6 @@ record BenchmarkOptions(
                         "--java",
                         "--directory",
                         "--zookit-home",
-                        "--slow-disk-source",
                         "--apache-class-path" -> values.put(word, valueAfter(words, index++));
                 default -> throw new IllegalArgumentException("'%s' is not known.%n%s".formatted(word, USAGE));
             }
@@ -280,8 +265,7 @@ record BenchmarkOptions(
                                 only, values.getOrDefault("--heaps", "256,1024"), values.get("--results"))
                         : null,
                 Path.of(values.getOrDefault("--directory", "target/servers")),
-                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
-                mode == Mode.ISOLATION ? Path.of(needed(values, "--slow-disk-source")) : null);
+                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null);
     }
 
     private static List<ServerCommand> withSetting(List<ServerCommand> servers, String text) {

@@ -43,12 +43,8 @@ final class Main {
                     case ENSEMBLE -> compare(options, servers(options, ENSEMBLE_SIZE));
                     case TLS -> compare(options, secure);
                     case FAILOVER, FREEZE -> new FailoverTrial(options, System.err).run();
-                    case ROLLING -> new RollingTrial(options, System.err).run();
-                    case ISOLATION -> new IsolationTrial(options, System.err).run();
-                    case MEMORY -> new MemoryTrial(options, java, System.err).run();
                     case FOOTPRINT -> new FootprintTrial(options, System.err).run();
                     case COUNTS -> new CountsTrial(options, java, System.err).run();
-                    case SNAPSHOTS -> new SnapshotTrial(options, System.err).run();
                     case START -> new StartTrial(options, System.err).run();
                     case OLD_DIRECTORY -> new OldDirectoryTrial(options, System.err).run();
                     case COMEBACK -> new ReconnectTrial(options, System.err).run();

@@ -26,7 +26,6 @@ final class RequestFrames {
     private static final int NO_ERROR_YET = -1;
     private static final int CLOSE_SESSION = -11;
     private static final int GET_CHILDREN2 = 12;
-    private static final int GET_ALL_CHILDREN_NUMBER = 104;
     private static final int SET_WATCHES = 101;
     private static final int SET_WATCHES_XID = -8;
     private static final int ROOM_BESIDE_VALUE = 512;
@@ -129,12 +128,6 @@ final class RequestFrames {
     static ByteBuffer getChildren(int xid, String path, boolean watch) {
         ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(4);
         return seal(putText(frame.putInt(xid).putInt(GET_CHILDREN2), path).put((byte) (watch ? 1 : 0)));
-    }
-
-    /** Counts the descendants of a znode. */
-    static ByteBuffer getAllChildrenNumber(int xid, String path) {
-        ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(4);
-        return seal(putText(frame.putInt(xid).putInt(GET_ALL_CHILDREN_NUMBER), path));
     }
 
     /** Watches for the creation of znodes. */

@@ -143,11 +143,6 @@ final class ServerGroup implements LoadTarget {
         }
     }
 
-    /** Stops a server gracefully. */
-    void end(int place) {
-        servers.get(place).close();
-    }
-
     /** Restarts a stopped server, and waits until it has created a session and responded to a request. */
     void restart(int place) throws IOException, InterruptedException {
         servers.set(place, ServerProcess.launch(command, sites.get(place)));

@@ -2,7 +2,7 @@
  * A load driver and benchmarks for any server that implements the ZooKeeper client protocol.
  *
  * <pre>
- * Main ─► SummaryTrial ─► Comparison, FailoverTrial; MemoryTrial, ProfileTrial and others
+ * Main ─► SummaryTrial ─► Comparison, FailoverTrial; FootprintTrial, ProfileTrial and others
  *            │ start, kill, restart                   │ load, measure, clear
  *            ▼                                        ▼
  *         ServerProcess (ServerCommand, ServerSite)   LoadDriver ─► LoadConnection ─► FrameBlock
