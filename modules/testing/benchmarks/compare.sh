@@ -11,11 +11,13 @@ fi
 zookit="$root/assembly/target/zookit"
 build=no
 help=no
+delays=no
 words=()
 for word in "$@"; do
   case "$word" in
     --build) build=yes ;;
     --help | -h) help=yes ;;
+    --delays) delays=yes ;;
     *) words+=("$word") ;;
   esac
 done
@@ -51,6 +53,13 @@ if [ ! "$here/target/apache/lib" -nt "$here/apache/pom.xml" ]; then
   echo "getting Apache ZooKeeper" >&2
   rm -rf "$here/target/apache/lib"
   maven -f "$here/apache/pom.xml" dependency:copy-dependencies
+fi
+if [ "$delays" = yes ]; then
+  controls="$here/target/delays"
+  mkdir -p "$controls"
+  cc -O2 -o "$controls/delayed-network" "$here/src/main/c/delayed-network.c"
+  cc -O2 -shared -fPIC -o "$controls/slow-disk.so" "$root/assembly/tests/src/test/resources/io/zookit/assembly/fixture/slow-disk.c"
+  driver=("$controls/delayed-network" "$controls/network" "${driver[@]}" --delays --delay-directory "$controls")
 fi
 
 echo "distribution: $zookit, built $(date -r "$zookit/lib" '+%F %T')" >&2

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacity the options of the capacity comparison, or {@code null} in other modes
  * @param directory the parent of the servers' data directories, which also selects the disk
  * @param chart the output file for the growth trial's chart, or {@code null} for none
+ * @param delayDirectory the directory of {@link InjectedDelays}, or {@code null} in other modes
  */
 record BenchmarkOptions(
         Mode mode,
@@ -43,7 +44,8 @@ record BenchmarkOptions(
         Map<LargeTreeMeasure, Integer> measures,
         @Nullable CapacityOptions capacity,
         Path directory,
-        @Nullable Path chart) {
+        @Nullable Path chart,
+        @Nullable Path delayDirectory) {
     static final String USAGE = """
             compare.sh [trial] [options]
 
@@ -52,6 +54,7 @@ record BenchmarkOptions(
               --ensemble           the same on three servers
               --tls                the same on one server with mutual TLS
               --all                the summary table of the README: each row on each server, with ratios
+              --delays             six rows on three servers, with the network and disk delays of one data center and of three zones
               --etcd               sets, gets and idle memory of three members, beside the etcd on the PATH
               --load               run the rows of --only against servers that are already running; needs --ports and --pids
               --failover           the write outage when the leader of three servers is killed, and the time until it serves again
@@ -74,8 +77,9 @@ record BenchmarkOptions(
 
             Options:
               --only LIST          scenarios: get-100, set-1k, create-100, sequential-100, mixed-100, multi-100, set-100-1x1 and so on
-                                   (value bytes, then connections x requests in flight). --all, --load and the profiles also accept
-                                   sessions, watches, children-N, discovery, curator-lock, curator-cache, shared-session, and
+                                   (value bytes, then connections x requests in flight). --all, --delays, --load and the profiles also
+                                   accept sessions, new-session, resumed-session, sync-get, watches, children-N, discovery,
+                                   curator-lock, curator-cache, shared-session, and
                                    get-in-N, set-in-N, create-in-N, delete-in-N and list-in-N (directories of N children); the
                                    suffix @3 selects three servers, and the prefix tls- mutual TLS. --all also accepts the prefix
                                    cold- (after tls-), restart@3, failover@3, comeback@3, and the groups targets, basics, clients,
@@ -86,11 +90,11 @@ record BenchmarkOptions(
                                    size, and NAME=SIZE tests only that size
               --heaps LIST         the heap sizes of --capacity in MB (256,1024)
               --results FILE       --capacity appends its figures to this file, and prints the table of the whole file
-              --rounds N           measurements on each server (3; 5 with --all and --etcd; 1 with --footprint)
-              --seconds N          length of one measurement, such as 0.5 (4; 1 with --all and --etcd; 20 with --large,
-                                   --footprint, --old-directory and --profile)
-              --warm-up N          longest warm-up of a row in seconds, for --all, --counts and the profiles; the idle
-                                   time before --footprint measures (30) or --old-directory does (10)
+              --rounds N           measurements on each server (3; 5 with --all, --delays and --etcd; 1 with --footprint)
+              --seconds N          length of one measurement, such as 0.5 (4; 1 with --all, --delays and --etcd; 20 with
+                                   --large, --footprint, --old-directory and --profile)
+              --warm-up N          longest warm-up of a row in seconds, for --all, --delays, --counts and the profiles; the
+                                   idle time before --footprint measures (30) or --old-directory does (10)
               --servers LIST       zookit, apache, null, zookit-files (the storage of a migrated member), apache-netty (Netty
                                    transport), and names defined below (zookit,apache; with --all also null; with --growth,
                                    --large and the profiles only zookit)
@@ -119,6 +123,7 @@ record BenchmarkOptions(
     /** The available benchmarks. */
     enum Mode {
         ALL,
+        DELAYS,
         ETCD,
         LOAD,
         COMPARE,
@@ -141,7 +146,7 @@ record BenchmarkOptions(
 
         int defaultSeconds() {
             return switch (this) {
-                case ALL, ETCD -> 1;
+                case ALL, DELAYS, ETCD -> 1;
                 case LOAD, COMPARE, ENSEMBLE, TLS, GROWTH -> 4;
                 default -> 20;
             };
@@ -149,7 +154,7 @@ record BenchmarkOptions(
 
         int defaultRounds() {
             return switch (this) {
-                case ALL, ETCD -> 5;
+                case ALL, DELAYS, ETCD -> 5;
                 case FOOTPRINT -> 1;
                 default -> 3;
             };
@@ -180,6 +185,7 @@ record BenchmarkOptions(
             String word = words.get(index);
             switch (word) {
                 case "--all" -> mode = Mode.ALL;
+                case "--delays" -> mode = Mode.DELAYS;
                 case "--etcd" -> mode = Mode.ETCD;
                 case "--load" -> mode = Mode.LOAD;
                 case "--distribution" -> distributions.add(valueAfter(words, index++));
@@ -224,6 +230,7 @@ record BenchmarkOptions(
                         "--java",
                         "--directory",
                         "--zookit-home",
+                        "--delay-directory",
                         "--apache-class-path" -> values.put(word, valueAfter(words, index++));
                 default -> throw new IllegalArgumentException("'%s' is not known.%n%s".formatted(word, USAGE));
             }
@@ -239,7 +246,7 @@ record BenchmarkOptions(
         // Rejects an unknown shape before any server starts.
         TreeShape.named(shape);
         String only = values.get("--only");
-        boolean hasRows = mode == Mode.ALL || mode == Mode.LOAD || mode.isProfile();
+        boolean hasRows = mode == Mode.ALL || mode == Mode.DELAYS || mode == Mode.LOAD || mode.isProfile();
         boolean isCapacity = mode == Mode.CAPACITY || mode == Mode.CAPACITY_TABLE;
         if (mode == Mode.CAPACITY_TABLE && !values.containsKey("--results")) {
             throw new IllegalArgumentException("--capacity-table needs --results");
@@ -265,7 +272,8 @@ record BenchmarkOptions(
                                 only, values.getOrDefault("--heaps", "256,1024"), values.get("--results"))
                         : null,
                 Path.of(values.getOrDefault("--directory", "target/servers")),
-                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null);
+                values.containsKey("--chart") ? Path.of(values.get("--chart")) : null,
+                mode == Mode.DELAYS ? Path.of(needed(values, "--delay-directory")) : null);
     }
 
     private static List<ServerCommand> withSetting(List<ServerCommand> servers, String text) {
@@ -294,11 +302,19 @@ record BenchmarkOptions(
         if (mode == Mode.ALL) {
             return SummaryRow.parseAll(only == null ? "basics,targets,clients" : only);
         }
-        String standard = mode == Mode.ENSEMBLE_PROFILE ? Scenario.ENSEMBLE_NAMES : Scenario.STANDARD_NAMES;
+        String standard =
+                switch (mode) {
+                    case DELAYS -> DelayTrial.ROWS;
+                    case ENSEMBLE_PROFILE -> Scenario.ENSEMBLE_NAMES;
+                    default -> Scenario.STANDARD_NAMES;
+                };
         List<SummaryRow> rows = SummaryRow.parseAll(only == null ? standard : only);
         for (SummaryRow row : rows) {
             if (row.kind() != SummaryRow.Kind.WARM) {
                 throw new IllegalArgumentException(row.name() + " is available only with --all");
+            }
+            if (mode == Mode.DELAYS && (row.members() == 1 || row.isSecure())) {
+                throw new IllegalArgumentException("--delays needs rows with @3 and without tls-, not " + row.name());
             }
         }
         return rows;

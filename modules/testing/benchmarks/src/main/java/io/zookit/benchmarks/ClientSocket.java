@@ -170,6 +170,11 @@ final class ClientSocket implements AutoCloseable {
         return error == 0;
     }
 
+    void ping() throws IOException {
+        send(RequestFrames.ping());
+        receiveSuccess();
+    }
+
     /** Sets watches on nonexistent znodes. */
     void watch(List<String> missing) throws IOException {
         send(channel, RequestFrames.watchMissing(missing));

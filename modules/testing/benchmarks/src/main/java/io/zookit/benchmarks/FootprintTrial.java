@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -20,13 +21,14 @@ final class FootprintTrial {
     private static final Duration SETTLING = Duration.ofSeconds(30);
     private static final Scenario SETS = Scenario.parse("set-100");
     private static final int SET_COUNT = 100_000;
+    private static final int IDLE_SESSIONS = 300;
     private static final int TOOL_RUNS = 5;
 
     /** The processes of one server command. */
     private record Deployment(ServerCommand command, ServerGroup standalone, ServerGroup ensemble) {}
 
-    /** A process that is measured while it is idle. */
-    private record IdleProcess(String title, String server, long id) {}
+    /** Idle processes whose figures are added up. */
+    private record IdleRow(String title, String server, List<Long> processes) {}
 
     private final BenchmarkOptions options;
     private final PrintStream progress;
@@ -35,7 +37,7 @@ final class FootprintTrial {
 
     private final List<ServerGroup> groups = new ArrayList<>();
     private final List<ClientSocket> clients = new ArrayList<>();
-    private final List<IdleProcess> processes = new ArrayList<>();
+    private final List<IdleRow> rows = new ArrayList<>();
 
     FootprintTrial(BenchmarkOptions options, PrintStream progress) {
         this.options = options;
@@ -59,7 +61,7 @@ final class FootprintTrial {
                 }
                 groups.clear();
                 clients.clear();
-                processes.clear();
+                rows.clear();
             }
         }
         return table.print();
@@ -73,14 +75,18 @@ final class FootprintTrial {
         }
         progress.printf("round %d: measuring the idle processes%n", round);
         IdleUsage.idle(clients, Objects.requireNonNullElse(options.warmUp(), SETTLING));
-        List<IdleUsage> usages =
-                IdleUsage.measure(processes.stream().map(IdleProcess::id).toList(), clients, options.measured());
-        for (int index = 0; index < usages.size(); index++) {
-            IdleProcess process = processes.get(index);
-            IdleUsage usage = usages.get(index);
-            table.add(process.title, "resident MB", process.server, usage.megabytes());
-            table.add(process.title, "CPU ms/s", process.server, usage.cpuMillis());
-            table.add(process.title, "wakeups/s", process.server, usage.wakeups());
+        List<Long> processes =
+                rows.stream().flatMap(row -> row.processes.stream()).toList();
+        Iterator<IdleUsage> usages =
+                IdleUsage.measure(processes, clients, options.measured()).iterator();
+        for (IdleRow row : rows) {
+            IdleUsage usage = usages.next();
+            for (int added = 1; added < row.processes.size(); added++) {
+                usage = usage.plus(usages.next());
+            }
+            table.add(row.title, "resident MB", row.server, usage.megabytes());
+            table.add(row.title, "CPU ms/s", row.server, usage.cpuMillis());
+            table.add(row.title, "wakeups/s", row.server, usage.wakeups());
         }
         for (Deployment deployment : deployments) {
             progress.printf("round %d: loading %s%n", round, deployment.command.name());
@@ -105,6 +111,12 @@ final class FootprintTrial {
         int leader = ensemble.awaitLeader();
         watch("idle leader", ensemble, leader);
         watch("idle follower", ensemble, (leader + 1) % 3);
+        ServerGroup withSessions = start(command, 3);
+        for (int session = 0; session < IDLE_SESSIONS; session++) {
+            clients.add(ClientSocket.open(withSessions.address(session)));
+        }
+        rows.add(new IdleRow(
+                "three members with 300 idle sessions, in total", command.name(), withSessions.processes()));
         if (command.isZookit()) {
             // Its queries and heartbeats must not count for the members above.
             String servers =
@@ -122,14 +134,14 @@ final class FootprintTrial {
         groups.add(0, group);
         // Starting all processes may take longer than a session timeout.
         for (ClientSocket client : clients) {
-            client.exists("/");
+            client.ping();
         }
         return group;
     }
 
     private void watch(String title, ServerGroup group, int place) throws IOException {
         clients.add(ClientSocket.open(group.address(place)));
-        processes.add(new IdleProcess(title, group.name(), group.processes().get(place)));
+        rows.add(new IdleRow(title, group.name(), List.of(group.processes().get(place))));
     }
 
     private void measureSets(ServerGroup server) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What an idle process uses.
@@ -13,8 +14,12 @@ import java.util.List;
  * @param megabytes the resident memory at the end of the measurement
  */
 record IdleUsage(double cpuMillis, double wakeups, double megabytes) {
-    /** The interval of the request with which each client keeps its session, as a real client's ping does. */
-    private static final long REQUEST_INTERVAL_MILLIS = 10_000;
+    /** The interval of each client's pings, as with a session timeout of 30 s. */
+    private static final long PING_INTERVAL_NANOS = 10_000_000_000L;
+
+    IdleUsage plus(IdleUsage other) {
+        return new IdleUsage(cpuMillis + other.cpuMillis, wakeups + other.wakeups, megabytes + other.megabytes);
+    }
 
     /** Measures several processes during the same time, and returns the results in their order. */
     static List<IdleUsage> measure(List<Long> processes, List<ClientSocket> clients, Duration duration)
@@ -36,13 +41,18 @@ record IdleUsage(double cpuMillis, double wakeups, double megabytes) {
         return results;
     }
 
-    /** Waits while the clients only keep their sessions. */
+    /** Waits while the clients only keep their sessions, with pings that are spread evenly over the interval. */
     static void idle(List<ClientSocket> clients, Duration duration) throws IOException, InterruptedException {
-        for (long left = duration.toMillis(); left > 0; left -= REQUEST_INTERVAL_MILLIS) {
-            for (ClientSocket client : clients) {
-                client.exists("/");
-            }
-            Thread.sleep(Math.min(left, REQUEST_INTERVAL_MILLIS));
+        if (clients.isEmpty()) {
+            Thread.sleep(duration.toMillis());
+            return;
+        }
+        long began = System.nanoTime();
+        long stepNanos = PING_INTERVAL_NANOS / clients.size();
+        for (int step = 0; step * stepNanos < duration.toNanos(); step++) {
+            clients.get(step % clients.size()).ping();
+            TimeUnit.NANOSECONDS.sleep(
+                    began + Math.min((step + 1) * stepNanos, duration.toNanos()) - System.nanoTime());
         }
     }
 }

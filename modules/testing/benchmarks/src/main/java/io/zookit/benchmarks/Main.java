@@ -38,6 +38,12 @@ final class Main {
                 switch (options.mode()) {
                     case ALL -> new SummaryTrial(options, System.err).run();
                     case ETCD -> new EtcdTrial(options, System.err).run();
+                    case DELAYS ->
+                        new DelayTrial(
+                                        options,
+                                        new InjectedDelays(Objects.requireNonNull(options.delayDirectory())),
+                                        System.err)
+                                .run();
                     case LOAD -> Objects.requireNonNull(options.attached()).run(options, System.err);
                     case COMPARE -> compare(options, servers(options, 1));
                     case ENSEMBLE -> compare(options, servers(options, ENSEMBLE_SIZE));

@@ -25,6 +25,9 @@ final class RequestFrames {
     private static final int NO_OPERATION = -1;
     private static final int NO_ERROR_YET = -1;
     private static final int CLOSE_SESSION = -11;
+    private static final int SYNC = 9;
+    private static final int PING = 11;
+    private static final int PING_XID = -2;
     private static final int GET_CHILDREN2 = 12;
     private static final int SET_WATCHES = 101;
     private static final int SET_WATCHES_XID = -8;
@@ -48,6 +51,16 @@ final class RequestFrames {
 
     static ByteBuffer closeSession(int xid) {
         return seal(ByteBuffer.allocate(16).position(4).putInt(xid).putInt(CLOSE_SESSION));
+    }
+
+    static ByteBuffer ping() {
+        return seal(ByteBuffer.allocate(16).position(4).putInt(PING_XID).putInt(PING));
+    }
+
+    /** Encodes a {@code sync}, with xid 0. */
+    static ByteBuffer sync(String path) {
+        ByteBuffer frame = ByteBuffer.allocate(ROOM_BESIDE_VALUE).position(OPERATION_OFFSET);
+        return seal(putText(frame.putInt(SYNC), path));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -147,6 +148,22 @@ record SummaryRow(
                         "open and close a session",
                         (target, measured) -> SessionStorm.run(target, leadIn, measured),
                         RATE);
+            case "new-session" ->
+                warm(
+                        "open and close a session, one at a time",
+                        (target, measured) -> new SerialLoad(target, leadIn, measured).newSessions(follower(target)),
+                        RATE);
+            case "resumed-session" ->
+                warm(
+                        "resume a session, one at a time",
+                        (target, measured) ->
+                                new SerialLoad(target, leadIn, measured).resumedSession(followers(target)),
+                        RATE);
+            case "sync-get" ->
+                warm(
+                        "sync and get, one in flight",
+                        (target, measured) -> new SerialLoad(target, leadIn, measured).syncAndRead(follower(target)),
+                        RATE);
             case "comeback" ->
                 warm(
                         "3,000 clients of a killed follower are back",
@@ -198,7 +215,10 @@ record SummaryRow(
     private static SummaryRow scenario(Scenario scenario, Duration leadIn) {
         boolean isSerial = scenario.connections() * scenario.inFlight() == 1;
         return warm(
-                scenario.title().replace(", 32x16", "").replaceFirst(", 1x1$", ", one in flight"),
+                scenario.title()
+                        .replace(", 32x16", "")
+                        .replaceFirst(", 1x1$", ", one in flight")
+                        .replaceFirst(", (\\d+)x1$", ", $1 clients with one in flight"),
                 (target, measured) -> LoadDriver.run(new LoadPlan(
                         isSerial ? List.of(follower(target)) : target.addresses(),
                         target.processes(),
@@ -212,9 +232,19 @@ record SummaryRow(
 
     /** Selects a follower, because a single client's latency depends on the role of its server. */
     private static InetSocketAddress follower(LoadTarget target) throws IOException {
-        boolean firstLeads = target.addresses().size() > 1
-                && FourLetterClient.ask(target.address(0), "srvr").contains("Mode: leader");
-        return target.address(firstLeads ? 1 : 0);
+        return followers(target).get(0);
+    }
+
+    /** Returns the servers other than the leader, or the only server. */
+    private static List<InetSocketAddress> followers(LoadTarget target) throws IOException {
+        List<InetSocketAddress> followers = new ArrayList<>();
+        for (InetSocketAddress address : target.addresses()) {
+            if (target.addresses().size() == 1
+                    || !FourLetterClient.ask(address, "srvr").contains("Mode: leader")) {
+                followers.add(address);
+            }
+        }
+        return followers;
     }
 
     private static SummaryRow warm(String title, MeasuredLoad.Window window, List<Figure> figures) {
@@ -225,10 +255,13 @@ record SummaryRow(
         return new SummaryRow(name, title, ENSEMBLE_SIZE, kind, null, List.of(Figure.MILLIS));
     }
 
-    /** Returns whether the named server can run this row. The null server has no tree, sessions or TLS. */
+    /** Returns whether the named server can run this row. The null server has no tree, sessions, {@code sync} or TLS. */
     boolean runsOn(String server) {
         return !server.equals(ServerCommand.NULL)
-                || !(window instanceof ClientLoad || COMEBACK.equals(window) || isSecure());
+                || !(window instanceof ClientLoad
+                        || COMEBACK.equals(window)
+                        || name.contains("sync-get")
+                        || isSecure());
     }
 
     boolean isSecure() {

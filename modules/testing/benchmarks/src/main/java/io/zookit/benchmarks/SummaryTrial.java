@@ -16,7 +16,7 @@ final class SummaryTrial {
     private static final Duration ENSEMBLE_WARM_UP = Duration.ofSeconds(24);
 
     /** The write load that new servers run first. It triggers JIT compilation of the code that every row uses. */
-    private static final SummaryRow FIRST_LOAD = SummaryRow.parseAll("set-100").get(0);
+    static final SummaryRow FIRST_LOAD = SummaryRow.parseAll("set-100").get(0);
 
     /**
      * The factor by which the measurement window is longer for newly started (cold) servers, which speed up during the

@@ -64,6 +64,13 @@ class BenchmarkOptionsTest {
     }
 
     @Test
+    void theDelayTrialComparesSixRowsWithApache() {
+        BenchmarkOptions options = parse("--delays", "--delay-directory", "d");
+        assertEquals(List.of("zookit", "apache"), names(options));
+        assertEquals(6, options.rows().size());
+    }
+
+    @Test
     void theFootprintIsMeasuredWithTheDefaultHeap() {
         assertEquals(
                 "-Xmx1000m", parse("--footprint").servers().get(0).environment().get("SERVER_JVMFLAGS"));
@@ -133,6 +140,9 @@ class BenchmarkOptionsTest {
                 "--large --shape round",
                 "--large --only heap:0",
                 "--all --only get-in-0",
+                "--delays",
+                "--delays --delay-directory d --only sync-get",
+                "--delays --delay-directory d --only failover@3",
                 "--unheard-of"
             })
     void unknownArgumentsAreRejected(String words) {

@@ -64,6 +64,42 @@ class SessionLoadsTest {
         }
     }
 
+    @Test
+    void serialNewSessionsAreAllClosed() throws Exception {
+        ScriptedServer server = new ScriptedServer(Script.HONEST);
+        LoadResult result;
+        try (server) {
+            result = serial(server).newSessions(server.address());
+        }
+        assertEquals(1, result.operations());
+        assertEquals(2, server.sessionsOpened(), "one belongs to the lead-in");
+        assertEquals(2, server.sessionsClosed());
+    }
+
+    @Test
+    void aResumedSessionAlternatesBetweenTheServersAndIsClosedOnce() throws Exception {
+        ScriptedServer first = new ScriptedServer(Script.HONEST);
+        ScriptedServer second = new ScriptedServer(Script.HONEST);
+        try (first;
+                second) {
+            serial(first).resumedSession(List.of(first.address(), second.address()));
+        }
+        assertEquals(List.of(2, 2), List.of(first.sessionsOpened(), second.sessionsOpened()));
+        assertEquals(1, first.sessionsClosed() + second.sessionsClosed());
+    }
+
+    @Test
+    void aFailedReadAfterASyncEndsTheRun() throws Exception {
+        try (ScriptedServer server = new ScriptedServer((number, reply) -> number == 4 ? withError(reply) : reply)) {
+            assertThrows(RequestRefusedException.class, () -> serial(server).syncAndRead(server.address()));
+        }
+    }
+
+    /** Returns a load with one operation in the lead-in, and one in the window. */
+    private static SerialLoad serial(ScriptedServer server) {
+        return new SerialLoad(new Target(server), Duration.ZERO, Duration.ZERO);
+    }
+
     private static byte[] withError(byte[] reply) {
         return ByteBuffer.wrap(reply).putInt(ERROR_OFFSET, -4).array();
     }
