@@ -33,7 +33,7 @@ import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules about what the classes do. */
+/** Rules about the bytecode of the production classes. */
 @Tag("slow")
 class CodeRulesTest {
     private static final SourceTree SOURCE_TREE = SourceTree.here();
@@ -67,9 +67,9 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: the simulator and the replay of a log rest on it: the same input gives the same state, on every machine. */
+    /** Reason: the simulator and log replay require that the same input yields the same state on every machine. */
     @Test
-    void pureModulesReachNothingImpure() {
+    void pureModulesUseNoImpureApi() {
         noClasses()
                 .that()
                 .resideInAnyPackage(PURE_PACKAGES)
@@ -124,9 +124,12 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: what ships is what is simulated, so nothing in it may run, wait, look at the time or throw dice by itself. */
+    /**
+     * Reason: the simulator runs the production code, so it must not start threads, block, read the clock or create
+     * randomness.
+     */
     @Test
-    void theReplicaRunsNothingByItself() {
+    void theReplicaUsesNoThreadsClockOrRandomness() {
         String[] replica = SourceTree.REPLICA.stream()
                 .map(folder -> "io.zookit." + folder + "..")
                 .toArray(String[]::new);
@@ -199,7 +202,9 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: the state can be built anew, and what still has the tree of before keeps all data a second time. */
+    /**
+     * Reason: the state can be rebuilt, and a reference to the previous tree would retain a second copy of all data.
+     */
     @Test
     void aServerKeepsOneTree() {
         fields().that()
@@ -219,9 +224,9 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: a contract that shows a library binds every implementation to it. */
+    /** Reason: a contract that exposes a library type makes every implementation depend on that library. */
     @Test
-    void theContractsAreFreeOfTheLibrariesBehindThem() {
+    void theContractsExposeNoLibraryTypes() {
         noClasses()
                 .that()
                 .resideInAPackage("io.zookit.spi..")
@@ -232,7 +237,7 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: a contract is what others implement or hold; behaviour in a class of the SPI would be inherited by all of them. */
+    /** Reason: other modules implement or use the contracts, and would all inherit any behavior in an SPI class. */
     @Test
     void theContractsAreInterfacesValuesAndExceptions() {
         ArchRuleDefinition.classes()
@@ -268,7 +273,7 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: configuration is a value that is handed in; what reads it from the process differs between two servers in one JVM. */
+    /** Reason: configuration is passed in as a value, because two servers in one JVM share the system properties. */
     @Test
     void onlyConfigurationReadsSystemProperties() {
         noClasses()
@@ -291,7 +296,7 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: an embedded server must not end its host, and its words go to the host's log. */
+    /** Reason: an embedded server must not exit the host JVM, and its messages belong in the host's log. */
     @Test
     void onlyTheCommandLineExitsAndPrints() {
         noClasses()
@@ -315,9 +320,9 @@ class CodeRulesTest {
     }
 
     /**
-     * Reason: every thread has a name, an owner and an end; so it comes from the factory that was handed out. Contract tests play
-     * the callers, and callers have threads of their own. So has the client, which lives in programs without a server. The
-     * simulator runs blocking recipes on threads that it schedules and ends itself.
+     * Reason: every thread must be named, owned and stopped, so it comes from the injected factory. Contract tests are
+     * exempt because they act as callers, which have their own threads. So is the client, which runs in programs
+     * without a server. The simulator runs blocking recipes on threads that it schedules and stops itself.
      */
     @Test
     void threadsComeFromTheGivenFactory() {
@@ -348,9 +353,9 @@ class CodeRulesTest {
     }
 
     /**
-     * Reason: public means promised; only what the module exports is. Exceptions: a provider is public because the loader needs it
-     * so, a launcher because Java starts it by its name, and the inner packages of a module (below its exported one) because its own
-     * packages have to see each other; all of them stay closed to other modules.
+     * Reason: a public type implies a stable API, and only exported packages are stable. The exceptions remain
+     * inaccessible to other modules: providers, which ServiceLoader requires to be public; launchers, which the JVM
+     * starts by name; and the internal packages below a module's exported package, which need access to each other.
      */
     @Test
     void publicTypesAreOnlyInExportedPackages() {
@@ -375,13 +380,13 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: what goes round in circles can neither be read in order nor taken apart. */
+    /** Reason: packages in a cycle cannot be read in order or separated. */
     @Test
     void packagesAreFreeOfCycles() {
         slices().matching("io.zookit.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
-    /** Reason: an object that holds the protocol's parts, and that they hold in turn, would let each part change everything. */
+    /** Reason: if the protocol's components referenced the object that owns them, each could change all state. */
     @Test
     void zabClassesAreFreeOfCycles() {
         SliceAssignment byFile = new SliceAssignment() {
@@ -400,7 +405,7 @@ class CodeRulesTest {
         slices().assignedFrom(byFile).should().beFreeOfCycles().check(CLASSES);
     }
 
-    /** Reason: the state of a role ends with the role only if no other part can hold it. */
+    /** Reason: the state of a role is discarded with the role only if no other class can reference it. */
     @Test
     void onlyTheNodeDependsOnTheLeaderAndLearnerRoles() {
         for (String role : List.of("io.zookit.zab.leader", "io.zookit.zab.learner")) {
@@ -414,9 +419,9 @@ class CodeRulesTest {
         }
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
-    void theScanSawTheClasses() {
+    void theScanFindsTheClasses() {
         assertTrue(CLASSES.size() >= 300, () -> "only " + CLASSES.size() + " classes were seen");
     }
 
@@ -429,7 +434,7 @@ class CodeRulesTest {
         return describe("named " + set, type -> set.contains(type.getName()));
     }
 
-    /** Calls of a method by its owner and name, whatever its arguments. */
+    /** Matches method calls by declaring class and name, regardless of the parameters. */
     private static DescribedPredicate<JavaCall<?>> calls(String... methods) {
         Set<String> set = Set.of(methods);
         return describe(
@@ -438,7 +443,10 @@ class CodeRulesTest {
                         call.getTargetOwner().getName() + "." + call.getTarget().getName()));
     }
 
-    /** What owns its process: the command lines of the server and of the tools, and the benchmarks, which no server loads. */
+    /**
+     * Matches the classes that own their JVM: the command lines of the server and the tools, and the benchmarks, which
+     * no server loads.
+     */
     private static DescribedPredicate<JavaClass> aProgram() {
         return describe(
                 "a program of its own",
@@ -480,7 +488,7 @@ class CodeRulesTest {
                 JavaClass type = field.getRawType();
                 boolean concurrent = type.getPackageName().startsWith("java.util.concurrent")
                         && !type.getName().equals("java.util.concurrent.TimeUnit");
-                // A private array can be a table; one that others see can be written by them.
+                // A private array can be a constant table, but other classes can modify an accessible one.
                 boolean openArray = type.isArray() && !field.getModifiers().contains(JavaModifier.PRIVATE);
                 if (concurrent || openArray || changing.contains(type.getName())) {
                     events.add(SimpleConditionEvent.violated(field, field.getFullName() + " is a " + type.getName()));

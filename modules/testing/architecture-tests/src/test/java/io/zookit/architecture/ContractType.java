@@ -9,14 +9,14 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 
 /**
- * An exported type, as text.
+ * The text form of an exported type.
  *
- * @param name its full name
- * @param head what it is, extends, implements and permits
- * @param lines its members, one a line
+ * @param name its fully qualified name
+ * @param head its kind, supertypes and permitted subtypes
+ * @param lines its members, one per line
  */
 record ContractType(String name, String head, SortedSet<String> lines) {
-    /** Enums whose values only plugins name: no plugin can meet a constant that it does not know. */
+    /** Enums whose values only plugins produce, so that a plugin never receives an unknown constant. */
     private static final Set<String> ONLY_NAMED_BY_PLUGINS = Set.of(PluginKind.class.getName());
 
     private boolean isInterface() {
@@ -94,7 +94,7 @@ record ContractType(String name, String head, SortedSet<String> lines) {
         return new HashSet<>(List.of(head.split(",? ")));
     }
 
-    /** The lines that an earlier form of this type does not have. */
+    /** Returns the lines that an earlier version of this type lacks. */
     List<String> additions(ContractType earlier) {
         return lines.stream().filter(line -> !earlier.lines.contains(line)).toList();
     }

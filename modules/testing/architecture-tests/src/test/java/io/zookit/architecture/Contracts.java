@@ -53,7 +53,7 @@ final class Contracts {
         return new Contracts(types);
     }
 
-    /** One paragraph for each type, in order of their names. */
+    /** Returns one paragraph for each type, sorted by name. */
     String text() {
         StringBuilder text = new StringBuilder();
         for (ContractType type : types.values()) {

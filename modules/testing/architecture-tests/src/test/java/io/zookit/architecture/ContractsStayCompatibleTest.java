@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contracts of each minor version are written down in {@code modules/api/spi/contracts}. Those of the version being made must be as they are
- * compiled, and must serve every plugin made for an earlier minor version of the same major one.
+ * The contracts of each minor version are recorded in {@code modules/api/spi/contracts}. The record of the current
+ * version must match the compiled classes, and must be compatible with plugins built for any earlier minor version of
+ * the same major version.
  */
 class ContractsStayCompatibleTest {
     private static final Path FOLDER = SourceTree.root().resolve("modules/api/spi/contracts");
@@ -36,12 +37,12 @@ class ContractsStayCompatibleTest {
         assertTrue(version.matches(), () -> "a version of three numbers is expected: " + version);
         major = Integer.parseInt(version.group(1));
         minor = Integer.parseInt(version.group(2));
-        // 1.2.3 corrects what 1.2.0 brought: its contracts are with people.
+        // A patch version such as 1.2.3 implies that the contracts of 1.2.0 are released.
         released = !version.group(3).equals("0");
     }
 
     @Test
-    void noPluginMadeForAnEarlierMinorVersionIsLeftBehind() throws Exception {
+    void pluginsForEarlierMinorVersionsRemainCompatible() throws Exception {
         List<String> breaks = new ArrayList<>();
         for (int earlier = 0; earlier < minor; earlier++) {
             Path file = file(earlier);
@@ -58,7 +59,7 @@ class ContractsStayCompatibleTest {
     }
 
     @Test
-    void theContractsAreThoseWrittenDown() throws Exception {
+    void theContractsMatchTheirRecordedSignatures() throws Exception {
         Path file = file(minor);
         String text = "# All that a plugin sees of the server, version " + major + "." + minor
                 + ". Made from the classes; to make it anew:\n# " + COMMAND + "\n" + compiled.text();
@@ -71,7 +72,7 @@ class ContractsStayCompatibleTest {
     }
 
     @Test
-    void allPackagesOfTheContractsAreSeen() {
+    void theScanFindsAllContractPackages() {
         assertTrue(compiled.size() > 50, compiled.text());
         for (PluginKind kind : PluginKind.values()) {
             assertTrue(compiled.text().contains("interface io.zookit.spi." + kind.word() + "."), kind.word());
@@ -79,7 +80,7 @@ class ContractsStayCompatibleTest {
         assertEquals(compiled.text(), Contracts.parse(compiled.text()).text());
     }
 
-    /** Why a further kind of plugin breaks none: its own kind is all that a plugin tells, and it is told of no other. */
+    /** Reason: a new plugin kind is compatible only because a plugin reports its own kind and never receives one. */
     @Test
     void noPluginIsGivenAKind() {
         String kind = PluginKind.class.getName();

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules about what the handlers of storage failures take for damage. */
+/** Rules about which storage failures the exception handlers treat as corruption. */
 @Tag("slow")
 class DamageRulesTest {
     /** These decide from the bytes that they have read, for example whether a write was incomplete. A failed read shows no bytes. */

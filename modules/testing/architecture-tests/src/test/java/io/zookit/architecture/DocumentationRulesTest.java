@@ -32,7 +32,7 @@ class DocumentationRulesTest {
         return pages;
     }
 
-    /** Reason: a page is found by a link or not at all. */
+    /** Reason: readers find pages only through links. */
     @Test
     void everyLinkLeadsToAFileAndHeading() {
         List<String> violations = new ArrayList<>();
@@ -106,7 +106,7 @@ class DocumentationRulesTest {
         assertEquals("", String.join("\n", violations));
     }
 
-    /** Reason: the same for files that are named by their path. */
+    /** Reason: a path to a missing file misleads the reader. */
     @Test
     void everyReferencedFileExists() {
         List<String> violations = new ArrayList<>();
@@ -121,7 +121,7 @@ class DocumentationRulesTest {
         assertEquals("", String.join("\n", violations));
     }
 
-    /** Reason: a page that the index does not have is not found. */
+    /** Reason: readers cannot find a page that the index omits. */
     @Test
     void theIndexHasEveryPage() {
         List<String> violations = new ArrayList<>();
@@ -153,9 +153,9 @@ class DocumentationRulesTest {
                 List.of(), codes.stream().filter(code -> !page.contains(code)).toList());
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
-    void thePagesAreSeen() {
+    void theScanFindsThePages() {
         assertTrue(pages().size() > 15, () -> "pages: " + pages());
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class LayoutRulesTest {
     private static final SourceTree SOURCE_TREE = SourceTree.here();
 
-    /** What each module may require beside the JDK. A line is added here only together with a reason in ARCHITECTURE.md. */
+    /** The modules that each module may require besides the JDK. A new entry needs a reason in ARCHITECTURE.md. */
     private static final Map<String, Set<String>> MAY_REQUIRE = Map.ofEntries(
             Map.entry("model", Set.of()),
             Map.entry("wire", Set.of("io.zookit.model")),
@@ -207,7 +207,7 @@ class LayoutRulesTest {
                             "io.zookit.wire",
                             "org.junit.jupiter.api")));
 
-    /** Reason: which module may know which is the architecture; a new arrow is a decision, not an import. */
+    /** Reason: the module dependencies define the architecture, so adding one must be a deliberate decision. */
     @Test
     void everyModuleRequiresOnlyAllowedModules() {
         List<String> violations = new ArrayList<>();
@@ -256,9 +256,9 @@ class LayoutRulesTest {
                 .toList());
     }
 
-    /** Reason: what needs no more than java.base cannot come to depend on a platform service by accident. */
+    /** Reason: a module that requires only java.base cannot accidentally depend on a platform service. */
     @Test
-    void pureModulesRequireNothingOfTheJdkButItsBase() {
+    void pureModulesRequireOnlyJavaBaseFromTheJdk() {
         List<String> violations = new ArrayList<>();
         for (SourceModule module : SOURCE_TREE.pureModules()) {
             requiresOf(module).stream()
@@ -268,16 +268,14 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: a plugin that sees more than the contracts cannot be replaced by another one. */
+    /** Reason: a plugin that uses more than the contracts cannot be replaced by another plugin. */
     @Test
     void pluginsSeeOnlyTheContractsAndTheirOwnLibraries() {
         Set<String> ours = SourceTree.moduleNames(SOURCE_TREE.all());
         Set<String> shared = Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j");
-        // A member of an ensemble and the core of its consensus are modules, so that they can be simulated; this plugin
-        // is what
-        // carries them.
-        // What two storages share
-        // is a library in the directory of each, and so is the HTTP port.
+        // The libraries that each plugin bundles. The ensemble member and the consensus core are separate modules so
+        // that they can be simulated. Code that two storages share is a library in the directory of each, and so is the
+        // HTTP port.
         Map<String, Set<String>> carried = Map.of(
                 "consensus-zab",
                         Set.of(
@@ -292,9 +290,9 @@ class LayoutRulesTest {
                 "auth-sasl", Set.of("io.zookit.sasl"),
                 "metrics-prometheus", Set.of("io.zookit.http"),
                 "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),
-                // A client of the server that carries it, in the same process.
+                // The console is an in-process client of its server.
                 "console", Set.of("io.zookit.status", "io.zookit.subtree", "io.zookit.wire"));
-        // The server's own libraries: a plugin must not come to rely on the version the server happens to have.
+        // The server's own libraries. A plugin must not depend on the versions that the server ships.
         Set<String> serverOnly = Set.of("com.lmax.disruptor", "info.picocli", "ch.qos.logback.classic");
         List<String> violations = new ArrayList<>();
         for (SourceModule plugin : SOURCE_TREE.plugins()) {
@@ -307,7 +305,7 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: the kernel finds plugins by contract. A plugin's name in a module would be the end of that. */
+    /** Reason: the kernel discovers plugins by their contracts, so no module may depend on a plugin's name. */
     @Test
     void noModuleNamesAPlugin() {
         List<String> violations = new ArrayList<>();
@@ -323,10 +321,11 @@ class LayoutRulesTest {
     }
 
     /**
-     * Reason: one door per module. The contracts have one package for each kind of plugin; plugins have no door at all. The launchers
-     * have none either: an exported package of Apache's name would keep Apache's client out of programs and plugins. What is exported to
-     * a single module by its name is no door. In zab, the types that the node shares with its driver must lie below the node's package. The modules of a
-     * server attach to the internal packages of monitoring, pipeline and member.
+     * Reason: a module has one public package. The SPI has one for each plugin kind, and plugins have none. The
+     * launchers have none either, because exporting a package with Apache's name would prevent programs and plugins
+     * from using Apache's client. Qualified exports are ignored. In zab, the types that the node shares with its driver
+     * must be below the node's package. The server modules use the internal packages of monitoring, pipeline and
+     * member.
      */
     @Test
     void aModuleExportsOnePackageAndAPluginNone() {
@@ -349,7 +348,10 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: what is open to reflection is no longer its module's own. The command line fills in its options that way. */
+    /**
+     * Reason: a package that is open to reflection is not encapsulated. The command line needs reflection to set its
+     * options.
+     */
     @Test
     void nothingIsOpenedButTheCommandLine() {
         List<String> violations = new ArrayList<>();
@@ -391,9 +393,9 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: what a server relies on is in the contracts; a plugin of ours that is not held against them proves them wrong. */
+    /** Reason: the contracts specify what a server relies on, so every bundled plugin must pass their tests. */
     @Test
-    void everyPluginIsHeldAgainstTheContractsOfItsKind() {
+    void everyPluginRunsTheContractTestsOfItsKind() {
         Map<String, List<String>> contracts = Map.of(
                 "StorageProvider",
                 List.of("LogStoreContract", "SnapshotStoreContract", "ValueStoreContract"),
@@ -413,7 +415,7 @@ class LayoutRulesTest {
                 List.of("ManagementContract"),
                 "ProtocolExtensionProvider",
                 List.of("ProtocolExtensionContract"),
-                // The contract of consensus is the simulator's.
+                // The simulator tests the consensus contract.
                 "ConsensusProvider",
                 List.of());
         List<String> violations = new ArrayList<>();
@@ -433,7 +435,7 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: the first file opened in a folder says what it is, what it is not, and where to start. */
+    /** Reason: a README describes the module's purpose, its limits and where to start reading. */
     @Test
     @Tag("slow")
     void everyModuleAndPluginHasAReadme() {
@@ -447,7 +449,7 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: null is an answer only where it is written; and a package without a sentence is a drawer. */
+    /** Reason: null is allowed only where it is declared, and every package needs a stated purpose. */
     @Test
     @Tag("slow")
     void everyPackageIsNullMarkedAndDocumented() {
@@ -465,10 +467,10 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: what is left for later belongs to an issue; what a file is belongs into its name. */
+    /** Reason: pending work belongs in the issue tracker, and a class name must describe the class's role. */
     @Test
     @Tag("slow")
-    void sourcesHaveNoLeftoversAndNoEmptyNames() {
+    void sourcesHaveNoTodoMarkersOrGenericNames() {
         Predicate<String> leftover = Pattern.compile("\\b(TODO|FIXME|XXX)\\b").asPredicate();
         Predicate<String> emptyName =
                 Pattern.compile("(Manager|Helper|Utils?|Impl|Common)\\.java$").asPredicate();
@@ -483,7 +485,7 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
     void rulesCoverTheWholeProject() {
         assertTrue(SOURCE_TREE.modules().size() >= 11, () -> "modules: " + SOURCE_TREE.modules());
@@ -491,7 +493,7 @@ class LayoutRulesTest {
         assertEquals(SourceTree.PURE.size(), SOURCE_TREE.pureModules().size());
     }
 
-    /** Without java.base, and without what is needed by the compiler alone. */
+    /** Returns the required modules, except for java.base and compile-time dependencies. */
     private static Set<String> requiresOf(SourceModule part) {
         Set<String> names = new TreeSet<>();
         for (Requires requires : part.descriptor().requires()) {

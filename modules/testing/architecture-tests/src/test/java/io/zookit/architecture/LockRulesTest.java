@@ -17,7 +17,7 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Finds {@code synchronized} in the bytecode, where a block of it leaves no other trace. */
+/** Finds {@code synchronized} in the bytecode, which is the only place where a synchronized block is visible. */
 class LockRulesTest {
     /** Reason: replicated state has one writer. A lock in it would hide a second one. */
     @Test
@@ -31,7 +31,7 @@ class LockRulesTest {
         assertTrue(violations.isEmpty(), () -> String.join("\n", violations));
     }
 
-    /** Reason: one thread at a time has the turn, and the simulator has one thread: a lock would wait for itself. */
+    /** Reason: only one thread runs the replica at a time, and a lock would deadlock the single-threaded simulator. */
     @Test
     void theReplicaHasNoLock() {
         List<String> violations = new ArrayList<>();
@@ -47,9 +47,9 @@ class LockRulesTest {
         assertTrue(violations.isEmpty(), () -> String.join("\n", violations));
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
-    void bothFormsOfALockAreSeen() throws URISyntaxException {
+    void synchronizedMethodsAndBlocksAreDetected() throws URISyntaxException {
         List<String> violations = new ArrayList<>();
         scan(Path.of(Locked.class.getResource("LockRulesTest$Locked.class").toURI()), violations);
         assertEquals(2, violations.size(), violations::toString);
@@ -67,7 +67,7 @@ class LockRulesTest {
         }
     }
 
-    /** What must not be found in a pure module. */
+    /** Examples of the locking that a pure module must not contain. */
     private static final class Locked {
         private int value;
 

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The dashboard, the alerts and the page on monitoring name metrics; each of them must be one that servers have. */
+/** Checks that every metric in the dashboard, the alerts and the monitoring page exists. */
 class MonitoringRulesTest {
     private static final Path ROOT = SourceTree.root();
     private static final Path FILES = ROOT.resolve("deploy/monitoring");
@@ -32,9 +32,9 @@ class MonitoringRulesTest {
     private static final Pattern REPORTED = Pattern.compile(
             "(?:(?:metrics(?:\\(\\))?|measurements)\\s*\\.(?!get)\\w+|\\.measured|new NamespaceCounters)\\(\\s*\"(\\w+)\"");
 
-    /** Labels, lengths of time, and lists of labels. */
+    /** Matches label selectors, durations and label lists. */
     private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
-    /** Words of the language of Prometheus, and the one metric that it makes itself. */
+    /** PromQL keywords and functions, and the one metric that Prometheus generates itself. */
     private static final Set<String> WORDS =
             Set.of("sum", "max", "rate", "increase", "unless", "and", "or", "by", "up", "time");
 
@@ -56,7 +56,7 @@ class MonitoringRulesTest {
         return names;
     }
 
-    /** The metrics of the server, and those of its process, of which some are put together from a beginning and an end. */
+    /** Returns whether a metric exists. The names of some process metrics are built from a prefix and a suffix. */
     private static boolean exists(String name) {
         String catalogue = SourceTree.textOf(CATALOG);
         String process = SourceTree.textOf(ROOT.resolve(
@@ -113,9 +113,9 @@ class MonitoringRulesTest {
         assertKnown(namesIn(EXPRESSION_IN_YAML, SourceTree.textOf(FILES.resolve("alerts.yml"))), 15);
     }
 
-    /** One Prometheus may watch several ensembles, and what one of them has says nothing of another. */
+    /** One Prometheus server may monitor several independent ensembles. */
     @Test
-    void noAlertPutsSeveralEnsemblesTogether() {
+    void noAlertAggregatesAcrossEnsembles() {
         Pattern together = Pattern.compile("\\b(sum|max|min|avg|count)\\b(?! by \\(job\\))");
         Matcher expression = EXPRESSION_IN_YAML.matcher(SourceTree.textOf(FILES.resolve("alerts.yml")));
         Set<String> wrong = new TreeSet<>();

@@ -16,17 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** Rules about the modules that Maven builds together, as their poms have them. */
+/** Rules about the modules of the Maven reactor, as declared in their POMs. */
 class ReactorRulesTest {
     private static final List<String> SKIPS = List.of("maven.install.skip", "maven.deploy.skip");
 
-    /** Programs and tests of ours. */
+    /** The project's programs and tests, which are not libraries. */
     private static final Set<String> NO_LIBRARIES =
             Set.of("zookit-simulator", "zookit-benchmarks", "zookit-fuzz", "zookit-launchers");
 
     /**
-     * Reason: the walks of docs/develop/embedding.md and docs/extend/custom-distributions.md begin with {@code mvn install}, and that stops at a module of tests
-     * alone, which has no file to install, unless the module says that there is nothing to do.
+     * Reason: docs/develop/embedding.md and docs/extend/custom-distributions.md start with {@code mvn install}, which
+     * fails on a test-only module without an artifact unless that module skips installation.
      */
     @Test
     void everyModuleHasAnArtifactOrDeclaresThatItHasNone() throws Exception {
@@ -49,7 +49,10 @@ class ReactorRulesTest {
         assertEquals("", String.join("\n", violations));
     }
 
-    /** Reason: a project that imports the bill of materials names no version of its own; what is not in it has none there. */
+    /**
+     * Reason: a project that imports the bill of materials declares no versions, so it cannot resolve a module that is
+     * missing there.
+     */
     @Test
     void theBillOfMaterialsHasEveryModuleAndPluginOfItsVersion() throws Exception {
         Element bom = pom(SourceTree.root().resolve("modules/api/bom"));
@@ -168,9 +171,9 @@ class ReactorRulesTest {
         assertEquals(subjects, covered);
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
-    void theModulesOfBothKindsAreSeen() throws Exception {
+    void theScanFindsBothKindsOfModule() throws Exception {
         List<Path> reactor = reactor();
         int without = 0;
         for (Path folder : reactor) {
@@ -189,7 +192,7 @@ class ReactorRulesTest {
     /** The folders of all modules. */
     private static List<Path> reactor() throws Exception {
         List<Path> folders = new ArrayList<>(List.of(SourceTree.root()));
-        // By index: the list grows by the modules of each.
+        // Iterate by index, because the loop appends each POM's modules.
         for (int i = 0; i < folders.size(); i++) {
             Element pom = pom(folders.get(i));
             addModules(folders.get(i), pom, folders);
@@ -217,7 +220,7 @@ class ReactorRulesTest {
                 .getDocumentElement();
     }
 
-    /** The text at the end of a path of elements, empty when there is none. */
+    /** Returns the text of a nested element, or an empty string if it is missing. */
     private static String text(Element from, String... names) {
         Element at = from;
         for (String name : names) {

@@ -14,16 +14,16 @@ import java.util.stream.Stream;
  *
  * @param name its folder's name
  * @param folder its folder
- * @param plugin whether it stands below plugins/
+ * @param plugin whether it is below plugins/
  * @param descriptor its compiled module descriptor
  */
 record SourceModule(String name, Path folder, boolean plugin, ModuleDescriptor descriptor) {
-    /** Every folder that has a module descriptor among its sources; one that is not compiled is a failure, not left out. */
+    /** Returns every folder whose sources include a module descriptor. Fails if one of them is not compiled. */
     static Stream<SourceModule> below(Path parent, boolean plugins) {
         try (Stream<Path> folders = Files.list(parent)) {
             return folders
                     .filter(folder -> Files.exists(folder.resolve("src/main/java/module-info.java")))
-                    // An example is built alone, as its reader will build it.
+                    // Examples are built separately, as a user would build them.
                     .filter(folder -> !folder.getFileName().toString().startsWith("example-"))
                     .sorted()
                     .map(folder ->

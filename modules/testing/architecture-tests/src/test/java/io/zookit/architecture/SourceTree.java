@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The source tree as the rules see it: every folder below modules/ and plugins/ that holds a module. */
+/** The source tree that the rules check: every module folder below modules/ and plugins/. */
 final class SourceTree {
-    /** The packages that decide what clients get: a server calls them on its threads, the simulator in its one. */
+    /**
+     * The packages that determine the responses to clients. A server runs them on several threads, and the simulator on
+     * one.
+     */
     static final Set<String> REPLICA = Set.of(
             "pipeline.connection",
             "pipeline.state",
@@ -33,7 +36,7 @@ final class SourceTree {
             "member.role",
             "member.digest");
 
-    /** Modules without thread, lock, socket, file, clock, random or logger: the same input gives the same output, always. */
+    /** Deterministic modules, which use no threads, locks, sockets, files, clocks, randomness or loggers. */
     static final Set<String> PURE = Set.of("model", "wire", "tree", "watch", "session", "operation", "zab", "relay");
 
     /** The folders below {@code modules/}. */
@@ -55,7 +58,7 @@ final class SourceTree {
                 .toList());
     }
 
-    /** The folder of the whole source tree. */
+    /** Returns the root of the source tree. */
     static Path root() {
         Path root = Path.of("").toAbsolutePath();
         while (!Files.isDirectory(root.resolve("plugins"))) {
@@ -96,7 +99,7 @@ final class SourceTree {
                 .importPaths(here().parts.stream().map(SourceModule::classes).toList());
     }
 
-    /** The packages of some parts, as ArchUnit writes them. */
+    /** Returns the packages of the given modules as ArchUnit patterns. */
     static String[] packagesOf(List<SourceModule> parts) {
         return parts.stream()
                 .flatMap(part -> part.descriptor().packages().stream())
@@ -105,7 +108,7 @@ final class SourceTree {
                 .toArray(String[]::new);
     }
 
-    /** The names of the modules of some parts. */
+    /** Returns the Java module names of the given modules. */
     static Set<String> moduleNames(List<SourceModule> parts) {
         return parts.stream().map(part -> part.descriptor().name()).collect(toUnmodifiableSet());
     }

@@ -13,21 +13,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules about classes that put themselves before an implementation of a contract. */
+/** Rules about classes that wrap an implementation of a contract. */
 @Tag("slow")
 class WrappingRulesTest {
     /**
-     * Reason: a contract grows by methods that have a body. A wrapper that does not hand such a method on compiles, and hides what the
-     * implementation behind it can do.
+     * Reason: contracts are extended with default methods. A wrapper that does not delegate such a method still
+     * compiles, but hides the wrapped implementation of it.
      */
     @Test
-    void aWrapperHandsOnEveryMethodOfItsContract() {
+    void aWrapperDelegatesEveryMethodOfItsContract() {
         assertEquals(List.of(), forgotten(SourceTree.here().classes()));
     }
 
-    /** Reason: a rule that sees nothing holds always. */
+    /** Reason: a rule passes trivially if the scan finds nothing. */
     @Test
-    void aForgottenMethodIsSeen() {
+    void aMissingDelegationIsDetected() {
         Collection<JavaClass> here = new ClassFileImporter().importClasses(Contract.class, Wrapper.class);
         assertEquals(
                 List.of(Wrapper.class.getName() + " does not hand on Contract.added()"),

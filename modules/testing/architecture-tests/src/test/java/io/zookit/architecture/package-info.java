@@ -1,4 +1,4 @@
-/** The rules of the house, each with its reason, held against everything that is compiled. */
+/** Architecture rules, each with its reason, that are checked against all compiled modules. */
 @NullMarked
 package io.zookit.architecture;
 

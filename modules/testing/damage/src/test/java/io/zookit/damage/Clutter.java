@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What else an operator has left in a data directory. */
+/** Unrelated files that an operator has left in a data directory. */
 enum Clutter {
     NONE,
     /** The previous storage directories, renamed in place. */

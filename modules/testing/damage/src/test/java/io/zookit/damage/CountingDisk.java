@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The real file system without syncs, which counts what grows with the age of a directory. */
+/** The real file system without syncs. Counts the operations whose number grows with the age of a directory. */
 final class CountingDisk extends FailingDisk {
     private static final int SPARSE_BYTES_MIN = 64 << 10;
 

@@ -47,7 +47,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which storage a server uses, and what it does beside the data of another. After each step, the check agrees with the startup. */
+/**
+ * Tests which storage a server selects, and how it handles the data of another storage. After each step, the check must
+ * agree with the startup.
+ */
 @Tag("slow")
 class DirectoriesTest {
     private static final String KEY = "plugin.storage";
@@ -197,7 +200,7 @@ class DirectoriesTest {
     }
 
     @Test
-    void theRecordAndTheMarkerDoNotPassForData() throws IOException {
+    void theRecordAndTheMarkerAreNotMistakenForData() throws IOException {
         Server server = written(Layout.RECORDS);
         Directories.delete(server.dataDir.resolve("mapdb-1"));
         assertRefused(server.set("datadir.autocreate", false), "may not be mounted");
@@ -504,7 +507,7 @@ class DirectoriesTest {
     }
 
     @Test
-    void aMigratedServerIsToldWhatANewDiskChanges() throws IOException {
+    void aMigratedServerReportsWhatANewDiskChanges() throws IOException {
         Server server = written(Layout.FILES);
         assertFalse(server.tool("check-config").output().contains("a server that starts empty"));
         server.set(KEY, null).tool("check-config").expect(0, "a server that starts empty");

@@ -75,7 +75,7 @@ class ReclaimTest {
     }
 
     @Test
-    void aBusyServerNeedsRoomForOnlyOneMoreSnapshot() throws IOException {
+    void aBusyServerNeedsSpaceForOnlyOneMoreSnapshot() throws IOException {
         try (Server server = new Server(directory, Layout.TABLE)) {
             List<Long> olderSnapshots = new CopyOnWriteArrayList<>();
             server.on(new FailingDisk() {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a member repairs itself, when it waits, and what it keeps. */
+/** Tests when a member repairs itself, when it waits, and which data it keeps. */
 @Tag("slow")
 class RepairTest {
     @TempDir
@@ -350,7 +350,7 @@ class RepairTest {
     }
 
     @Test
-    void memberWaitsUntilItWouldHaveRoomForWrites() throws IOException {
+    void memberWaitsUntilItWouldHaveSpaceForWrites() throws IOException {
         try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
             Server member = ensemble.server(1).set("limits.freeSpaceFloorBytes", 1L << 50);
             damage(member);
@@ -361,7 +361,7 @@ class RepairTest {
     }
 
     @Test
-    void runningServerStopsIfAnotherDirectoryTakesThePlaceOfItsOwn() throws IOException {
+    void runningServerStopsIfItsDirectoryIsReplaced() throws IOException {
         try (Server server = new Server(directory, Layout.RECORDS)) {
             znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
             Path volume = Files.move(server.dataDir, directory.resolve("unmounted"));

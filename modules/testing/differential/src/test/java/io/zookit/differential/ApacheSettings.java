@@ -32,17 +32,21 @@ import org.apache.zookeeper.server.quorum.QuorumPeer.QuorumServer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 
 /**
- * What the classes of Apache ZooKeeper make of one configuration file. Its parser keeps some values and turns all others into system
- * properties, which the classes of the server read when they are loaded: so these are asked too, and loaded anew for each file.
+ * Reads the effective settings of Apache ZooKeeper for one configuration file. ZooKeeper's parser keeps some values and
+ * converts the others to system properties, which the server classes read when they are loaded. Those classes are
+ * therefore queried too, and are reloaded for each file.
  */
 public final class ApacheSettings implements Function<Path, Map<String, String>> {
-    /** How the names of files begin that are about keys of the parser alone; they need no other class. */
+    /** The name prefix of files that set only the parser's keys, and so need no other class. */
     static final String PARSER_ONLY = "parser-";
 
-    /** The same for files about the throttle of connections, whose class cannot be loaded with a single wrong fraction. */
+    /**
+     * The name prefix of files that configure the connection throttle, whose class fails to load if any fraction is
+     * invalid.
+     */
     static final String THROTTLE_ONLY = "throttle-";
 
-    /** The value of a key with which a server does not start. */
+    /** The result for a key whose value prevents startup. */
     static final String REFUSED = "refused";
 
     private Map<String, String> values = new TreeMap<>();
@@ -271,7 +275,7 @@ public final class ApacheSettings implements Function<Path, Map<String, String>>
         return field.get(instance);
     }
 
-    /** A class that cannot be loaded with a value, or an object that cannot be made with it, ends that server. */
+    /** Records a value. ZooKeeper would exit if the value makes a class initializer or a constructor fail. */
     private void put(String key, Callable<Object> value) {
         String text;
         try {

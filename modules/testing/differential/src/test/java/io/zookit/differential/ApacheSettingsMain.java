@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prints what Apache ZooKeeper makes of each {@code .cfg} file of a directory: a line {@code file, key, value} for each value, with tabs
- * between. It is a process of its own, because that server keeps its settings in system properties and statics.
+ * Prints Apache ZooKeeper's effective settings for each {@code .cfg} file in a directory, as tab-separated lines of
+ * {@code file, key, value}. Runs in a separate process, because ZooKeeper keeps its settings in system properties and
+ * static fields.
  */
 public final class ApacheSettingsMain {
     private static final int ENDS_WITHIN_MINUTES = 5;
@@ -28,7 +29,7 @@ public final class ApacheSettingsMain {
 
     private ApacheSettingsMain() {}
 
-    /** Prints the values of all files in the directory that is the one argument. */
+    /** Prints the values of all files in the directory that the only argument names. */
     public static void main(String[] args) throws IOException, ReflectiveOperationException {
         Properties before = new Properties();
         before.putAll(System.getProperties());
@@ -84,9 +85,10 @@ public final class ApacheSettingsMain {
     }
 
     /**
-     * Runs it. Host names are looked up in an empty file, so that no name of a configuration reaches a resolver.
+     * Runs the program. Host names are looked up in an empty hosts file, so that no configured name reaches a DNS
+     * resolver.
      *
-     * @return for each file its values
+     * @return the values of each file
      */
     static Map<String, Map<String, String>> run(Path directory) throws IOException, InterruptedException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");

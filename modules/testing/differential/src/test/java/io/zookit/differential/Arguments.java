@@ -13,8 +13,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What requests are about: few paths, so that they meet; every kind of invalid one; versions, data and ACLs that are right, nearly right
- * or absurd.
+ * Generates request arguments: a few paths, so that requests collide; every kind of invalid path; and versions, data
+ * and ACLs that are valid, nearly valid or far out of range.
  */
 final class Arguments {
     private static final String[] PATHS = {
@@ -86,7 +86,10 @@ final class Arguments {
         "/zookeeper/",
         "/a\n",
     };
-    /** UTF-8 that is not what this language would write: a surrogate pair, a lone surrogate, broken bytes, an overlong slash. */
+    /**
+     * Byte sequences that test UTF-8 decoding: a surrogate pair, a lone surrogate, malformed bytes and an overlong
+     * slash.
+     */
     private static final String[] BYTES = {"2ff09f9880", "2feda080", "2fff", "2f61c3", "2fc0af", "61ff", "2f61fe62"};
 
     private static final String[] CREDENTIALS = {"alice:secret", "bob:secret", ServerPair.SUPER_CREDENTIALS};
@@ -136,20 +139,20 @@ final class Arguments {
     private final boolean strange;
 
     /**
-     * @param random decides everything
-     * @param strange whether there is also what the two servers answer differently on purpose, such as null paths
+     * @param random the only source of randomness
+     * @param strange whether to include inputs that the servers intentionally handle differently, such as null paths
      */
     Arguments(SplittableRandom random, boolean strange) {
         this.random = random;
         this.strange = strange;
     }
 
-    /** As {@link #rarely}, of what the two servers answer differently on purpose. */
+    /** Like {@link #rarely}, for inputs that the servers intentionally handle differently. */
     boolean strangely(int times) {
         return strange && rarely(times);
     }
 
-    /** One time of so many. */
+    /** Returns true with a probability of 1 in {@code times}. */
     boolean rarely(int times) {
         return random.nextInt(times) == 0;
     }
@@ -166,7 +169,7 @@ final class Arguments {
         return values[random.nextInt(values.length)];
     }
 
-    /** A path for a request that could succeed with it, mostly. */
+    /** Returns a path, which is usually valid. */
     Text path() {
         int kind = random.nextInt(40);
         if (kind < 28) {
@@ -201,7 +204,7 @@ final class Arguments {
         return new Text(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** How a report shows it. */
+    /** Formats a path for a report. */
     static String shown(Text path) {
         byte[] utf8 = path.utf8();
         if (utf8 == null) {
@@ -224,7 +227,7 @@ final class Arguments {
         return data;
     }
 
-    /** A version that may be the right one. */
+    /** Returns a version that may match. */
     int version() {
         int kind = random.nextInt(10);
         if (kind < 5) {

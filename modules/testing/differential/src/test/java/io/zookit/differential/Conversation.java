@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One connection of one client to one side, from its connect request on: what was asked, and what came back. */
+/** One client connection to one server, with the requests and responses since its connect request. */
 final class Conversation implements AutoCloseable {
     private static final int HEADER_BYTES = 16;
 
@@ -20,13 +20,13 @@ final class Conversation implements AutoCloseable {
     private int lastXid;
     private boolean open = true;
 
-    /** A request on its way. */
+    /** A request that is in flight. */
     private record PendingRequest(int xid, int operation) {}
 
     /**
-     * The answer to a connect request.
+     * A connect response.
      *
-     * @param sessionId 0 when it was refused
+     * @param sessionId 0 if the connection was refused
      */
     record Connected(int timeoutMillis, long sessionId, byte[] password, int bytes) {}
 
@@ -35,7 +35,7 @@ final class Conversation implements AutoCloseable {
         this.mask = mask;
     }
 
-    /** Whether the server has not closed it, as far as has been read. */
+    /** Returns whether no read has detected a close by the server. */
     boolean isOpen() {
         return open;
     }
@@ -46,9 +46,9 @@ final class Conversation implements AutoCloseable {
     }
 
     /**
-     * Reads the answer to the connect request.
+     * Reads the connect response.
      *
-     * @return {@code null} when the server closed instead
+     * @return {@code null} if the server closed the connection instead
      */
     @Nullable
     Connected connected() throws RawConnection.Silence {
@@ -81,17 +81,17 @@ final class Conversation implements AutoCloseable {
         connection.sendFrame(payload.toByteArray());
     }
 
-    /** Sends bytes that are no request. */
+    /** Sends bytes that are not a valid request. */
     void sendGarbage(byte[] bytes) {
         connection.send(bytes);
     }
 
-    /** Sends a ping, which shows whether the connection lives, and brings along every event that was sent before. */
+    /** Sends a ping. Its response shows that the connection is open, and follows every earlier watch event. */
     void sendPing() {
         send(new Step.Request(0, Xid.PING, OpCode.PING.code(), new byte[0], Step.Request.NO_ZXID, "ping"), 0);
     }
 
-    /** Reads until everything is answered, or the server closes. */
+    /** Reads until every request has its response or the server closes the connection. */
     List<Seen> answers() {
         List<Seen> seen = new ArrayList<>();
         while (open && !unanswered.isEmpty()) {

@@ -25,7 +25,7 @@ enum Deviation {
         }
     },
 
-    /** A write that cannot be read takes its place in the order of transactions, with a zxid of its own. */
+    /** A write that cannot be decoded is still ordered as a transaction, and uses a zxid. */
     UNREADABLE_WRITE_HAS_A_ZXID {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -33,7 +33,7 @@ enum Deviation {
         }
     },
 
-    /** A null list of ACL entries, and a null id in an entry, are invalid ACLs like others. */
+    /** A null ACL list, or a null id in an entry, is rejected like any other invalid ACL. */
     NULL_IN_ACL_IS_INVALID {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -48,7 +48,7 @@ enum Deviation {
         }
     },
 
-    /** A reply with an error has no body, whatever the request had come to. */
+    /** An error response has no body, even if the request was partly executed. */
     ERROR_REPLY_HAS_NO_BODY {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -56,7 +56,7 @@ enum Deviation {
         }
     },
 
-    /** A null path cannot be watched; of a list with one nothing is set, and no event is sent. */
+    /** A null path cannot be watched. A list that contains one sets no watches and triggers no events. */
     NULL_PATH_IS_NOT_WATCHED {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -71,7 +71,7 @@ enum Deviation {
         }
     },
 
-    /** An auth packet without credentials is one with empty ones. */
+    /** Null credentials in an auth packet are treated as empty. */
     NULL_CREDENTIALS_ARE_EMPTY {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -82,7 +82,7 @@ enum Deviation {
         }
     },
 
-    /** A SASL request without a token is answered like one with a token: there is no SASL here. */
+    /** A SASL request without a token gets the same response as one with a token, because SASL is not configured. */
     SASL_WITHOUT_TOKEN_IS_ANSWERED {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -92,7 +92,7 @@ enum Deviation {
         }
     },
 
-    /** A character beyond U+FFFF is written as UTF-8 has it, in four bytes, and not as two halves of three. */
+    /** A character beyond U+FFFF is encoded as four bytes of standard UTF-8, not as two three-byte surrogates. */
     CHARACTERS_OF_FOUR_BYTES {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -100,7 +100,7 @@ enum Deviation {
         }
     },
 
-    /** Who comes with a wrong password does not end the connection of who has the right one. */
+    /** A connect request with a wrong password does not close the session's existing connection. */
     WRONG_PASSWORD_DISTURBS_NOBODY {
         @Override
         boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
@@ -125,7 +125,7 @@ enum Deviation {
         return step instanceof Step.Request request && request.operation() == operation.code();
     }
 
-    /** Whether a request was given a null, or was damaged, which may have made one. */
+    /** Returns whether a request contains a null, or was corrupted and so may contain one. */
     private static boolean mayHaveNull(Step step) {
         return step instanceof Step.Request request
                 && (request.text().contains("null") || request.text().contains(" at byte "));
@@ -139,7 +139,7 @@ enum Deviation {
         return step instanceof Step.Request request && WRITES.contains(request.operation());
     }
 
-    /** Whether the replies, alike until then, end with these errors, and how many zxids ours is ahead. */
+    /** Returns whether the responses are equal except for the last, which has the given errors and zxid difference. */
     private static boolean differ(List<Seen> ours, List<Seen> theirs, int our, int their, long zxidsAhead) {
         int last = ours.size() - 1;
         return last >= 0
@@ -152,19 +152,20 @@ enum Deviation {
                 && ours.get(last).zxid() - theirs.get(last).zxid() == zxidsAhead;
     }
 
-    /** Whether what the two sides did differs in this way, and in no other. */
+    /** Returns whether this deviation is the only difference between the two sides. */
     abstract boolean allows(Step step, List<Seen> ours, List<Seen> theirs);
 
     /**
-     * Whether the connections of the two sides may differ although nothing was seen of it: of a list of watches that cannot be read to
-     * its end (see {@link #NULL_PATH_IS_NOT_WATCHED}) one side may have set some without sending an event.
+     * Returns whether the two connections may differ without a visible difference. For a watch list that cannot be
+     * fully decoded (see {@link #NULL_PATH_IS_NOT_WATCHED}), one side may have set some watches without sending an
+     * event.
      */
     static boolean mayHide(Step step, List<Seen> seen) {
         return (isRequest(step, OpCode.SET_WATCHES) || isRequest(step, OpCode.SET_WATCHES2))
                 && last(seen).error() == MARSHALLING_ERROR;
     }
 
-    /** The same with the one string of the tests that has such a character, a path, as this server writes it. */
+    /** Converts the only test string with a supplementary character, a path, to Zookit's encoding. */
     private static Seen withWholeCharacters(Seen seen) {
         String body = HexFormat.of().formatHex(seen.body()).replace("000000072feda0bdedb880", "000000052ff09f9880");
         return new Seen(
@@ -175,7 +176,7 @@ enum Deviation {
                 HexFormat.of().parseHex(body));
     }
 
-    /** How the table calls it. */
+    /** Returns the name in the compatibility table. */
     String id() {
         return name().toLowerCase(Locale.ENGLISH).replace('_', '-');
     }

@@ -2,7 +2,7 @@ package io.zookit.differential;
 
 import java.util.List;
 
-/** The two sides have behaved differently, and no {@link Deviation} says that they may. */
+/** A difference between the two servers that no {@link Deviation} allows. */
 final class Difference extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same random requests to this server and to Apache ZooKeeper. A failure says the command that plays it again, and the shortest
- * list of steps found that still differs.
+ * Sends the same random requests to Zookit and to Apache ZooKeeper. A failure reports the command that reproduces it,
+ * and the shortest list of steps found that still differs.
  */
 @Tag("slow")
 class DifferentialTest {

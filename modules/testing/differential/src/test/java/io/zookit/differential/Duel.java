@@ -16,12 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays steps to both sides, one after the other, and compares what their clients see. A client reads its replies at once, and the
- * events for it whenever it is its turn next; both servers write an event before the reply that shows the change, so nothing of this
- * is a matter of time.
+ * Runs steps against both servers in sequence, and compares what their clients receive. A client reads its responses
+ * immediately, and its watch events at its next step. Both servers send an event before the response that shows the
+ * change, so the comparison does not depend on timing.
  *
- * <p>Both sides start with the same zxid and use up the same, so zxids are compared as they are. Where a {@link Deviation} lets one
- * side use up more, the other uses up as many on writes that fail.
+ * <p>Both servers start with the same zxid and use the same number of zxids, so zxids are compared directly. If a
+ * {@link Deviation} lets one server use more, failing writes advance the other by the same number.
  */
 final class Duel implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 150_000;
@@ -41,9 +41,7 @@ final class Duel implements AutoCloseable {
     private long newestZxid;
     private long nextSessionNumber = 1;
 
-    /**
-     * @param clientCount slots that steps may name; one more is this class's own
-     */
+    /** @param clientCount the number of client slots for steps; this class uses one more itself */
     Duel(ServerPair servers, int clientCount) throws Difference {
         ours = new Side(servers.ours(), clientCount + 1);
         theirs = new Side(servers.theirs(), clientCount + 1);
@@ -58,12 +56,12 @@ final class Duel implements AutoCloseable {
         return control;
     }
 
-    /** How often each deviation was met. */
+    /** Returns how often each deviation occurred. */
     Map<Deviation, Integer> deviations() {
         return deviations;
     }
 
-    /** Plays one step. */
+    /** Runs one step. */
     void play(Step step) throws Difference {
         if (step instanceof Step.Request request) {
             exchange(step, List.of(request));
@@ -78,7 +76,7 @@ final class Duel implements AutoCloseable {
         }
     }
 
-    /** Sends requests and returns what came back, the same from both sides. */
+    /** Sends requests and returns the responses, which are equal on both sides. */
     List<Seen> exchange(Step step, List<Step.Request> requests) throws Difference {
         int slot = step.slot();
         ensureConnected(step);
@@ -103,7 +101,7 @@ final class Duel implements AutoCloseable {
         return our;
     }
 
-    /** One side has closed the connection: the other may still answer some pings until it does too. */
+    /** After one side has closed the connection, pings the other until it closes too. */
     private void awaitEnd(int slot, List<Seen> our, List<Seen> their) {
         for (int i = 0; i < PINGS_MAX && ours.isConnected(slot) != theirs.isConnected(slot); i++) {
             Side open = ours.isConnected(slot) ? ours : theirs;
@@ -134,12 +132,12 @@ final class Duel implements AutoCloseable {
         compare(garbage, afterPing(ours, slot), afterPing(theirs, slot));
     }
 
-    /** Reads what a client was sent so far. */
+    /** Reads everything that was sent to a client so far. */
     private void drain(Step step) throws Difference {
         compare(step, afterPing(ours, step.slot()), afterPing(theirs, step.slot()));
     }
 
-    /** Reads what all clients were sent so far. */
+    /** Reads everything that was sent to any client so far. */
     void drainAll() throws Difference {
         for (int slot = 0; slot <= control; slot++) {
             if (ours.isConnected(slot)) {
@@ -156,7 +154,7 @@ final class Duel implements AutoCloseable {
         }
     }
 
-    /** What each side has seen of the same. */
+    /** The results of the same step on each side. */
     private record Both(List<Seen> our, List<Seen> their) {}
 
     private Both connected(int slot, @Nullable Connecting how, int timeoutMillis) {
@@ -166,7 +164,7 @@ final class Duel implements AutoCloseable {
         return new Both(connected(ours, our, slot, number), connected(theirs, their, slot, number));
     }
 
-    /** Reads the answer, and that the connection is closed after a refusal. */
+    /** Reads the connect response and, after a refusal, the close of the connection. */
     private static List<Seen> connected(Side side, Conversation conversation, int slot, long number) {
         List<Seen> seen = new ArrayList<>();
         seen.add(side.connected(conversation, slot, number));
@@ -204,7 +202,7 @@ final class Duel implements AutoCloseable {
         their.sendPing();
         List<Seen> ourEnd = our.answers();
         List<Seen> theirEnd = their.answers();
-        // Apache ZooKeeper may answer pings until its close of the old connection takes effect.
+        // Apache ZooKeeper may respond to pings until its close of the old connection takes effect.
         for (int i = 0; i < PINGS_MAX && their.isOpen(); i++) {
             their.sendPing();
             theirEnd = their.answers();
@@ -235,7 +233,7 @@ final class Duel implements AutoCloseable {
         }
     }
 
-    /** Sorts what one transaction told a client in no promised order: the ends of a session's ephemerals. */
+    /** Sorts the events whose order within a transaction is unspecified: the deletions of a session's ephemerals. */
     private List<Seen> ordered(List<Seen> seen) {
         List<Seen> ordered = new ArrayList<>(seen);
         int start = 0;
@@ -255,7 +253,7 @@ final class Duel implements AutoCloseable {
         return ordered;
     }
 
-    /** After a deviation: both sides get the same zxid again, and the client another connection. */
+    /** After a deviation, drops the client's connections and advances both sides to the same zxid. */
     private void equalise(int slot) {
         dropBoth(slot);
         long our = lastZxid(ours);
@@ -273,7 +271,7 @@ final class Duel implements AutoCloseable {
     private void useUp(Side side, long count) {
         byte[] body =
                 RequestBody.pathAndNumber(new RequestBody.Text(ZnodePath.ROOT.getBytes(StandardCharsets.UTF_8)), -1);
-        // With a number of its own, so that the other requests of this client are numbered alike on both sides.
+        // Use a fixed xid, so that this client's other requests have the same xids on both sides.
         Step.Request useUp = new Step.Request(control, OpCode.DELETE.code(), body, "uses up a zxid").withXid(1);
         for (long i = 0; i < count; i++) {
             side.conversation(control).send(useUp, 0);

@@ -4,16 +4,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
-/** A thread that does nothing but say what time it is, which it cannot while its process stands still. */
+/** A thread that periodically reports the time, so that a gap reveals a pause of the process. */
 final class Heartbeat implements AutoCloseable {
     private static final long PERIOD_MILLIS = 100;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread thread;
 
-    /**
-     * @param beat is told {@link System#nanoTime} ten times a second, on a thread that ends with {@link #close}
-     */
+    /** @param beat receives {@link System#nanoTime} ten times a second, on a thread that {@link #close} stops */
     Heartbeat(LongConsumer beat) {
         thread = new Thread(() -> run(beat), "differential-heartbeat");
         thread.setDaemon(true);

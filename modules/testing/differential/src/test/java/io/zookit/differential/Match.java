@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slice after slice of one {@link Mode}, against servers that are exchanged for fresh ones now and then, because ours keeps all it
- * ever logged in memory here. A slice that was held up ({@link Standstill}) does not count, whatever came of it: it is played again.
+ * Runs the slices of one {@link Mode}. The servers are replaced periodically, because Zookit keeps its whole log in
+ * memory here. A slice that was stalled ({@link Standstill}) is repeated, whatever its result.
  */
 final class Match implements AutoCloseable {
     private static final int SLICES_PER_PAIR = 25;
@@ -30,9 +30,9 @@ final class Match implements AutoCloseable {
     private int replays;
 
     /**
-     * A slice whose steps are not answered alike.
+     * A slice in which the responses differ.
      *
-     * @param steps those up to the one that differed
+     * @param steps the steps up to the one that differed
      */
     record Differing(long seed, List<Step> steps, String what) {}
 
@@ -41,9 +41,9 @@ final class Match implements AutoCloseable {
     }
 
     /**
-     * Plays slices until they are through, or too many of them have differed.
+     * Runs slices until all are done or too many have differed.
      *
-     * @param firstSeed of the first slice; those of the others follow from it
+     * @param firstSeed the seed of the first slice, from which the other seeds are derived
      */
     void play(long firstSeed, int slicesWanted) throws IOException, InterruptedException {
         SplittableRandom seeds = new SplittableRandom(firstSeed);
@@ -79,7 +79,7 @@ final class Match implements AutoCloseable {
         throw new IOException("the machine stands still too often to compare anything: " + report());
     }
 
-    /** Plays a slice; {@code null} when all is alike. */
+    /** Runs a slice, and returns {@code null} if there is no difference. */
     private @Nullable Differing outcome(long seed, List<Step> steps) throws IOException, InterruptedException {
         SliceRun run = null;
         try {
@@ -126,7 +126,7 @@ final class Match implements AutoCloseable {
         return differing;
     }
 
-    /** What was played, in one line. */
+    /** Returns a one-line summary of the run. */
     String report() {
         Map<String, Integer> named = new TreeMap<>();
         deviations.forEach((deviation, times) -> named.put(deviation.id(), times));

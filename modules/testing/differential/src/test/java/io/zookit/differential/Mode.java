@@ -2,16 +2,16 @@ package io.zookit.differential;
 
 import java.util.List;
 
-/** The ways to play, with their share of the requests. */
+/** The test modes, with their shares of the requests. */
 enum Mode {
     /** A client waits for each reply. */
     SERIAL(7, false, true),
     /** Clients send up to twenty requests before they read. */
     BURSTS(2, true, true),
-    /** As {@link #SERIAL}, and znodes may not have a time to live. */
+    /** Like {@link #SERIAL}, with TTL znodes disabled. */
     WITHOUT_TTL(1, false, false);
 
-    /** How many requests are played before the trees are compared and everything is taken away again. */
+    /** The number of requests after which the trees are compared and cleared. */
     static final int SLICE_REQUESTS = 1_000;
 
     final int tenths;

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * This server, embedded, with everything in memory: where transactions are kept makes no difference to a reply. If the property
- * {@code zookit.distribution} names a distribution, its server runs in a separate process instead, with the default storage.
+ * An embedded Zookit server with in-memory storage, because the storage does not affect responses. If the property
+ * {@code zookit.distribution} names a distribution, its server runs in a separate process instead, with the default
+ * storage.
  */
 final class OwnServer implements AutoCloseable {
     private static final String A_DAY_MILLIS = "86400000";

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What this server makes of a configuration file, in the words of {@link ApacheSettings}. */
+/** Zookit's effective settings for a configuration file, in the notation of {@link ApacheSettings}. */
 final class OwnSettings {
     private final Config config;
 
@@ -21,17 +21,17 @@ final class OwnSettings {
         this.config = Config.read(List.of(file.toString()), Map.of());
     }
 
-    /** Why a server does not start with the file, if it does not. */
+    /** Returns the errors that prevent startup with this file. */
     List<String> refusals() {
         List<String> refusals = new ArrayList<>(Problem.errorsOf(config.problems()));
-        // The plugin for ensembles says so, which is not made here.
+        // The consensus plugin would report this, but it is not created here.
         if (config.mode() == Mode.QUORUM && config.serverId().isEmpty()) {
             refusals.add("there is no number in the file myid");
         }
         return refusals;
     }
 
-    /** The value for a name. */
+    /** Returns the value of a setting. */
     String value(String name) {
         if (refusals().stream().anyMatch(message -> message.contains(" " + name + "="))) {
             return ApacheSettings.REFUSED;

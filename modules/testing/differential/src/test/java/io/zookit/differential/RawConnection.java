@@ -12,9 +12,9 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A socket that speaks in frames. */
+/** A socket that sends and receives frames. */
 final class RawConnection implements AutoCloseable {
-    /** Longer than any answer takes on a busy machine; only a server that does not answer makes a test wait that long. */
+    /** Longer than any response takes on a busy machine. A test waits this long only for an unresponsive server. */
     private static final int PATIENCE_MILLIS = 30_000;
 
     private static final int FRAME_MAX = 64 << 20;
@@ -42,12 +42,12 @@ final class RawConnection implements AutoCloseable {
                 .array());
     }
 
-    /** Sends bytes as they are. That the server has closed is noticed by the next read. */
+    /** Sends raw bytes. The next read detects a close by the server. */
     void send(byte[] bytes) {
         try {
             socket.getOutputStream().write(bytes);
         } catch (SocketException closed) {
-            // The server may close while it is still being written to: the next read says so.
+            // The server may close the connection during a write. The next read reports that.
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -56,8 +56,8 @@ final class RawConnection implements AutoCloseable {
     /**
      * Reads the payload of the next frame.
      *
-     * @return {@code null} when the server has closed the connection
-     * @throws Silence when nothing comes
+     * @return {@code null} if the server has closed the connection
+     * @throws Silence if the read times out
      */
     byte @Nullable [] readFrame() throws Silence {
         try {
@@ -86,7 +86,7 @@ final class RawConnection implements AutoCloseable {
         }
     }
 
-    /** The server neither answers nor closes. */
+    /** The server has neither responded nor closed the connection. */
     static final class Silence extends Exception {
         private static final long serialVersionUID = 1;
     }

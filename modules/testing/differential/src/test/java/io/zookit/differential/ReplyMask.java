@@ -12,25 +12,23 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes out of a reply what two servers cannot have in common, and nothing else: the time in a stat becomes 0 or 1, the owner of an
- * ephemeral the number of its session, and lists without a promised order (names of children, ephemerals, identities, also those that
- * have become entries of an ACL) are sorted. Bytes that are not of the expected form stay as they are.
+ * Masks only those parts of a response that necessarily differ between two servers. Times in a stat become 0 or 1, an
+ * ephemeral owner becomes its session's number, and lists with an unspecified order are sorted (children, ephemerals
+ * and identities, including those that have become ACL entries). Malformed bytes are left unchanged.
  */
 final class ReplyMask {
     private static final byte[] DIGEST = "digest".getBytes(StandardCharsets.US_ASCII);
 
     private final LongUnaryOperator sessionNumber;
 
-    /**
-     * @param sessionNumber a session's number by its id
-     */
+    /** @param sessionNumber maps a session id to its number */
     ReplyMask(LongUnaryOperator sessionNumber) {
         this.sessionNumber = sessionNumber;
     }
 
     /**
-     * @param operation what the reply answers
-     * @param body after the header, of a reply without an error
+     * @param operation the opcode of the request
+     * @param body the bytes after the header of a successful response
      */
     byte[] masked(int operation, byte[] body) {
         OpCode code = OpCode.ofCode(operation);
@@ -95,8 +93,8 @@ final class ReplyMask {
     }
 
     /**
-     * Sorts the neighbours with the same permissions and the scheme digest: an entry {@code auth} has become one for each identity of
-     * its client, and these have no order.
+     * Sorts adjacent digest entries with equal permissions. An {@code auth} entry expands to one entry for each of the
+     * client's identities, in an unspecified order.
      */
     private static void acl(JuteReader reader, JuteWriter writer) {
         int count = copyInt(reader, writer);
@@ -131,7 +129,7 @@ final class ReplyMask {
         return value;
     }
 
-    /** Sorts a vector whose elements consist of some buffers each. */
+    /** Sorts a vector whose elements each consist of a fixed number of buffers. */
     private static void sorted(int buffersEach, JuteReader reader, JuteWriter writer) {
         int count = copyInt(reader, writer);
         List<byte[]> elements = new ArrayList<>();

@@ -25,7 +25,7 @@ class ReplyMaskTest {
     }
 
     @Test
-    void ofAStatTimesAndOwnerAreMaskedAndNothingElse() {
+    void onlyTimesAndOwnerAreMaskedInAStat() {
         assertArrayEquals(
                 bytes(writer -> writer.writeStat(stat(1, 0, 1))),
                 mask.masked(
@@ -36,7 +36,7 @@ class ReplyMaskTest {
     }
 
     @Test
-    void namesOfChildrenAreSortedAndDataAreNotTouched() {
+    void childNamesAreSortedAndDataIsUnchanged() {
         assertArrayEquals(
                 bytes(writer -> writer.writeStrings(List.of("a", "b", "c"))),
                 mask.masked(OpCode.GET_CHILDREN.code(), bytes(writer -> writer.writeStrings(List.of("c", "a", "b")))));
@@ -48,7 +48,7 @@ class ReplyMaskTest {
     }
 
     @Test
-    void ofAnAclOnlyNeighboursThatOneEntryMayHaveBecomeAreSorted() {
+    void onlyAclEntriesThatMayComeFromOneAuthEntryAreSorted() {
         Acl world = new Acl(31, new Id("world", "anyone"));
         assertArrayEquals(
                 acl(world, digest(31, "a"), digest(31, "b"), digest(1, "a"), world, digest(1, "a"), world),

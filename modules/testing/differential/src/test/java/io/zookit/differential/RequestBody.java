@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The bodies of requests as bytes (client protocol, operations). */
+/** Encodes the request bodies of the client protocol. */
 final class RequestBody {
     private RequestBody() {}
 
     /**
-     * A text as it travels; not a String, because clients may send bytes that are no text.
+     * A string in wire format. It holds bytes, because clients may send invalid UTF-8.
      *
      * @param utf8 {@code null} for the null string
      */
     record Text(byte @Nullable [] utf8) {}
 
-    /** ACL entries as they travel; {@code null} for the null vector. */
+    /** ACL entries in wire format; {@code null} for the null vector. */
     record AclList(@Nullable List<Acl> entries) {}
 
     static byte[] of(Consumer<JuteWriter> content) {
@@ -37,7 +37,7 @@ final class RequestBody {
         });
     }
 
-    /** Of delete, check (a version), checkWatches, removeWatches (a type) and addWatch (a mode). */
+    /** Encodes delete or check (with a version), checkWatches or removeWatches (a type), or addWatch (a mode). */
     static byte[] pathAndNumber(Text path, int number) {
         return of(writer -> {
             writer.writeBuffer(path.utf8());
@@ -88,7 +88,7 @@ final class RequestBody {
         }
     }
 
-    /** Of setWatches (three lists) and setWatches2 (five). */
+    /** Encodes setWatches (three lists) or setWatches2 (five). */
     static byte[] watches(long relativeZxid, List<List<Text>> lists) {
         return of(writer -> {
             writer.writeLong(relativeZxid);
@@ -117,11 +117,11 @@ final class RequestBody {
     }
 
     /**
-     * One part of a multi.
+     * One operation of a multi.
      *
-     * @param type the number of its operation
+     * @param type its opcode
      * @param body its request
-     * @param text for reports
+     * @param text its description for reports
      */
     record Part(int type, byte[] body, String text) {
         @Override
@@ -130,7 +130,7 @@ final class RequestBody {
         }
     }
 
-    /** Of multi and multiRead: parts, then the header that ends them. */
+    /** Encodes multi or multiRead: the operations, followed by the terminating header. */
     static byte[] multi(List<Part> parts) {
         return of(writer -> {
             for (Part part : parts) {

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes requests of every operation there is, and of some there are not. */
+/** Generates requests with every valid opcode and some invalid ones. */
 final class RequestGenerator {
     private static final int[] UNKNOWN_OPERATIONS = {0, 10, 13, 23, 99, 108, 999, -1, -2, -12, Integer.MIN_VALUE};
     private static final int[] STRANGE_XIDS = {0, -8, -4, -3, Integer.MIN_VALUE + 1, Integer.MAX_VALUE, 1};
-    /** The longest request is a frame of 1,048,575 bytes; these data make frames a little shorter. */
+    /** A request frame has at most 1,048,575 bytes. Data of this size keeps the frame just below that limit. */
     private static final int BIG_DATA_BYTES = 1_048_000;
 
     private static final int PARTS_MAX = 5;
@@ -27,7 +27,7 @@ final class RequestGenerator {
         this.arguments = arguments;
     }
 
-    /** Any request, now and then with a strange number or a damaged body. */
+    /** Returns any request, occasionally with an unusual xid or a corrupt body. */
     Request any(int slot) {
         int kind = arguments.below(1_000);
         if (kind < 8) {
@@ -48,7 +48,7 @@ final class RequestGenerator {
         return arguments.rarely(50) ? request.withXid(arguments.oneOf(STRANGE_XIDS)) : request;
     }
 
-    /** A request that may be sent before the reply to the one before it: its answer is not a matter of time. */
+    /** Returns a request that can be pipelined, because its response does not depend on timing. */
     Request together(int slot) {
         Request request = ordered(slot);
         while (request.operation() == OpCode.SET_ACL.code()) {
@@ -57,7 +57,7 @@ final class RequestGenerator {
         return request;
     }
 
-    /** A request that is answered in its turn and leaves the connection open. */
+    /** Returns a request whose response arrives in order and leaves the connection open. */
     Request ordered(int slot) {
         int kind = arguments.below(100);
         if (kind < 26) {
@@ -98,7 +98,7 @@ final class RequestGenerator {
         String text = "%s %s flags %d acl %s data %s"
                 .formatted(operation, Arguments.shown(path), flags, acl.entries(), shown(data));
         if (operation == OpCode.CREATE_TTL) {
-            // Another mode gets one that is refused: see isNeverAnswered.
+            // Other modes get a non-negative TTL, which is rejected; see isNeverAnswered.
             long ttl = flags == 5 || flags == 6 ? arguments.ttlMillis() : arguments.below(100_000);
             return request(slot, operation, RequestBody.createTtl(path, data, acl, flags, ttl), text + " ttl " + ttl);
         }
@@ -262,7 +262,7 @@ final class RequestGenerator {
         int operation = arguments.rarely(4)
                 ? arguments.oneOf(OpCode.DELETE_CONTAINER.code(), OpCode.CREATE_SESSION.code())
                 : arguments.oneOf(UNKNOWN_OPERATIONS);
-        // Of deleteContainer: a path that does not exist, so that the other side does nothing about it.
+        // deleteContainer gets a nonexistent path, so that it has no effect on ZooKeeper.
         byte[] body = operation == OpCode.CREATE_SESSION.code()
                 ? ByteBuffer.allocate(4).putInt(150_000).array()
                 : operation == OpCode.DELETE_CONTAINER.code()
@@ -278,7 +278,7 @@ final class RequestGenerator {
         return request(slot, OpCode.SET_DATA, RequestBody.setData(path, data, -1), text);
     }
 
-    /** Cuts the body, puts absurd numbers into it, or adds to it. */
+    /** Truncates or extends the body, or writes extreme numbers into it. */
     private Request damaged(Request request) {
         byte[] body = request.body();
         int kind = arguments.below(3);
@@ -297,7 +297,7 @@ final class RequestGenerator {
                 : request.withBody(changed, number + " at byte " + position);
     }
 
-    /** A negative time to live for a mode that has none, which ends the other server. */
+    /** Detects a negative TTL with a non-TTL create mode, which terminates Apache ZooKeeper. */
     private static boolean isNeverAnswered(int operation, byte[] body) {
         int flagsAt = body.length - Long.BYTES - Integer.BYTES;
         if (operation != OpCode.CREATE_TTL.code() || flagsAt < 0) {

@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * One thing a client has seen a server do, in a form that is equal for servers that behave alike.
+ * One observation of a client, normalized so that it is equal for servers that behave the same.
  *
- * @param kind what it was
- * @param xid of the header, 0 without one
- * @param zxid of the header, 0 without one
- * @param error of the header, 0 without one
- * @param body masked
+ * @param kind the kind of observation
+ * @param xid the xid in the header, or 0 without a header
+ * @param zxid the zxid in the header, or 0 without a header
+ * @param error the error in the header, or 0 without a header
+ * @param body the masked body
  */
 record Seen(Kind kind, int xid, long zxid, int error, byte[] body) {
     private static final int SHOWN_BYTES = 400;
 
-    /** The things there are. */
+    /** The kinds of observation. */
     enum Kind {
         REPLY,
         EVENT,

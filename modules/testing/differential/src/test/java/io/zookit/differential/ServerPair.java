@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 
 /** Two fresh standalone servers with the same configuration: an {@link OwnServer}, and Apache ZooKeeper in a separate process. */
 final class ServerPair implements AutoCloseable {
-    /** What no session can be shorter than. */
+    /** The minimum session timeout. */
     static final int SESSION_TIMEOUT_MILLIS_MIN = 100_000;
 
-    /** What the superuser says to authenticate. */
+    /** The superuser's credentials. */
     static final String SUPER_CREDENTIALS = "super:test";
 
-    /** The identity that follows from {@link #SUPER_CREDENTIALS}. */
+    /** The digest identity for {@link #SUPER_CREDENTIALS}. */
     private static final String SUPER_DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
     private final Path directory;
@@ -32,9 +32,7 @@ final class ServerPair implements AutoCloseable {
         this.apache = apache;
     }
 
-    /**
-     * @param extendedTypes whether znodes may have a time to live
-     */
+    /** @param extendedTypes whether TTL znodes are enabled */
     static ServerPair start(boolean extendedTypes) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("zookit-differential-");
         Map<String, String> settings = settings(extendedTypes);
@@ -56,7 +54,7 @@ final class ServerPair implements AutoCloseable {
         }
     }
 
-    /** Nothing may happen by itself: no session expires, and no container is removed. */
+    /** Returns settings that prevent background changes: no session expires, and no container is removed. */
     private static Map<String, String> settings(boolean extendedTypes) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("clientPortAddress", "127.0.0.1");

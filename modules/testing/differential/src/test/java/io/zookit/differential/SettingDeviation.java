@@ -7,9 +7,12 @@ import io.zookit.config.ValueText;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Where a value of the configuration counts differently on purpose. Each has a row with its name in docs/reference/compatibility.md. */
+/**
+ * The intentional differences in how a configuration value is interpreted. docs/reference/compatibility.md lists each
+ * by name.
+ */
 enum SettingDeviation {
-    /** Where that server does not start, the usual words for on and off are understood. */
+    /** Common spellings of on and off are accepted where ZooKeeper would fail to start. */
     MORE_WORDS_FOR_SWITCHES {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {
@@ -22,7 +25,7 @@ enum SettingDeviation {
         }
     },
 
-    /** Clients must authenticate when that is asked for in another word than true, and a word that says nothing is refused. */
+    /** Any spelling of true enforces authentication, and an unrecognized value is rejected. */
     AUTHENTICATION_IN_ANY_WORD {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {
@@ -33,7 +36,7 @@ enum SettingDeviation {
         }
     },
 
-    /** A hexadecimal number is one for each key, and a leading zero means the same for each property. */
+    /** Every numeric key accepts hexadecimal, and a leading zero has the same meaning in every property. */
     ONE_NOTATION_FOR_NUMBERS {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {
@@ -66,7 +69,9 @@ enum SettingDeviation {
         }
     },
 
-    /** A number with which a server could serve no client, or would fail later, stops the start. */
+    /**
+     * A number that would prevent the server from serving clients, or cause a later failure, is rejected at startup.
+     */
     IMPOSSIBLE_NUMBERS_ARE_REFUSED {
         @Override
         boolean allows(Key key, String word, String ours, String theirs) {
@@ -79,7 +84,7 @@ enum SettingDeviation {
 
     abstract boolean allows(Key key, String word, String ours, String theirs);
 
-    /** How the table calls it. */
+    /** Returns the name in the compatibility table. */
     String id() {
         return name().toLowerCase(Locale.ENGLISH).replace('_', '-');
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole configuration files with all that is found in published ones, as both servers take them. */
+/** Compares how both servers interpret complete configuration files that use the constructs found in published ones. */
 @Tag("slow")
 class SettingFilesTest {
     /** The keys whose defaults differ intentionally (see docs/reference/compatibility.md). No test file sets them. */
@@ -31,7 +31,7 @@ class SettingFilesTest {
 
     private final Map<String, FileDeviation> deviations = new TreeMap<>();
 
-    /** Writes a file with a data directory of its own, in which this server is number 1. */
+    /** Writes a file with its own data directory, in which the server id is 1. */
     private void file(String name, String lines) throws IOException {
         file(name, lines, StandardCharsets.UTF_8);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every switch and every number of the configuration, with every word that people write, as both servers take it. */
+/** Compares how both servers interpret common spellings of every boolean and numeric setting. */
 @Tag("slow")
 class SettingWordsTest {
     private static final List<String> WORDS = List.of(
@@ -54,7 +54,10 @@ class SettingWordsTest {
             "enabled",
             "");
 
-    /** These are read in the midst of a running server, or by classes that need Jetty or a Kerberos configuration, where no test can ask for them. */
+    /**
+     * A test cannot query these keys. ZooKeeper reads them inside a running server, or in classes that need Jetty or a
+     * Kerberos configuration.
+     */
     private static final List<String> UNREACHABLE = List.of(
             "IPAuthenticationProvider.usexforwardedfor",
             "admin.enableServer",
@@ -105,7 +108,7 @@ class SettingWordsTest {
 
     private record Trial(String file, Key key, String word) {}
 
-    /** Which keys can be written into one file without one of them hiding what becomes of the others. */
+    /** The groups of keys that can share a file without one key hiding the results for the others. */
     private enum Family {
         PARSER(ApacheSettings.PARSER_ONLY),
         FRACTIONS(ApacheSettings.THROTTLE_ONLY + "fractions-"),

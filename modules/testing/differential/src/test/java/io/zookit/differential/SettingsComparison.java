@@ -8,17 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Both servers' reading of the same configuration files, value by value. By hand, for the {@code .cfg} files of a directory:
+ * Compares how both servers interpret the same configuration files, value by value. To run it manually on the
+ * {@code .cfg} files of a directory:
  *
  * <pre>java -cp (the test class path) io.zookit.differential.SettingsComparison DIRECTORY</pre>
  */
 final class SettingsComparison {
-    /** One value that differs, or a file that only one of the servers takes. */
+    /** One value that differs, or a file that only one of the servers accepts. */
     record Differing(String file, String key, String ours, String theirs) {}
 
     private SettingsComparison() {}
 
-    /** Prints what differs. */
+    /** Prints the differences. */
     public static void main(String[] args) throws IOException, InterruptedException {
         compare(Path.of(args[0])).forEach(System.out::println);
     }

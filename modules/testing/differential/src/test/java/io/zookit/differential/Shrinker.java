@@ -4,21 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds a shorter list of steps that still differs, by leaving out ever smaller parts. */
+/** Finds a shorter list of steps that still differs, by removing progressively smaller parts. */
 final class Shrinker {
     private final Predicate<List<Step>> differs;
     private int trialsLeft;
 
     /**
-     * @param differs plays steps to fresh servers and says whether they differ
-     * @param trialsMax how often it may be asked
+     * @param differs runs steps against fresh servers and returns whether they differ
+     * @param trialsMax the maximum number of such runs
      */
     Shrinker(Predicate<List<Step>> differs, int trialsMax) {
         this.differs = differs;
         this.trialsLeft = trialsMax;
     }
 
-    /** The shortest list found; the given one when nothing can be left out. */
+    /** Returns the shortest list found, or the given list if no step can be removed. */
     List<Step> shortest(List<Step> steps) {
         List<Step> shortest = steps;
         int part = Math.max(1, shortest.size() / 2);
@@ -35,7 +35,7 @@ final class Shrinker {
         return shortest;
     }
 
-    /** Walks from the end, because what led to a difference is mostly near it. */
+    /** Searches from the end, because the cause of a difference is usually close to it. */
     private List<Step> withoutSomePart(List<Step> steps, int part) {
         List<Step> kept = steps;
         for (int end = steps.size(); end > 0 && trialsLeft > 0; end -= part) {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One server as its clients know it: their connections, their sessions, and the numbers of sessions, which both sides share. */
+/** The client-side state for one server: connections, sessions, and the session numbers that both sides share. */
 final class Side implements AutoCloseable {
     private static final int PASSWORD_BYTES = 16;
     private static final long UNKNOWN_SESSION = 0x0123_4567_89ab_cdefL;
@@ -19,7 +19,7 @@ final class Side implements AutoCloseable {
     private final ReplyMask mask = new ReplyMask(id -> sessionNumbers.getOrDefault(id, id));
     private final Client[] clients;
 
-    /** What there is of a client. */
+    /** The state of one client. */
     private static final class Client {
         @Nullable
         Conversation conversation;
@@ -47,7 +47,7 @@ final class Side implements AutoCloseable {
         return conversation;
     }
 
-    /** Whether the client has a session, as far as it knows. */
+    /** Returns whether the client considers its session open. */
     boolean hasSession(int slot) {
         return clients[slot].sessionId != 0;
     }
@@ -65,7 +65,7 @@ final class Side implements AutoCloseable {
     }
 
     /**
-     * Begins to connect.
+     * Sends a connect request.
      *
      * @param how {@code null} for a new session
      */
@@ -102,9 +102,9 @@ final class Side implements AutoCloseable {
     }
 
     /**
-     * Reads the answer to a connect request.
+     * Reads the connect response.
      *
-     * @param number the number a session gets that was not known
+     * @param number the number to assign if the session is new
      */
     Seen connected(Conversation conversation, int slot, long number) {
         Conversation.Connected answer;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A list of steps from beginning to end: played, the trees of both sides compared by reading them, and everything taken away again. */
+/** Runs a list of steps, compares the trees of both sides by reading them, and then deletes all znodes. */
 final class SliceRun {
     private static final int AT_ONCE = 32;
 
@@ -20,7 +20,7 @@ final class SliceRun {
         this.duel = duel;
     }
 
-    /** How many steps were played without a difference. */
+    /** Returns the number of steps that ran without a difference. */
     int played() {
         return played;
     }

@@ -14,7 +14,7 @@ class StandstillTest {
     private final Standstill standstill = new Standstill();
 
     @Test
-    void aSliceThatGoesOnIsNotHeldUp() {
+    void aSliceWithRegularHeartbeatsIsNotStalled() {
         standstill.begin(START);
         for (int second = 1; second <= 60; second++) {
             standstill.beat(START + second * SECOND);
@@ -23,7 +23,7 @@ class StandstillTest {
     }
 
     @Test
-    void aGapBetweenBeatsHoldsUpWhereverItWas() {
+    void anyGapBetweenHeartbeatsIsAStall() {
         standstill.begin(START);
         standstill.beat(START + SECOND);
         standstill.beat(START + 12 * SECOND);
@@ -32,14 +32,14 @@ class StandstillTest {
     }
 
     @Test
-    void aGapAtTheEndHoldsUpToo() {
+    void aGapAtTheEndIsAStall() {
         standstill.begin(START);
         standstill.beat(START + SECOND);
         assertTrue(standstill.happened(START + 12 * SECOND));
     }
 
     @Test
-    void aSliceIsHeldUpWhenASessionMayHaveEndedInIt() {
+    void aSliceIsStalledIfASessionMayHaveExpired() {
         standstill.begin(START);
         for (int second = 1; second <= 61; second++) {
             standstill.beat(START + second * SECOND);

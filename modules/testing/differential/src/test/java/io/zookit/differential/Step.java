@@ -3,22 +3,22 @@ package io.zookit.differential;
 import java.util.List;
 
 /**
- * One thing that happens on the way of a client. A step carries everything but what only a server can say (session ids, passwords,
- * zxids), so any part of a list of steps is a list of steps too.
+ * One action of a client. A step contains everything except server-assigned values (session ids, passwords and zxids),
+ * so any sublist of steps is also valid.
  */
 sealed interface Step {
-    /** Which of the clients it happens to. */
+    /** Returns the index of the client. */
     int slot();
 
     /**
-     * A request and its reply.
+     * A request and its response.
      *
-     * @param xid the number it gets, or {@link #NEXT_XID}
-     * @param operation the number of the operation, known or not
+     * @param xid its xid, or {@link #NEXT_XID}
+     * @param operation the opcode, which may be unknown
      * @param body everything after the header
-     * @param zxidsBack how far before the newest zxid the zxid lies that replaces the first 8 bytes of the body, or
-     *     {@link #NO_ZXID} for a body that is sent as it is
-     * @param text for reports
+     * @param zxidsBack the distance from the newest zxid back to the zxid that replaces the first 8 bytes of the body,
+     *     or {@link #NO_ZXID} to send the body unchanged
+     * @param text its description for reports
      */
     record Request(int slot, int xid, int operation, byte[] body, int zxidsBack, String text) implements Step {
         static final int NEXT_XID = Integer.MIN_VALUE;
@@ -50,7 +50,7 @@ sealed interface Step {
         }
     }
 
-    /** Bytes that are no request and end the connection. */
+    /** Bytes that are not a valid request and cause a disconnection. */
     record Garbage(int slot, byte[] bytes, String text) implements Step {
         @Override
         public String toString() {
@@ -58,7 +58,7 @@ sealed interface Step {
         }
     }
 
-    /** The connection breaks; the session stays. */
+    /** Drops the connection without closing the session. */
     record Drop(int slot) implements Step {
         @Override
         public String toString() {
@@ -66,7 +66,7 @@ sealed interface Step {
         }
     }
 
-    /** A connect request on a new connection, with what {@link Connecting} says about the session of the slot. */
+    /** A connect request on a new connection. {@link Connecting} specifies how it refers to the slot's session. */
     record Connect(int slot, Connecting how, int timeoutMillis) implements Step {
         @Override
         public String toString() {
@@ -76,15 +76,15 @@ sealed interface Step {
 
     /** The ways to connect. */
     enum Connecting {
-        /** The right session and password, while the former connection lives: it is taken over. */
+        /** The correct session and password while the previous connection is open, which takes the session over. */
         TAKES_OVER,
-        /** The right session and password, after the former connection broke. */
+        /** The correct session and password, after the previous connection was lost. */
         RESUMES,
         /** As {@link #RESUMES}, in the short form without the readOnly byte. */
         RESUMES_IN_OLD_FORM,
         /** As {@link #RESUMES}, with readOnly set. */
         RESUMES_READ_ONLY,
-        /** As {@link #RESUMES}, having seen a zxid that does not exist yet. */
+        /** Like {@link #RESUMES}, with a last seen zxid that does not exist yet. */
         COMES_FROM_THE_FUTURE,
         /** A wrong password, after the former connection broke. */
         WRONG_PASSWORD,
@@ -92,7 +92,7 @@ sealed interface Step {
         NULL_PASSWORD,
         /** Half of the right password, after the former connection broke. */
         SHORT_PASSWORD,
-        /** A wrong password, while the former connection lives. */
+        /** A wrong password, while the previous connection is open. */
         INTRUDES,
         /** A session that no client ever had. */
         UNKNOWN_SESSION

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Turns a seed into steps: always the same ones, without looking at any server. */
+/** Generates steps deterministically from a seed, without contacting a server. */
 final class StepGenerator {
-    /** How many clients there are. */
+    /** The number of clients. */
     static final int CLIENTS = 4;
 
     private static final int BURST_MAX = 20;
@@ -25,7 +25,7 @@ final class StepGenerator {
     private final boolean bursts;
 
     /**
-     * @param seed decides everything
+     * @param seed determines all steps
      * @param bursts whether clients send several requests before they read
      */
     StepGenerator(long seed, boolean bursts) {
@@ -35,7 +35,7 @@ final class StepGenerator {
         this.bursts = bursts;
     }
 
-    /** Steps with this many requests, or a few more. */
+    /** Returns steps with at least this many requests. */
     List<Step> steps(int requestCount) {
         List<Step> steps = new ArrayList<>();
         int count = 0;

@@ -1,14 +1,14 @@
 /**
- * The same requests to two servers, and every byte of their answers compared.
+ * Sends the same requests to two servers and compares every byte of their responses.
  *
  * <pre>
- *   StepGenerator  a seed to a list of steps, which know nothing of any server   (Arguments, RequestBody)
- *   Match          slice after slice of one Mode, again where the machine stood still (Standstill, SliceRun)
- *   Duel           plays steps against both sides, compares what each has seen   (Side, Conversation, Seen)
- *   ReplyMask      takes out of a reply what must differ: times, session ids, passwords, orders that are not promised
- *   Deviation      where we differ on purpose; docs/reference/compatibility.md is the table
- *   Shrinker       the shortest list of steps that still differs
- *   ServerPair     this server in the same process, Apache ZooKeeper in one of its own
+ *   StepGenerator  generates server-independent steps from a seed   (Arguments, RequestBody)
+ *   Match          runs the slices of one Mode, and repeats stalled ones (Standstill, SliceRun)
+ *   Duel           runs steps against both sides and compares the results   (Side, Conversation, Seen)
+ *   ReplyMask      masks what must differ: times, session ids, passwords and unspecified orders
+ *   Deviation      the intentional differences, listed in docs/reference/compatibility.md
+ *   Shrinker       finds the shortest list of steps that still differs
+ *   ServerPair     Zookit in this process, and Apache ZooKeeper in a separate one
  * </pre>
  */
 @NullMarked

@@ -5,9 +5,9 @@ import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteWriter;
 import java.util.List;
 
-/** Bodies of requests that are well formed, with contents from {@link Chance}: the right fields of each operation in a row. */
+/** Generates a well-formed request body for each operation, with values from {@link Chance}. */
 public final class Bodies {
-    /** The operations whose bodies are made. */
+    /** The supported operations. */
     public static final List<OpCode> OPERATIONS = List.of(
             OpCode.CREATE,
             OpCode.CREATE2,
@@ -49,14 +49,12 @@ public final class Bodies {
 
     private final Chance chance;
 
-    /**
-     * @param chance where the contents come from
-     */
+    /** @param chance the source of the values */
     public Bodies(Chance chance) {
         this.chance = chance;
     }
 
-    /** What names an operation in a request. */
+    /** Returns the opcode of an operation on the wire. */
     public static int number(OpCode operation) {
         return operation == OpCode.NOTIFICATION ? ChangesRequest.NUMBER : operation.code();
     }
@@ -120,7 +118,10 @@ public final class Bodies {
         body.writeInt(flags);
     }
 
-    /** In a multi the flags decide which operation a creation is, and some are no operation: here they go with the one that is named. */
+    /**
+     * In a multi, the flags determine the type of a create, and some flags are invalid. These flags match the given
+     * opcode.
+     */
     private void writePart(OpCode part, JuteWriter body) {
         switch (part) {
             case CREATE, CREATE2 -> create(body, chance.below(4));
@@ -146,7 +147,7 @@ public final class Bodies {
             OpCode part = kinds.get(chance.below(kinds.size()));
             header(body, part.code(), false);
             if (kinds == READ_PARTS) {
-                // A multiRead leaves no watches, so its flag means nothing.
+                // A multiRead sets no watches, so its watch flag is ignored.
                 body.writeString(chance.path());
                 body.writeBoolean(false);
             } else {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Values as an attacker would choose them: bounds, one off them, and now and then a sensible one. All follow from one seed. */
+/** Generates adversarial values from one seed: boundary values, their neighbors, and occasionally a typical value. */
 public final class Chance {
     private static final int[] INTS = {
         0,
@@ -81,47 +81,45 @@ public final class Chance {
 
     private final SplittableRandom random;
 
-    /**
-     * @param seed everything follows from it
-     */
+    /** @param seed determines all values */
     public Chance(long seed) {
         random = new SplittableRandom(seed);
     }
 
-    /** True once in so many times. */
+    /** Returns true with a probability of 1 in {@code times}. */
     public boolean oneIn(int times) {
         return random.nextInt(times) == 0;
     }
 
-    /** A number from 0 up to below a bound. */
+    /** Returns a number from 0 (inclusive) to the bound (exclusive). */
     public int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** Any of these. */
+    /** Returns one of the values. */
     @SafeVarargs
     public final <T> T of(T... values) {
         return values[random.nextInt(values.length)];
     }
 
-    /** An int at a bound, or any. */
+    /** Returns a boundary value or a random int. */
     public int anyInt() {
         return oneIn(4) ? random.nextInt() : INTS[random.nextInt(INTS.length)];
     }
 
-    /** A long at a bound, or any. */
+    /** Returns a boundary value or a random long. */
     public long anyLong() {
         return oneIn(4) ? random.nextLong() : LONGS[random.nextInt(LONGS.length)];
     }
 
-    /** Bytes, mostly few. */
+    /** Returns random bytes, usually few. */
     public byte[] anyBytes() {
         byte[] bytes = new byte[oneIn(50) ? random.nextInt(5_000) : random.nextInt(20)];
         random.nextBytes(bytes);
         return bytes;
     }
 
-    /** A path, mostly a bad one; every character of it can be encoded. */
+    /** Returns a path that is usually invalid but can always be encoded. */
     public String path() {
         if (oneIn(200)) {
             return "/d".repeat(random.nextInt(DEEP));
@@ -131,7 +129,7 @@ public final class Chance {
                 : PATHS[random.nextInt(PATHS.length)];
     }
 
-    /** Bytes that are no UTF-8, or hardly. */
+    /** Returns invalid or borderline UTF-8. */
     public byte[] brokenText() {
         byte[] broken = of(
                 new byte[] {'/', (byte) 0xc0, (byte) 0xaf},

@@ -7,8 +7,9 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The decoders as targets for coverage-guided fuzzing. In a build each runs its known inputs once; with {@code JAZZER_FUZZ=1} in the
- * environment one target, chosen by {@code -Dtest=CoverageFuzzTest#request}, goes looking for new ones.
+ * The decoders as targets for coverage-guided fuzzing. A build runs each target once on its stored inputs. With
+ * {@code JAZZER_FUZZ=1} in the environment, the target selected by {@code -Dtest=CoverageFuzzTest#request} searches for
+ * new inputs.
  */
 @Tag("full")
 class CoverageFuzzTest {

@@ -2,18 +2,16 @@ package io.zookit.fuzz;
 
 import java.util.Arrays;
 
-/** Ways to damage bytes that were well formed. */
+/** Corrupts well-formed bytes. */
 public final class Damage {
     private final Chance chance;
 
-    /**
-     * @param chance which way, and where
-     */
+    /** @param chance chooses the kind and position of the corruption */
     public Damage(Chance chance) {
         this.chance = chance;
     }
 
-    /** A damaged copy; now and then damaged again. */
+    /** Returns a corrupted copy, which occasionally has several corruptions. */
     public byte[] of(byte[] whole) {
         byte[] damaged = once(whole);
         while (chance.oneIn(3)) {
@@ -42,7 +40,7 @@ public final class Damage {
         return damaged;
     }
 
-    /** Any four bytes may be a length, a count or a field: they become a number at a bound. */
+    /** Overwrites four bytes, which may be a length, a count or a field, with a boundary value. */
     private byte[] lie(byte[] whole) {
         return whole.length < 4 ? whole : putInt(whole, chance.below(whole.length - 3), chance.anyInt());
     }

@@ -4,42 +4,42 @@ import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 
 /**
- * A decoder under test, and the way back.
+ * A decoder under test, with the matching encoder.
  *
- * @param <T> what it makes of bytes
+ * @param <T> the decoded type
  */
 public interface Decoder<T> {
     /**
-     * For text: it is copied out of the transport's memory (1), tried as Latin-1 (1), widened when a character turns out to be wide (2),
-     * and cut to its length (2).
+     * Text is copied from the transport's buffer (1), decoded as Latin-1 (1), widened if it contains a wide character
+     * (2), and trimmed to its length (2).
      */
     int TEXT_ALLOCATION_FACTOR = 6;
 
-    /** For lists: the shortest string has five bytes on the wire, and is an object with an array and a place in a list. */
+    /** In a list, the shortest string takes five bytes on the wire, but needs an object, an array and a list slot. */
     int LIST_ALLOCATION_FACTOR = 13;
 
-    /** For failures. */
+    /** Returns the name for failure messages. */
     String name();
 
     /**
-     * Decodes.
+     * Decodes the input.
      *
-     * @throws io.zookit.wire.WireFormatException for bytes of another form; nothing else may be thrown
+     * @throws io.zookit.wire.WireFormatException if the input is malformed; no other exception is allowed
      */
     T decode(JuteReader input);
 
-    /** Encodes what was decoded. */
+    /** Encodes a decoded value. */
     void encode(T value, JuteWriter output);
 
     /**
-     * How many bytes may be allocated for one byte of input, of which at most two are kept for text and ten for lists. The rest is
-     * garbage of the JDK's, which no other way to make a string avoids.
+     * Returns how many bytes may be allocated per input byte. At most two are retained for text, and ten for lists. The
+     * rest is garbage that the JDK creates however a string is constructed.
      */
     default int allocationFactor() {
         return TEXT_ALLOCATION_FACTOR;
     }
 
-    /** Whether it keeps all that it reads; some bodies are read for their form alone. */
+    /** Returns whether the decoded value retains all input. Some bodies are only validated. */
     default boolean keepsAll() {
         return true;
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every decoder against bytes that a generator with knowledge of the protocol has made and damaged. A failure prints the seed and
+ * Tests every decoder with input from a protocol-aware generator, which also corrupts it. A failure prints the seed and
  * the input; {@code -Dfuzz.seed} repeats a run.
  */
 @Tag("slow")
@@ -40,7 +40,7 @@ class DecoderFuzzTest {
     private final JuteWriter writer = new JuteWriter(1 << 10);
     private final List<Subject<?>> subjects = subjects();
 
-    /** A decoder, and who writes what it reads. */
+    /** A decoder and the generator of its input. */
     private record Subject<T>(Decoder<T> decoder, Runnable writing) {}
 
     private List<Subject<?>> subjects() {
@@ -125,7 +125,7 @@ class DecoderFuzzTest {
     }
 
     @Test
-    void aHugeListOfTheSmallestThingsCostsNoMoreThanItsSize() {
+    void aHugeListOfMinimalElementsCostsNoMoreThanItsSize() {
         for (int round = 0; oracle.executions() < WARM_UP; round++) {
             tryOut(subjects.get(round % subjects.size()));
         }

@@ -15,7 +15,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A client that does everything right, and notices when the server does not. */
+/** A well-behaved client that checks the server's responses. */
 final class GoodClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 20_000;
     private static final int SESSION_MILLIS = 30_000;
@@ -103,7 +103,7 @@ final class GoodClient implements AutoCloseable {
         return frame;
     }
 
-    /** The answer to a four-letter word, over a connection of its own. */
+    /** Returns the response to a four-letter command, using a separate connection. */
     String word(String word) {
         try (Socket commandSocket = open(server)) {
             commandSocket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));

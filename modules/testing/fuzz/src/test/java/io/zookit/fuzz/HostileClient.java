@@ -10,10 +10,10 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A client that sends bursts of malformed frames, and begins anew when the server has had enough of it. */
+/** A client that sends bursts of malformed frames, and reconnects when the server closes its connection. */
 final class HostileClient implements AutoCloseable {
     private static final int FRAMES_OF_A_BURST = 20;
-    /** So long that no session ends while it floods, and so short that all end soon after. */
+    /** Long enough that no session expires during the flood, and short enough that all expire soon afterwards. */
     private static final int SESSION_MILLIS = 1_000;
 
     private static final int LAST_XID = Integer.MAX_VALUE;
@@ -49,7 +49,7 @@ final class HostileClient implements AutoCloseable {
     /**
      * Sends a burst.
      *
-     * @return how many malformed frames it had
+     * @return the number of malformed frames in it
      */
     int burst() {
         out.clear();
@@ -78,7 +78,7 @@ final class HostileClient implements AutoCloseable {
         Socket open = socket;
         if (open == null) {
             open = GoodClient.open(server);
-            // Gone at once when it is closed: a flood of connections must not use up the ports of this machine.
+            // Skip TIME_WAIT, so that the flood of connections does not exhaust the local ports.
             open.setSoLinger(true, 0);
             socket = open;
             isFresh = true;
@@ -89,7 +89,7 @@ final class HostileClient implements AutoCloseable {
         return open;
     }
 
-    /** Replies are of no interest, but they come until the last request is answered or the server has closed the connection. */
+    /** Discards responses until the last one arrives or the server closes the connection. */
     private void readReplies(Socket open) throws IOException {
         DataInputStream in = new DataInputStream(open.getInputStream());
         if (isFresh) {
@@ -107,7 +107,7 @@ final class HostileClient implements AutoCloseable {
         }
     }
 
-    /** The request at the end of a burst, whose reply says that all before it were looked at. */
+    /** Writes the last request of a burst, whose response shows that all earlier ones were processed. */
     private void last() {
         int frame = out.beginFrame();
         out.writeInt(LAST_XID);
@@ -117,7 +117,7 @@ final class HostileClient implements AutoCloseable {
         out.endFrame(frame);
     }
 
-    /** A request that is no request, or one that asks for the impossible. */
+    /** Writes a request that is malformed or has invalid arguments. */
     private void malformed() {
         OpCode operation = Bodies.OPERATIONS.get(chance.below(Bodies.OPERATIONS.size()));
         body.clear();
@@ -141,7 +141,10 @@ final class HostileClient implements AutoCloseable {
         out.endFrame(frame);
     }
 
-    /** Bytes that end the conversation: an impossible length, an unknown operation, a word or a second connect. */
+    /**
+     * Writes bytes that end the connection: an invalid length, an unknown opcode, a four-letter command or a second
+     * connect request.
+     */
     private void nonsense() {
         switch (chance.below(4)) {
             case 0 -> out.writeInt(chance.of(-1, Integer.MIN_VALUE, Integer.MAX_VALUE, 1 << 20));
@@ -159,13 +162,13 @@ final class HostileClient implements AutoCloseable {
         }
     }
 
-    /** Speaks TLS to a server that does not; says what came of it. */
+    /** Sends a TLS hello to a plaintext port, and returns the outcome. */
     static String tlsHello(InetSocketAddress server) {
         byte[] hello = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01, (byte) 0xfc, 0x03, 0x03};
         return sendAndRead(server, hello);
     }
 
-    /** Speaks HTTP to a server that does not; says what came of it. */
+    /** Sends an HTTP request to the client port, and returns the outcome. */
     static String httpRequest(InetSocketAddress server) {
         return sendAndRead(server, "GET / HTTP/1.1\r\nHost: here\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A server that gets many malformed frames over loopback: a good client works all the time, and when it is over nothing is left of
- * it, neither connections nor files nor memory.
+ * Floods a server with malformed frames over loopback. A well-behaved client must keep working, and no connections,
+ * files or memory may leak.
  */
 @Tag("slow")
 class LiveServerFuzzTest {
@@ -33,7 +33,7 @@ class LiveServerFuzzTest {
     Path directory = Path.of("");
 
     @Test
-    void aFloodOfMalformedFramesLeavesNothingBehind() {
+    void aFloodOfMalformedFramesLeaksNothing() {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
@@ -83,7 +83,7 @@ class LiveServerFuzzTest {
         }
     }
 
-    /** The good client's connection, and the one that asks. */
+    /** The count includes the good client's connection and the one for this query. */
     private static long connections(GoodClient good) {
         return number(good.word("srvr"), "Connections: ");
     }
@@ -105,7 +105,7 @@ class LiveServerFuzzTest {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    /** What was closed is gone a little later: looks until it is. */
+    /** Polls until a value is within its limit, because resources are released asynchronously. */
     private static void settle(String what, LongSupplier now, long most) {
         long deadline = System.nanoTime() + SETTLE_NANOS;
         long seen = now.getAsLong();

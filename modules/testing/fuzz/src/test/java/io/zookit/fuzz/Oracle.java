@@ -13,14 +13,14 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says whether a decoder has behaved: nothing but the declared exception, no more memory than the input is worth, and what it
- * accepted can be written again and means the same.
+ * Checks that a decoder throws only the declared exception, allocates memory in proportion to its input, and accepts
+ * only values that survive a round trip.
  */
 public final class Oracle {
-    /** An exception with its stack trace and message, and what the runtime allocates on the side. */
+    /** Covers an exception with its stack trace and message, and incidental allocations by the JVM. */
     private static final int ALLOCATED_BYTES_MAX = 64 << 10;
 
-    /** Classes are loaded by then. */
+    /** The number of executions after which all classes are loaded. */
     private static final int WARM_UP = 5_000;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -30,7 +30,7 @@ public final class Oracle {
     private long executions;
     private long accepted;
 
-    /** Decodings so far. */
+    /** Returns the number of inputs decoded so far. */
     public long executions() {
         return executions;
     }
@@ -40,7 +40,7 @@ public final class Oracle {
         return accepted;
     }
 
-    /** Tries well formed bytes: they are accepted, and written again byte by byte. */
+    /** Checks that well-formed input is accepted and is encoded to the same bytes again. */
     public <T> void wellFormed(Decoder<T> decoder, byte[] input) {
         T value = decode(decoder, input);
         if (value == null) {
@@ -53,7 +53,7 @@ public final class Oracle {
         }
     }
 
-    /** Tries any bytes: they are refused, or mean something that can be written and read again. */
+    /** Checks that arbitrary input is either rejected or survives a round trip. */
     public <T> void any(Decoder<T> decoder, byte[] input) {
         T value = decode(decoder, input);
         if (value == null || !decoder.keepsAll()) {
@@ -76,7 +76,7 @@ public final class Oracle {
 
     private <T> @Nullable T decode(Decoder<T> decoder, byte[] input) {
         executions++;
-        // As the server has it: big-endian, read-only, a part of something larger.
+        // Use the same kind of buffer as the server: a big-endian, read-only slice.
         JuteReader reader = new JuteReader(ByteBuffer.wrap(input).asReadOnlyBuffer());
         long before = threads.getThreadAllocatedBytes(thread);
         T value = null;

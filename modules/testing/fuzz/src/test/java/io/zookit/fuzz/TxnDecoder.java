@@ -5,7 +5,7 @@ import io.zookit.wire.JuteWriter;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 
-/** Transactions as they stand in the log. */
+/** Transactions in the log format. */
 final class TxnDecoder implements Decoder<LoggedTxn> {
     @Override
     public String name() {

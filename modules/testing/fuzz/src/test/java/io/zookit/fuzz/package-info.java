@@ -1,2 +1,2 @@
-/** Malformed bytes: made by a generator that knows the protocol, for every decoder and for a live server. */
+/** Fuzz tests that send malformed input from a protocol-aware generator to every decoder and to a live server. */
 package io.zookit.fuzz;

@@ -17,7 +17,7 @@ public final class RequestDecoder implements Decoder<RequestBody> {
         this.operation = operation;
     }
 
-    /** The decoder of an operation that the server answers. */
+    /** Returns the decoder of an operation that the server supports. */
     public static RequestDecoder of(OpCode code) {
         Operation<?> operation = new Operations().find(Bodies.number(code));
         if (operation == null) {
@@ -45,7 +45,7 @@ public final class RequestDecoder implements Decoder<RequestBody> {
         };
     }
 
-    /** Nothing of it is used: the server answers without looking. */
+    /** The server responds without using the body. */
     @Override
     public boolean keepsAll() {
         return operation.code() != OpCode.SASL;
@@ -107,7 +107,7 @@ public final class RequestDecoder implements Decoder<RequestBody> {
         }
     }
 
-    /** Flags without a meaning can only have come with createTTL, which then is a plain creation. */
+    /** Invalid flags can only come from createTTL, which is then decoded as a plain create. */
     private static OpCode codeOnTheWire(MultiOperation.Part<?> part) {
         boolean meaningless =
                 part.request() instanceof CreateOperation.Create create && CreateMode.ofFlag(create.flags()) == null;

@@ -15,7 +15,7 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Apache's client, and what it was told of its connection. */
+/** Apache's client, with a record of its connection state changes. */
 final class Client implements AutoCloseable {
     private static final int SESSION_TIMEOUT_MILLIS = 20_000;
     private static final int PATIENCE_SECONDS = 30;
@@ -37,7 +37,7 @@ final class Client implements AutoCloseable {
         return client;
     }
 
-    /** Waits until the next change of the connection, which has to be this one. */
+    /** Waits for the next connection state, and asserts that it is the expected one. */
     void awaitState(KeeperState expected) throws InterruptedException {
         KeeperState next = states.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
         assertNotNull(next, "nothing happened while waiting for " + expected);
@@ -58,14 +58,14 @@ final class Client implements AutoCloseable {
         zooKeeper.create(path, new byte[] {1}, ZooDefs.Ids.OPEN_ACL_UNSAFE, mode);
     }
 
-    /** Waits until the server of this client knows all that was written before, by whomever. */
+    /** Waits until this client's server has applied all earlier writes of any client. */
     void sync() throws InterruptedException {
         CountDownLatch synced = new CountDownLatch(1);
         zooKeeper.sync("/", (code, path, context) -> synced.countDown(), null);
         assertTrue(synced.await(PATIENCE_SECONDS, TimeUnit.SECONDS), "sync was not answered");
     }
 
-    /** Creates a znode, again and again until no connection is lost meanwhile. */
+    /** Creates a znode, retrying after each connection loss. */
     void writeThrough(String path) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (true) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The same for programs that use Curator, with one server for each test. */
+/** Tests injected faults with Curator clients, using one server for each test. */
 @Tag("slow")
 class CuratorTest {
     @RegisterExtension
@@ -28,7 +28,7 @@ class CuratorTest {
     }
 
     @Test
-    void theNextOneLeadsWhenTheLeadersSessionExpires() throws Exception {
+    void theNextCandidateLeadsWhenTheLeadersSessionExpires() throws Exception {
         try (CuratorFramework one = connect();
                 CuratorFramework other = connect();
                 LeaderLatch first = new LeaderLatch(one, "/leader");
@@ -44,7 +44,7 @@ class CuratorTest {
     }
 
     @Test
-    void aCutConnectionIsSuspendedAndReconnected() throws Exception {
+    void aClosedConnectionIsSuspendedAndReconnected() throws Exception {
         try (CuratorFramework client = connect()) {
             client.create().forPath("/kept", new byte[] {7});
             CountDownLatch suspended = new CountDownLatch(1);

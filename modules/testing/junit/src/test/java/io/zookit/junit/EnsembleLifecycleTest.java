@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When ensembles begin and end, and what is declared about them. */
+/** Tests the startup, shutdown and configuration of ensembles. */
 @Tag("slow")
 class EnsembleLifecycleTest {
     private final ZookitEnsemble memory = ZookitEnsemble.of(3);
@@ -99,9 +99,9 @@ class EnsembleLifecycleTest {
         assertEquals(List.of(), serverThreads());
     }
 
-    /** Reason: what has failed to begin is known to no one who could end it. */
+    /** After a failed creation, no caller has a reference with which to close the members. */
     @Test
-    void membersThatCannotAllBeMadeLeaveNothing() throws IOException {
+    void failedCreationOfAMemberLeaksNothing() throws IOException {
         EnsembleNetwork network = new EnsembleNetwork();
         int port = network.port(3);
         ClassLoader loader = new ClassLoader(EnsembleLifecycleTest.class.getClassLoader()) {
@@ -121,7 +121,7 @@ class EnsembleLifecycleTest {
     }
 
     @Test
-    void keysOfTheConfigurationCountForAllMembers() throws Exception {
+    void settingsApplyToAllMembers() throws Exception {
         memory.set("maxSessionTimeout", 700);
         begin(memory);
         for (ZookitMember member : memory.members()) {

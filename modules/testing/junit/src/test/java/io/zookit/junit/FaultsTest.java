@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a test can do to its server, seen by Apache's client. */
+/** Tests the faults that can be injected into a server, as seen by Apache's client. */
 @Tag("slow")
 class FaultsTest {
     @RegisterExtension
@@ -38,7 +38,7 @@ class FaultsTest {
     }
 
     @Test
-    void theSessionOfAClientThatIsAwayCanBeExpired() throws Exception {
+    void theSessionOfADisconnectedClientCanBeExpired() throws Exception {
         try (Client victim = Client.connect(ZOOKIT.connectString())) {
             ZOOKIT.stop();
             victim.awaitState(KeeperState.Disconnected);
@@ -102,7 +102,7 @@ class FaultsTest {
         Client.connect(ZOOKIT.connectString()).close();
     }
 
-    /** JUnit tells the extension of nested classes, too. */
+    /** JUnit also calls the extension for nested classes. */
     @Nested
     class InANestedClass {
         @Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When servers begin and end, and what they share: nothing. */
+/** Tests the startup, shutdown and isolation of servers. */
 @Tag("slow")
 class LifecycleTest {
     private final ZookitExtension memory = ZookitExtension.standalone();
@@ -104,7 +104,7 @@ class LifecycleTest {
     }
 
     @Test
-    void theLastOfClassesAndTestsEndsTheServer() throws Exception {
+    void theServerStopsAfterTheLastClassOrTest() throws Exception {
         begin(memory);
         memory.begin("inner", LifecycleTest.class.getClassLoader());
         memory.end("never began");
@@ -113,7 +113,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aTemporaryDirectoryGoesWithAllThatIsInIt() throws IOException {
+    void aTemporaryDirectoryIsDeletedRecursively() throws IOException {
         TemporaryDirectory directory = TemporaryDirectory.create();
         Files.createDirectories(directory.path().resolve("a/b"));
         Files.writeString(directory.path().resolve("a/b/c"), "data");
@@ -122,7 +122,7 @@ class LifecycleTest {
     }
 
     @Test
-    void keysOfTheConfigurationAreTheServers() throws Exception {
+    void settingsApplyToTheServer() throws Exception {
         memory.set("tickTime", 50).set("maxSessionTimeout", 700);
         begin(memory);
         try (Client client = Client.connect(memory.connectString())) {
@@ -147,7 +147,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aServerThatHasEndedByItselfIsNotRunningAndCanBeStarted() throws Exception {
+    void aFailedServerIsNotRunningAndCanBeRestarted() throws Exception {
         AtomicBoolean broken = new AtomicBoolean();
         memory.plugin(new Breaking(broken));
         begin(memory);
@@ -163,7 +163,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aServerForTlsAloneKeepsItsPortOverARestart() throws Exception {
+    void aTlsOnlyServerKeepsItsPortAcrossARestart() throws Exception {
         int port = Ports.free();
         memory.plugin(new Unencrypted()).set("secureClientPort", port);
         begin(memory);
@@ -173,7 +173,7 @@ class LifecycleTest {
         Client.connect(memory.connectString()).close();
     }
 
-    /** Takes clients at the port for TLS as they are. */
+    /** Accepts plaintext clients on the TLS port. */
     private static final class Unencrypted implements TransportProvider {
         private final TransportProvider provider = ServiceLoader.load(
                         TransportProvider.class, LifecycleTest.class.getClassLoader())
@@ -221,7 +221,7 @@ class LifecycleTest {
         }
     }
 
-    /** A session expiry that fails when it is asked, and forgets no session otherwise. */
+    /** A session expiry that fails on demand, and otherwise expires no session. */
     private record Breaking(AtomicBoolean broken) implements SessionExpiryProvider {
         @Override
         public String id() {
@@ -256,7 +256,7 @@ class LifecycleTest {
         }
     }
 
-    /** A plugin that proves that it was asked. */
+    /** A plugin whose failure shows that it was selected. */
     private static final class Refusing implements ConsensusProvider {
         @Override
         public String id() {

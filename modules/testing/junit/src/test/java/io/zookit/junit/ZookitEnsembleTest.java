@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a test can do to an ensemble, seen by Apache's client. */
+/** Tests the faults that can be injected into an ensemble, as seen by Apache's client. */
 @Tag("slow")
 class ZookitEnsembleTest {
     @RegisterExtension
@@ -32,7 +32,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void allServeFromTheBeginningAndOneLeads() throws Exception {
+    void allMembersServeAfterStartupAndOneLeads() throws Exception {
         assertEquals(
                 List.of(1, 2, 3),
                 ZOOKIT.members().stream().map(ZookitMember::id).toList());
@@ -69,7 +69,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void aFollowerThatIsCutOffLosesItsClientsToTheOthers() throws Exception {
+    void clientsOfAPartitionedFollowerMoveToOtherMembers() throws Exception {
         ZookitMember follower = ZOOKIT.followers().get(0);
         try (Client client = Client.connect(ZOOKIT.connectString())) {
             client.create("/mine", CreateMode.EPHEMERAL);
@@ -106,7 +106,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void dataAreStillThereWhenAllWereStopped() throws Exception {
+    void dataSurvivesStoppingAllMembers() throws Exception {
         String connectString = ZOOKIT.connectString();
         try (Client client = Client.connect(connectString)) {
             client.create("/kept-by-all", CreateMode.PERSISTENT);
@@ -147,7 +147,7 @@ class ZookitEnsembleTest {
     }
 
     @Test
-    void aSessionOfAFollowersClientCanBeExpiredAsSoonAsItIsThereAndOnlyOnce() throws Exception {
+    void aNewSessionOnAFollowerCanBeExpiredImmediatelyAndOnlyOnce() throws Exception {
         for (ZookitMember follower : ZOOKIT.followers()) {
             try (Client client = connect(follower)) {
                 ZOOKIT.expireSession(client.sessionId());

@@ -239,7 +239,8 @@ final class Availability {
             require(running, probe -> probe.lostSessions() == 0, "has lost its session");
         }
         if (!world.deployment.isMixed()) {
-            // An observer may dial the former leader until its clients' wait is over, or lack session fencing.
+            // An observer may try to connect to the former leader until its clients' wait is over, or lack session
+            // fencing.
             requireConnections(probes(server -> disruptionsBefore.containsKey(server)
                     && disruptionsBefore.get(server) == disruptiveElections(server)));
         }

@@ -40,7 +40,7 @@ final class ObservedRepair {
     private final DataRepair repair;
     private final Storage storage;
 
-    /** By candidate, the servers that have supported it. A candidate's own support counts only once it leads. */
+    /** By candidate, the servers that have supported it. A candidate's own support is included only once it leads. */
     private final Map<Long, Set<Long>> supporters = new TreeMap<>();
 
     ObservedRepair(World world, SimulatedServer server, ServerProcess process, SimulatedSite site) {

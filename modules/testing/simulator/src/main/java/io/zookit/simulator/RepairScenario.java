@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Stops servers and tampers with their data, which the production {@code DataRepair} must detect and repair.
  *
- * <p>Some repairs lack room or are interrupted by a crash. The features of a run select the tampering:
+ * <p>Some repairs lack disk space or are interrupted by a crash. The features of a run select the tampering:
  *
  * <ul>
  *   <li>{@link Feature#FILE_DAMAGE} damages the logs, snapshots and values of a stopped server, or the newest snapshot of a running one. It
