@@ -45,7 +45,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private final long openedMicros;
     private final boolean hasTwin;
 
-    /** Whether the only address is that of a load balancer. The relay knows it as the first server. */
+    /** Whether the only address is that of a load balancer. The relay treats it as the first server. */
     private final boolean balanced;
 
     private @Nullable SimulatedServer first;
@@ -243,7 +243,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         closeLinks();
     }
 
-    /** A client with a direct twin meets only the faults that the twin meets too. */
+    /** A client with a direct twin gets only the faults that also affect the twin. */
     private boolean injectsFaults() {
         return !world.healed && !hasTwin;
     }

@@ -176,12 +176,12 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** Returns the place of the storage for a process. */
+    /** Returns the storage site for a process. */
     SimulatedSite site(RandomStream dice) {
         return new SimulatedSite(disk, () -> newStorage(disk, dice), this::hasRoom);
     }
 
-    /** Returns whether the disk has room for a repair. */
+    /** Returns whether the disk has enough free space for a repair. */
     boolean hasRoom() {
         return world.agenda.nowMicros() >= noRoomUntilMicros;
     }

@@ -247,7 +247,7 @@ public final class Simulation {
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
         }
-        // A reconfiguration that was still under way may have left too few voters.
+        // A reconfiguration that was still in progress may have left too few voters.
         if (availability.injectsFault()) {
             if (options.has(Feature.TWINS)) {
                 new TwinScenario(world, this::runUntil).compare(members(), this::injectFaultsAgain);

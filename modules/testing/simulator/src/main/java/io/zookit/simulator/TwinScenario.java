@@ -40,7 +40,7 @@ final class TwinScenario {
         SLOW_CLIENT_LINKS,
         /** All disks are slow while members pause, and further twins connect during that time. */
         SLOW_DISKS,
-        /** All clients freeze for good, and a member may pause during that time. */
+        /** All clients freeze permanently, and a member may pause during that time. */
         FROZEN_CLIENTS,
         /** No outage: the twins mix each kind of read with writes. */
         MIXED_READS
@@ -219,8 +219,8 @@ final class TwinScenario {
         if (relayed.hasLostConnection()
                 && !direct.hasLostConnection()
                 && !relayed.wasDisconnectedBeforeServiceOf(direct)) {
-            // After a move, the twins are on different members, and meet different faults. With slow disks, their
-            // last responses can be one sync apart, and the twin that was served first times out first.
+            // After a move, the twins are on different members, and get different faults. With slow disks, their last
+            // responses can be one sync apart, and the twin that was served first times out first.
             boolean byChance = random
                     ? relayed.hasMoved()
                     : (outageOf(world.options) == Outage.SLOW_DISKS

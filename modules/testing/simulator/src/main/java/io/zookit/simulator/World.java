@@ -59,7 +59,7 @@ final class World {
                 agenda, chance.named("network"), options.latency(), options.servers() + options.clients() + 1);
     }
 
-    /** The server with an id. */
+    /** Returns the server with the given id. */
     SimulatedServer server(long id) {
         return servers.get((int) id - 1);
     }

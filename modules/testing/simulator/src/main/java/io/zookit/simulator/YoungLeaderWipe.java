@@ -50,7 +50,7 @@ final class YoungLeaderWipe {
         if (behind == null) {
             cutOffAVoter(leader);
         } else if (!reconnected && world.checkers.history().lastZxid() > 0) {
-            // The restart discards the proposals that are on their way.
+            // The restart discards the proposals that are in flight.
             reconnected = true;
             if (behind.isUp()) {
                 behind.crash(CrashMode.LOSES_ALL);

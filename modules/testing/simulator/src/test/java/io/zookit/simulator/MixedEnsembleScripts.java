@@ -75,7 +75,7 @@ final class MixedEnsembleScripts {
         client.create("/moved");
     }
 
-    /** An Apache follower gets its revalidations answered in order, although the later one needs no commit. */
+    /** An Apache follower gets its revalidation responses in order, although the later one needs no commit. */
     static void revalidationOfAClosedSessionWaitsItsTurn(Builder ensemble) {
         ScriptedCluster cluster = ensemble.apacheMember(1).start();
         ScriptedClient moving = cluster.connect(2);

@@ -41,7 +41,7 @@ class MutantsTest {
         assertNotNull(found, () -> mutant + " is not detected in " + seeds.size() + " runs from seed " + Seeds.FIRST);
         SimulationOptions control = needs.options(found.seed());
         if (!passing.contains(control)) {
-            // A failure without the mutant would be a bug of the server or the simulator, and no detection.
+            // A failure without the mutant would be a bug of the server or the simulator, not a detection.
             Simulation.run(control);
             passing.add(control);
         }

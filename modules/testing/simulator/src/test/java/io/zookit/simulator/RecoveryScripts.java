@@ -108,7 +108,8 @@ final class RecoveryScripts {
      */
     static void wipedLeaderDoesNotLeadAgain(Builder ensemble) {
         ScriptedCluster cluster = ensemble.start();
-        // Only reports of the current round count. A wiped server enters round 2 when it receives the membership.
+        // Only reports of the current round are considered. A wiped server enters round 2 when it receives the
+        // membership.
         cluster.kill(3);
         cluster.await("server 2 leads", () -> cluster.leads(2));
         cluster.recover();
@@ -131,7 +132,10 @@ final class RecoveryScripts {
         cluster.require("I11", "the write survives", cluster.hasZnode(1, "/acknowledged"));
     }
 
-    /** Two wiped members open a session before the member with the data returns. They give up their history for its. */
+    /**
+     * Two wiped members open a session before the member with the data returns. They discard their history and adopt
+     * that member's.
+     */
     static void wipedMajorityOpensASession(Builder ensemble) {
         ScriptedCluster cluster = wipeMajority(ensemble);
         ScriptedClient client = cluster.connect(3);

@@ -14,13 +14,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Runs what the message of a failure names, and writes down all that happens. */
+/** Replays the run that a failure message specifies, and writes its trace to a file. */
 @EnabledIfSystemProperty(named = "zookit.sim.seed", matches = "-?\\d+")
 class ReplayTest {
     private static final Path TRACE = Path.of("target", "simulation-trace.txt");
 
     @Test
-    void aFailureIsSeenAgain() throws IOException {
+    void replaysARecordedFailure() throws IOException {
         String mistake = System.getProperty("zookit.sim.mutant");
         Mutant mutant = mistake == null ? null : Mutant.valueOf(mistake);
         long seed = Long.getLong("zookit.sim.seed");

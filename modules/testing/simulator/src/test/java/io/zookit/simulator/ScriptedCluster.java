@@ -130,7 +130,7 @@ final class ScriptedCluster {
         });
         int voters = options.voters();
         LongStream.rangeClosed(1, voters).forEach(id -> world.servers.add(new SimulatedServer(world, id)));
-        // The smallest quorum can elect nobody but its highest id.
+        // The smallest quorum can elect only its highest id.
         LongStream.rangeClosed(voters - voters / 2, voters).forEach(this::start);
         await("the first election ends", () -> leads(voters));
         recover();

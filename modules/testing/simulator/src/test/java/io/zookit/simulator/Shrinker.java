@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Makes the story of a failure shorter: fewer steps, fewer kinds of fault, fewer clients, as long as the same rule is broken. Each
- * attempt is a run of its own, so there is a bound.
+ * Shrinks a failing run to fewer steps, fault kinds and clients, while it still violates the same invariant. Each
+ * attempt is a full run, so their number is limited.
  */
 public final class Shrinker {
     private final int attemptsMax;
@@ -19,11 +19,11 @@ public final class Shrinker {
     }
 
     /**
-     * Shortens a failure.
+     * Shrinks a failure.
      *
-     * @param failure what was found
-     * @param attemptsMax how many runs it may take
-     * @return a failure of the same rule that is no longer than the one given
+     * @param failure the original failure
+     * @param attemptsMax the maximum number of runs
+     * @return a violation of the same invariant that takes no more steps than the original
      */
     public static SimulationFailure shrink(SimulationFailure failure, int attemptsMax) {
         return new Shrinker(failure, attemptsMax).run();
@@ -62,7 +62,7 @@ public final class Shrinker {
         return attempt(best.options().withSteps(best.options().steps() * 3 / 4));
     }
 
-    /** Runs other options; whether they break the same rule in no more steps. */
+    /** Runs with other options, and returns whether they violate the same invariant in no more steps. */
     private boolean attempt(SimulationOptions options) {
         if (attempts >= attemptsMax) {
             return false;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ShrinkerTest {
-    /** A mistake that nearly every seed finds. */
+    /** A mutant that nearly every seed detects. */
     private static final Mutant MISTAKE = Mutant.APPENDED_WITHOUT_SYNC;
 
     private static SimulationFailure found() {
@@ -26,7 +26,7 @@ class ShrinkerTest {
     }
 
     @Test
-    void aFailureBecomesShorterAndStaysTheSame() {
+    void shrinkingShortensAFailureAndKeepsItsInvariant() {
         StorageMistakes.with(MISTAKE, () -> {
             SimulationFailure failure = found();
             SimulationFailure shrunk = Shrinker.shrink(failure, 60);

@@ -27,7 +27,7 @@ class SoakTest {
     }
 
     @Test
-    void noRuleIsBrokenForSoLong() throws InterruptedException {
+    void noRuleIsBrokenUntilTheLimit() throws InterruptedException {
         long first = property("zookit.soak.seed", System.currentTimeMillis());
         long stepsMin = property(STEPS, Long.MAX_VALUE);
         long nanos = TimeUnit.MINUTES.toNanos(property(MINUTES, Long.MAX_VALUE));

@@ -31,7 +31,7 @@ final class CommitFloorChecker implements Checker {
         applied.merge(server.id(), zxid, Math::max);
     }
 
-    /** A server may apply a transaction before its own disk has it, so a crash can take it away. */
+    /** A server may apply a transaction before its own disk has it, so a crash can lose it. */
     @Override
     public void started(ServerView server) {
         applied.computeIfPresent(

@@ -32,7 +32,7 @@ public final class CommittedMemberships {
         return Reconfiguration.is(txn.record()) ? Reconfiguration.in(txn.zxid(), ByteBuffer.wrap(txn.record())) : null;
     }
 
-    /** Records a membership that a server has activated. That of edited lines is in no transaction. */
+    /** Records a membership that a server has activated. A membership from edited lines has no transaction. */
     public void activated(Membership next) {
         if (Zxid.counter(next.version()) == 0) {
             from.put(next.version(), next);

@@ -7,7 +7,7 @@ import io.zookit.wire.PeerState;
  *
  * @param role the state of its ZAB core
  * @param roleMillis how long its pipeline has had that role, at most the time since its last pause
- * @param unsharedMillis the time since it last took its outage for that of all members
+ * @param unsharedMillis the time since it last assumed that all members share its outage
  * @param leaderLinks the number of links to a leader
  * @param learnerLinks the number of links from learners
  * @param electionLinks the number of election links

@@ -18,9 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The place of a storage on a simulated disk. That disk cannot move directories, so setting data aside starts a new
- * <em>generation</em> of directories instead. A journal file holds the generation and, until the new storage has them, the
- * kept values.
+ * The location of a storage on a simulated disk. That disk cannot move directories, so setting data aside starts a new
+ * <em>generation</em> of directories instead. A journal file holds the generation and, until the new storage has them,
+ * the kept values.
  */
 public final class SimulatedSite implements StorageSite {
     private static final Path DIRECTORY = Path.of("/site");

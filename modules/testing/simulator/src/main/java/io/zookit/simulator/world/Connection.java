@@ -93,7 +93,7 @@ public final class Connection<M> {
         accepted.die();
     }
 
-    /** Whether both directions have ended, one way or another. */
+    /** Returns whether both directions have ended, for any reason. */
     public boolean isOver() {
         return dialed.isOver() && accepted.isOver();
     }

@@ -11,7 +11,7 @@ public enum CrashMode {
     /** Power loss that keeps an arbitrary subset of the unsynced sectors and directory changes. */
     ADVERSARIAL;
 
-    /** The disk that the next process finds. */
+    /** Returns the state of the disk after this kind of crash. */
     public SimulatedDisk leaves(SimulatedDisk disk, RandomStream chance) {
         return switch (this) {
             case LOSES_ALL -> disk.afterPowerLoss(0, chance.random());

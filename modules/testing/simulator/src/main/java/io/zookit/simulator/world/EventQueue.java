@@ -12,7 +12,7 @@ public final class EventQueue {
     /** Creates an empty queue at time 0. */
     public EventQueue() {}
 
-    /** The true time, microseconds since the beginning. */
+    /** Returns the true time in microseconds since the start of the run. */
     public long nowMicros() {
         return nowMicros;
     }

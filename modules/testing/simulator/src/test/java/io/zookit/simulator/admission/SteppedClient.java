@@ -41,7 +41,7 @@ final class SteppedClient implements Connection {
     int outstanding;
     int errors;
 
-    /** When the server last took a request or produced a response. */
+    /** The time at which the server last accepted a request or produced a response. */
     long progressMillis;
 
     SteppedClient(SteppedServer server, int timeoutMillis) {

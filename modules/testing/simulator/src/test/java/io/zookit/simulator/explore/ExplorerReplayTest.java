@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Tells the story that the message of a failure names. */
+/** Replays the execution that a failure message specifies. */
 @EnabledIfSystemProperty(named = "zookit.explore.shape", matches = "[A-Z_]+")
 class ExplorerReplayTest {
     @Test

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every story of three servers with a few deviations from the usual one; more of them with {@code -Psoak}. */
+/**
+ * Checks every execution of three servers with a few deviations from the default schedule. {@code -Psoak} checks more.
+ */
 @Tag("full")
 class ExplorerTest {
     private static final int STATES_MAX = Integer.getInteger("zookit.explore.states", 20_000);
@@ -37,7 +39,7 @@ class ExplorerTest {
                 () -> seen.forEach(each -> assertTrue(each.completeDeviations() >= 1, () -> each + " is too few")));
     }
 
-    /** Mistakes in the core: the storages and the member around it are not part of these stories. */
+    /** Only mutants of the ZAB core, because the model includes neither the storages nor the surrounding member. */
     @ParameterizedTest
     @EnumSource(
             names = {
@@ -58,7 +60,7 @@ class ExplorerTest {
     }
 
     @Test
-    void anExplorationIsTheSameTwice() {
+    void explorationIsDeterministic() {
         Bounds bounds = new Bounds(2, 1, 1, 2_500);
         assertEquals(Explorer.explore(InitialDisks.STALE, bounds, 7), Explorer.explore(InitialDisks.STALE, bounds, 7));
     }

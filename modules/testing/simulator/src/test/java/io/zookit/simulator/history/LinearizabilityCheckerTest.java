@@ -54,7 +54,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void oneAfterTheOtherIsLinearizable() {
+    void sequentialHistoryIsLinearizable() {
         assertEquals(
                 Verdict.LINEARIZABLE,
                 check(
@@ -108,7 +108,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void anUnansweredWriteMayTakeEffectLateOrNever() {
+    void aWriteWithoutAResponseMayTakeEffectLateOrNever() {
         Operation<Question, Answer> first = at(0, 1, create("a"), done());
         Operation<Question, Answer> lost = unanswered(2, set("b"));
         assertEquals(Verdict.LINEARIZABLE, check(first, lost, at(90, 91, read(), value("a", 0))));
@@ -121,7 +121,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void anUnansweredWriteTakesEffectOnceAtMost() {
+    void aWriteWithoutAResponseTakesEffectAtMostOnce() {
         assertEquals(
                 Verdict.NOT_LINEARIZABLE,
                 check(
@@ -132,7 +132,7 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void anUnansweredWriteCannotBeSeenBeforeItBegan() {
+    void aWriteWithoutAResponseCannotBeSeenBeforeItStarts() {
         assertEquals(
                 Verdict.NOT_LINEARIZABLE,
                 check(at(0, 1, create("a"), done()), at(2, 3, read(), value("b", 1)), unanswered(4, set("b"))));
@@ -172,14 +172,17 @@ class LinearizabilityCheckerTest {
     }
 
     @Test
-    void oneAnswerFromTheFutureIsFoundAmongHundreds() {
+    void oneImpossibleResponseIsFoundAmongHundreds() {
         for (long seed = 0; seed < 200; seed++) {
             List<Operation<Question, Answer>> history = history(seed, true);
             assertEquals(Verdict.NOT_LINEARIZABLE, CHECKER.check(ZNODE, history), "seed " + seed);
         }
     }
 
-    /** What clients see of a real object: each operation takes effect at some instant between its begin and its end. */
+    /**
+     * Generates a history in which each operation takes effect between its start and its end. If {@code broken} is set,
+     * one response is impossible.
+     */
     private static List<Operation<Question, Answer>> history(long seed, boolean broken) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Operation<Question, Answer>> history = new ArrayList<>();

@@ -1,11 +1,11 @@
 package io.zookit.simulator.mistake;
 
 /**
- * A mistake in a class that ships: one text in its file stands in the place of another.
+ * A text replacement that injects a bug into a production class.
  *
  * @param module the folder of the class below {@code modules} or {@code plugins}
- * @param type its name, without package
- * @param from a text that is there once
- * @param to what stands there instead
+ * @param type its simple name
+ * @param from a text that occurs exactly once
+ * @param to its replacement
  */
 record Edit(String module, String type, String from, String to) {}

@@ -30,8 +30,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The storages with some of their classes edited: compiled from the sources in this project and loaded in the place of those that ship. What
- * the simulator shares with a storage stays shared.
+ * Loads the storages with some classes edited. The edited classes are compiled from the project's sources and replace
+ * the production ones. Classes that the simulator shares with a storage remain shared.
  */
 final class EditedClasses extends ClassLoader {
     private static final Path PROJECT = Path.of("../../..");
@@ -42,9 +42,7 @@ final class EditedClasses extends ClassLoader {
     private final Map<String, byte[]> edited;
     private final String onlyPlugin;
 
-    /**
-     * @param edits in files of one plugin, which is the only one that is found then, or in those that both storages have
-     */
+    /** @param edits edits of one plugin, which then hides the other, or of files that both storages share */
     EditedClasses(ClassLoader parent, List<Edit> edits) {
         super(parent);
         String module = edits.get(0).module();
@@ -52,7 +50,7 @@ final class EditedClasses extends ClassLoader {
         edited = compile(edits);
     }
 
-    /** The classes of the edited files, by name. */
+    /** Compiles the edited files, and returns their classes by name. */
     static Map<String, byte[]> compile(List<Edit> edits) {
         Map<Path, String> texts = new LinkedHashMap<>();
         for (Edit edit : edits) {
@@ -142,7 +140,7 @@ final class EditedClasses extends ClassLoader {
         return defineClass(name, bytes, 0, bytes.length);
     }
 
-    /** Of the storage plugins only the edited one, so that every server has the mistake. */
+    /** Exposes only the edited storage plugin, so that every server runs the mutant. */
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> found = Collections.list(super.getResources(name));

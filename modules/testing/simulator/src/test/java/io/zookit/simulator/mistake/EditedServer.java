@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The classes of some modules anew, some of them edited: a simulation that is loaded by this runs servers with the mistake. Modules that know
- * nothing of the edited one stay shared, so that their code is compiled once for all mistakes.
+ * Reloads the classes of some modules with edits, so that a simulation in this class loader runs mutated servers.
+ * Modules that do not depend on the edited one remain shared, so that their code is compiled once for all mutants.
  */
 final class EditedServer extends ClassLoader {
     /** The modules of a server, each after those that it uses. */
@@ -56,7 +56,7 @@ final class EditedServer extends ClassLoader {
         return Stream.concat(SERVER.subList(first, SERVER.size()).stream(), Stream.of("simulator"));
     }
 
-    /** Makes an object of the edited world. */
+    /** Creates an instance of a class in this class loader. */
     @SuppressWarnings("unchecked")
     <T> T make(Class<? extends T> type) {
         try {

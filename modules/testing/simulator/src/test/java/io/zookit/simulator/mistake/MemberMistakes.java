@@ -5,7 +5,7 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 
-/** The mistakes in a member of an ensemble and in its consensus core: what has to be written otherwise in which file. */
+/** The source edits of the mutants of the ensemble member and its consensus core. */
 final class MemberMistakes {
     private static final String ENSEMBLE = "ensemble";
     private static final String ZAB = "zab";
@@ -21,7 +21,7 @@ final class MemberMistakes {
                     Mutant.SESSIONS_OUTRANK_DATA,
                     List.of(new Edit(ZAB, "EmptyHistoryRule", "return (enabled || isStandalone())", "return false"))),
 
-            // What is stored.
+            // Storage.
             entry(
                     Mutant.EPOCHS_BEFORE_HISTORY,
                     List.of(
@@ -88,7 +88,7 @@ final class MemberMistakes {
                             "replica.log(zxid, record);",
                             "byte[] timeless = record.clone();\n        java.util.Arrays.fill(timeless, 20, 28, (byte) 0);\n"
                                     + "        replica.log(zxid, timeless);"))),
-            // What is sent and taken in.
+            // Messages.
             entry(
                     Mutant.PURGE_NOT_NOTICED,
                     List.of(new Edit(
@@ -150,7 +150,7 @@ final class MemberMistakes {
                             "Handshake",
                             "new QuorumMessage.AckEpoch(last,",
                             "new QuorumMessage.AckEpoch(Zxid.counter(last) > 1 ? last - 1 : last,"))),
-            // What counts, and who leads.
+            // Quorums and leadership.
             entry(
                     Mutant.ACKNOWLEDGED_AS_SOON_AS_SENT,
                     List.of(
@@ -191,7 +191,7 @@ final class MemberMistakes {
 
     private MemberMistakes() {}
 
-    /** What has to be edited, by mistake. */
+    /** Returns the edits of each mutant. */
     static Map<Mutant, List<Edit>> edits() {
         return EDITS;
     }

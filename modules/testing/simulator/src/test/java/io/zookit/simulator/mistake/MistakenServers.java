@@ -9,17 +9,17 @@ import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Runs servers with one of the mistakes that are not in a storage. */
+/** Runs servers with a mutant that is not in a storage. */
 public final class MistakenServers {
     private MistakenServers() {}
 
-    /** Which seed has found a mistake, and by which rule. */
+    /** The seed that detected a mutant, and the violated invariant. */
     public record Found(long seed, String rule) {}
 
     /**
-     * Looks for the first seed that finds a mistake.
+     * Searches for the first seed that detects a mutant.
      *
-     * @return the seed and the rule, {@code null} when none of them does
+     * @return the seed and the invariant, or {@code null} if no seed detects it
      */
     public static @Nullable Found find(Mutant mutant, List<Long> seeds) {
         return with(mutant, edited -> {
@@ -34,7 +34,7 @@ public final class MistakenServers {
         });
     }
 
-    /** Tells all that happens with one seed, and at the end which rule is broken. */
+    /** Passes the trace of one seed to the listener, followed by the violated invariant. */
     public static void replay(Mutant mutant, long seed, Consumer<String> listener) {
         with(mutant, edited -> {
             ToIntBiFunction<long[], Consumer<String>> run = edited.make(MistakenRun.class);
@@ -43,11 +43,11 @@ public final class MistakenServers {
     }
 
     /**
-     * Explores stories until one finds a mistake, or tells one again.
+     * Explores executions until one detects a mutant, or replays a known execution.
      *
-     * @param story the shape and the deviations of a known one, empty to look for one
-     * @param listener hears of each step of a known one
-     * @return shape, deviations and rule; nothing when no rule was broken
+     * @param story the shape and the deviations of the execution to replay, or empty to search
+     * @param listener receives each step of a replay
+     * @return the shape, the deviations and the invariant, or an empty list if there was no violation
      */
     public static List<String> explore(Mutant mutant, List<String> story, Consumer<String> listener) {
         return with(mutant, edited -> {

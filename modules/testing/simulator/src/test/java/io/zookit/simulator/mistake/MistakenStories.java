@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** Explorations, told by types of the Java library alone, as {@link MistakenRun} does it for seeds. */
+/**
+ * Runs the model checker. Like {@link MistakenRun}, it uses only JDK types, because it is called from another class
+ * loader.
+ */
 public final class MistakenStories implements BiFunction<List<String>, Consumer<String>, List<String>> {
     private static final Bounds FEW = new Bounds(2, 2, 1, 9_000);
 

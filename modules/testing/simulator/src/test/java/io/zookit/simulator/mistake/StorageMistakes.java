@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/** The mistakes in the storages that ship: what has to be written otherwise in which file. Nothing of them is in production code. */
+/** The source edits of the mutants of the production storages. Production code contains none of them. */
 public final class StorageMistakes {
     private static final String FILES = "storage-files";
     private static final String MAPDB = "storage-mapdb";
@@ -110,12 +110,12 @@ public final class StorageMistakes {
 
     private StorageMistakes() {}
 
-    /** Whether a mistake is one of these. */
+    /** Returns whether a mutant belongs to this group. */
     public static boolean has(Mutant mutant) {
         return EDITS.containsKey(mutant);
     }
 
-    /** Runs something with a mistake planted in the storages. */
+    /** Runs code with a mutant applied to the storages. */
     public static <T> T with(Mutant mutant, Supplier<T> run) {
         List<Edit> edits = Objects.requireNonNull(EDITS.get(mutant), mutant::name);
         Thread thread = Thread.currentThread();

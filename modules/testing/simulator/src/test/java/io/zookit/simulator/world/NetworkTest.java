@@ -13,7 +13,7 @@ class NetworkTest {
     private final EventQueue agenda = new EventQueue();
     private final Network network = new Network(agenda, new RandomStream(7), new Network.Latency(10, 500, 9_000), 3);
 
-    /** Keeps what it hears; the end of the connection is a word. */
+    /** Records the received messages, and "end" when the connection closes. */
     private static final class RecordingEndpoint implements Endpoint<String> {
         private final List<String> received = new ArrayList<>();
 
@@ -30,7 +30,7 @@ class NetworkTest {
 
     private void letEverythingHappen() {
         while (agenda.step()) {
-            // Until nothing is left.
+            // Run until the queue is empty.
         }
     }
 
@@ -65,7 +65,7 @@ class NetworkTest {
     }
 
     @Test
-    void cutDropsAnySuffixAndMayGoUndetected() {
+    void aBrokenConnectionDropsAnySuffixAndMayGoUndetected() {
         Set<List<String>> outcomes = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
             Connection<String> connection = network.connect(0, 1);
