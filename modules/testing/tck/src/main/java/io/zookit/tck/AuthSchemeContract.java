@@ -101,7 +101,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void theProviderIsFoundAndSaysWhatItUnderstands() {
+    void theProviderIsRegisteredAndDeclaresItsSettings() {
         AuthSchemeProvider provider = fixture().provider();
         assertTrue(
                 provider.id().matches("[a-z0-9-]+"),
@@ -119,7 +119,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void theNameOfTheSchemeCanStandInAnAcl() {
+    void theSchemeNameIsValidInAnAcl() {
         String name = newScheme().scheme();
         assertFalse(name.isBlank(), "scheme() must return the name that ACL entries use");
         assertFalse(
@@ -128,7 +128,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void initialIdentitiesAreValidAndMeanTheirOwner() throws UnknownHostException {
+    void initialIdentitiesAreValidAndMatchThemselves() throws UnknownHostException {
         AuthScheme scheme = newScheme();
         for (PeerFacts peer : peers()) {
             for (String identity : scheme.initialIdentities(peer)) {
@@ -156,7 +156,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void goodCredentialsProveWhoTheClientIs() {
+    void validCredentialsAuthenticateTheClient() {
         AuthScheme scheme = newScheme();
         for (Proof proof : fixture().accepted()) {
             List<String> expected = proof.identities();
@@ -221,7 +221,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void badCredentialsAreDeniedForAReasonThatDoesNotHoldThem() {
+    void invalidCredentialsAreDeniedWithoutBeingRevealed() {
         AuthScheme scheme = newScheme();
         for (byte[] credentials : fixture().refused()) {
             AuthStep step = step(scheme, credentials);
@@ -239,7 +239,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void expiredCredentialsProveNothingAndDenyNothing() {
+    void expiredCredentialsGrantNoIdentityAndAreNotDenied() {
         AuthScheme scheme = newScheme();
         for (byte[] credentials : fixture().expired()) {
             AuthStep step = step(scheme, credentials);
@@ -256,7 +256,7 @@ public abstract class AuthSchemeContract {
      * never started.
      */
     @Test
-    void aLifeBeginsWithTheStartAndEndsWithTheClose() throws Exception {
+    void threadsRunOnlyBetweenStartAndClose() throws Exception {
         AuthSchemeFixture fixture = fixture();
         ContractContext context = new ContractContext(fixture.provider(), fixture.settings(), fixture.clock());
         AuthScheme scheme = fixture.provider().create(context);
@@ -285,7 +285,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void theArrayWithTheCredentialsIsLeftAsItIs() {
+    void theCredentialsArrayIsNotModified() {
         AuthScheme scheme = newScheme();
         for (byte[] credentials : allCredentials()) {
             byte[] given = credentials.clone();
@@ -296,7 +296,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void idsAreValidOrNot() {
+    void idsAreValidatedAsExpected() {
         AuthScheme scheme = newScheme();
         assertEquals(
                 fixture().standsInAcls(),
@@ -307,7 +307,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void anEntryMeansWhomItShouldMeanAndNobodyElse() {
+    void anEntryMatchesOnlyTheIntendedIdentities() {
         AuthScheme scheme = newScheme();
         assertEquals(
                 fixture().standsInAcls(),
@@ -399,7 +399,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void theSameQuestionHasTheSameAnswerInEveryInstance() throws UnknownHostException {
+    void everyInstanceReturnsTheSameResults() throws UnknownHostException {
         AuthScheme scheme = newScheme();
         List<Result> first = results(scheme);
         assertResults(first, scheme, "when it is repeated. Keep no state between calls");
@@ -417,7 +417,7 @@ public abstract class AuthSchemeContract {
     }
 
     @Test
-    void manyThreadsGetTheAnswersOfOne() throws Exception {
+    void concurrentCallsReturnTheSameResults() throws Exception {
         AuthScheme scheme = newScheme();
         List<Result> expected = results(scheme);
         ExecutorService executor = Executors.newFixedThreadPool(THREADS, Executors.defaultThreadFactory());

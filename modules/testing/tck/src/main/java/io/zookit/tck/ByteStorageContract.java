@@ -271,7 +271,10 @@ public abstract class ByteStorageContract {
         }
     }
 
-    /** The engine may hide the damage or pass it on, because the server has checksums. But it must not call it another failure. */
+    /**
+     * The engine may hide the corruption or pass it on, because the server has checksums. It must not report it as
+     * another kind of failure.
+     */
     @Test
     @Remedy("In isCorruption(), recognize each exception that the engine throws for a damaged file.")
     void damageOfTheEnginesFilesIsReportedAsDamage() throws IOException {

@@ -45,7 +45,7 @@ public abstract class CutOffContract {
     protected abstract Map<String, String> settings();
 
     @Test
-    void aClientThatIsCutOffBeforeItHasEverythingIsReset() throws Exception {
+    void aConnectionClosedWithUnsentOutputIsReset() throws Exception {
         CountDownLatch gone = new CountDownLatch(1);
         try (Transport transport = PluginUnderTest.create(provider(), settings());
                 Socket client = new Socket()) {

@@ -66,7 +66,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
-    void whomItIsMeantForGetsSomething() {
+    void theIntendedClientsReceiveAGrant() {
         IdentityGrant grant = newGrant();
         assertFalse(favoured().isEmpty(), "samples of clients that are granted an identity");
         for (Id identity : favoured()) {
@@ -85,7 +85,7 @@ public abstract class IdentityGrantContract {
     }
 
     @Test
-    void nobodyElseGetsAnything() {
+    void otherClientsReceiveNoGrant() {
         IdentityGrant grant = newGrant();
         assertFalse(others().isEmpty(), "samples of clients that are granted no identity");
         List<Id> all = new ArrayList<>(List.of(STRANGER));

@@ -43,7 +43,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("Return the free bytes of the volumes from freeSpace() and usableBytes(), without side effects.")
-    void howMuchRoomIsLeftCanBeAskedAtAnyTime() {
+    void freeSpaceCanBeQueriedAtAnyTime() {
         FreeSpace space = storage().freeSpace();
         assertTrue(space.snapshotBytes() > 0 && space.logBytes() > 0, space::toString);
         assertTrue(!space.isShared() || space.snapshotBytes() == space.logBytes(), space::toString);
@@ -56,7 +56,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
-    void syncedRecordsAreReadInOrderAndToTheByte() {
+    void syncedRecordsAreReadInOrderAndUnchanged() {
         int[] sizes = {0, 1, 7, 100, 1_000, 70_000, 3, 300_000, 8};
         for (int i = 0; i < sizes.length; i++) {
             records.append(log(), i + 1, sizes[i]);
@@ -68,7 +68,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In append(), copy the given range of the array before you return.")
-    void theArrayAroundARecordIsTheCallersAgain() {
+    void theCallerCanReuseTheArrayAfterAnAppend() {
         byte[] array = new byte[80_000];
         records.appendPart(log(), 1, 0, array, 0);
         records.append(log(), 2, 100);
@@ -81,7 +81,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
-    void aRecordIsNotThereBeforeItIsSynced() {
+    void aRecordIsNotVisibleBeforeItIsSynced() {
         records.write(log(), 1, 2, 10);
         log().append(3, LogRecords.transaction(3, 10));
         records.assertIn(log());
@@ -114,7 +114,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In unbrokenFrom(), return a zxid of the log that no gap follows, or 0 if the log is empty.")
-    void aLogIsHistoryAsFarBackAsNothingIsMissing() {
+    void theHistoryExtendsBackToTheLastGap() {
         assertEquals(0, log().unbrokenFrom());
         records.write(log(), 5, 9, 50);
         assertUnbrokenFrom(5);
@@ -127,7 +127,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In unbrokenFrom(), return a zxid after the last gap, also after open() and truncateAfter().")
-    void whatStandsBeforeAGapIsNoHistory() {
+    void recordsBeforeAGapAreNotPartOfTheHistory() {
         records.write(log(), 1, 3, 50);
         records.append(log(), 4, 50);
         long from = 1;
@@ -160,7 +160,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
-    void anEmptyReaderSeesWhatIsSyncedLaterWhenAskedAgain() {
+    void aNewReaderSeesRecordsSyncedAfterAnEmptyRead() {
         try (LogReader reader = log().read(0)) {
             assertFalse(reader.next());
         }
@@ -211,7 +211,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In open(), discard an incomplete record at the end of the log.")
-    void whatWasNotSyncedMayGoButHarmsNothing() {
+    void unsyncedRecordsMayBeLostWithoutCorruptingTheLog() {
         needs(StorageCapability.CRASH);
         for (int round = 0; round < 30; round++) {
             long first = records.lastZxid() + 1;
@@ -225,7 +225,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(), erase the later records, so that open() cannot find them behind new ones.")
-    void aCutRemovesEverythingAfterItForGood() {
+    void truncationPermanentlyRemovesLaterRecords() {
         records.write(log(), 1, 50, 100);
         records.truncateAfter(log(), 30);
         records.assertIn(log());
@@ -243,7 +243,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(), also split a batch and delete the later files.")
-    void aCutIsPossibleWithinOneSyncAndAcrossFiles() {
+    void truncationWorksWithinOneSyncAndAcrossFiles() {
         for (long zxid = 1; zxid <= 10; zxid++) {
             records.append(log(), zxid, 100);
         }
@@ -265,7 +265,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(), force the file and its directory before you return.")
-    void aCutIsDurable() {
+    void truncationIsDurable() {
         needs(StorageCapability.CRASH);
         records.write(log(), 1, 50, 200);
         records.truncateAfter(log(), 17);
@@ -278,7 +278,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(0), delete all records, and then accept any zxid.")
-    void aCutAfterZeroEmptiesTheLog() {
+    void truncationAfterZeroEmptiesTheLog() {
         records.write(log(), 1, 50, 200);
         records.truncateAfter(log(), 0);
         records.assertIn(log());
@@ -291,7 +291,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(), keep the record with the given zxid.")
-    void aCutAfterTheLastRecordChangesNothing() {
+    void truncationAfterTheLastRecordChangesNothing() {
         records.write(log(), 1, 5, 200);
         records.truncateAfter(log(), 5);
         records.assertIn(log());
@@ -302,7 +302,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("In truncateAfter(), throw StorageException before any change if the log lacks the zxid.")
-    void aCutAfterAZxidThatIsNotThereIsRefused() {
+    void truncationAfterAMissingZxidIsRefused() {
         records.write(log(), 10, 12, 20);
         records.write(log(), NEXT_EPOCH + 1, NEXT_EPOCH + 2, 20);
         assertThrows(StorageException.class, () -> log().truncateAfter(NEXT_EPOCH + 3));
@@ -414,7 +414,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("Throw StorageException if a write in truncateAfter() fails.")
-    void aFailedCutIsReported() {
+    void aFailedTruncationIsReported() {
         needs(StorageCapability.FAIL_WRITES);
         records.write(log(), 1, 50, 100);
         fixture().failWrites();
@@ -452,7 +452,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("Verify a checksum for each record in open() or read(), and throw CorruptStorageException.")
-    void aDamagedRecordIsNeverServedAndNeverCutAway() {
+    void aCorruptRecordIsNeverReturnedOrTruncated() {
         needs(StorageCapability.DAMAGE);
         // Corrupt a record far from the end, because a store that rewrites its last block would overwrite corruption in
         // that block.
@@ -466,7 +466,7 @@ public abstract class LogStoreContract extends StorageContract {
 
     @Test
     @Remedy("Record the end of the log in close(), so that open() can distinguish corruption from a torn write.")
-    void theLastRecordIsNoLessProtectedAfterAnOrderlyStop() {
+    void corruptionOfTheLastRecordIsDetectedAfterAnOrderlyStop() {
         needs(StorageCapability.DAMAGE);
         records.write(log(), 1, 20, 100);
         fixture().reopen();
@@ -478,7 +478,7 @@ public abstract class LogStoreContract extends StorageContract {
     }
 
     @Test
-    void anyHistoryOfCallsIsKept() {
+    void randomCallSequencesMatchTheModel() {
         boolean crashes = fixture().capabilities().contains(StorageCapability.CRASH);
         for (long seed = 1; seed <= 8; seed++) {
             if (seed > 1) {

@@ -161,7 +161,7 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
-    void eachNumberOfTheServerIsTold() throws Exception {
+    void everyMetricIsExported() throws Exception {
         List<String> words = new ArrayList<>(List.of("first_gauge", "waiting_time", "last_counter"));
         for (int i = 0; i <= 3; i++) {
             words.add(Long.toString((long) VALUE + i));
@@ -170,12 +170,12 @@ public abstract class MetricsExporterContract {
     }
 
     @Test
-    void aServerThatHasNoNumbersYetIsAskedAgain() throws Exception {
+    void aServerWithoutMetricsIsQueriedAgain() throws Exception {
         assertExported(start(later(List::of)), List.of("first_gauge"));
     }
 
     @Test
-    void aServerThatDoesNotAnswerEndsNothing() throws Exception {
+    void anUnresponsiveServerDoesNotStopTheExporter() throws Exception {
         Supplier<List<Metric>> busy = later(() -> {
             throw new ServerBusyException("busy");
         });
@@ -188,7 +188,7 @@ public abstract class MetricsExporterContract {
      */
     @Test
     @Remedy("Let pages() respond to any request without throwing, also before start().")
-    void thePagesItHasAnswerAlwaysAndWhateverIsAsked() {
+    void pagesRespondToAnyRequestAtAnyTime() {
         MetricsExporter exporter = PluginUnderTest.create(provider(), settings());
         exporters.add(exporter);
         exporter.pages().ifPresent(pages -> {
@@ -215,7 +215,7 @@ public abstract class MetricsExporterContract {
 
     @Test
     @Remedy("Keep no static state, and stop exporting in close().")
-    void severalServersAreWatchedSideBySideAndAClosedOneStaysClosed() throws Exception {
+    void instancesAreIndependentAndAClosedOneStaysClosed() throws Exception {
         MetricsExporter one = start(() -> METRICS);
         MetricsExporter other = start(() -> METRICS);
         one.close();

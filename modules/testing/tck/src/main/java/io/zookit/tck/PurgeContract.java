@@ -161,7 +161,7 @@ public abstract class PurgeContract {
     }
 
     @Test
-    void aServerGoesOnAndStartsAgainAfterAPurgeBesideIt() {
+    void aServerContinuesAndRestartsAfterAnExternalPurge() {
         SimulatedDisk disk = new SimulatedDisk();
         try (Storage server = openOn(disk);
                 LogReader early = server.log().read(0)) {
@@ -287,7 +287,7 @@ public abstract class PurgeContract {
 
     @Test
     @Remedy("In a purge, verify each snapshot before you count it as retained.")
-    void aDamagedSnapshotIsNotOneOfThoseThatStay() {
+    void aCorruptSnapshotDoesNotCountAsRetained() {
         SimulatedDisk disk = new SimulatedDisk();
         try (Storage server = openOn(disk)) {
             write(server);

@@ -98,7 +98,7 @@ public abstract class ServedPluginContract {
     }
 
     @Test
-    void aServerServesWithItAndEndsInOrder() throws Exception {
+    void aServerServesWithThePluginAndStopsCleanly() throws Exception {
         try (ServerProcess server = start()) {
             withClient(server, client -> {
                 for (int i = 0; i < ZNODES; i++) {

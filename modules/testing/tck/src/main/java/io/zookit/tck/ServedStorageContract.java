@@ -25,7 +25,7 @@ public abstract class ServedStorageContract extends ServedPluginContract {
 
     @Test
     @Remedy("Commit before sync() returns, recover in open(), and bundle each library that the engine loads.")
-    void whatWasAcknowledgedIsThereAfterTheServerWasKilled() throws IOException {
+    void acknowledgedWritesSurviveAKill() throws IOException {
         int written = 0;
         for (int round = 0; round < ROUNDS; round++) {
             try (ServerProcess server = start()) {

@@ -44,7 +44,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void nobodyIsKnownAtFirst() {
+    void aNewInstanceTracksNoSessions() {
         SessionExpiry expiry = create();
         assertEquals(Long.MAX_VALUE, expiry.nextDeadlineMillis());
         assertEquals(-1, expiry.deadlineMillis(1));
@@ -53,7 +53,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void aSilentSessionIsNamedAfterItsTimeoutAndNotBefore() {
+    void anIdleSessionExpiresAfterItsTimeoutAndNotBefore() {
         for (int timeout : new int[] {1, 999, 1_000, 4_000, 40_000, Integer.MAX_VALUE}) {
             SessionExpiry expiry = create();
             expiry.touch(1, timeout, START);
@@ -74,7 +74,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void whoeverWasNamedIsForgotten() {
+    void anExpiredSessionIsNoLongerTracked() {
         SessionExpiry expiry = create();
         expiry.touch(1, 4_000, START);
         assertEquals(List.of(1L), expired(expiry, START + 100_000));
@@ -84,7 +84,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void aTouchBeginsTheTimeoutAnew() {
+    void aTouchRestartsTheTimeout() {
         SessionExpiry expiry = create();
         for (long now = START; now < START + 60_000; now += 700) {
             assertEquals(List.of(), expired(expiry, now));
@@ -94,7 +94,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void theLastTouchDecidesAboutTheTimeout() {
+    void theLastTouchSetsTheTimeout() {
         SessionExpiry expiry = create();
         expiry.touch(1, 40_000, START);
         expiry.touch(1, 1_000, START + 10);
@@ -105,7 +105,7 @@ public abstract class SessionExpiryContract {
     }
 
     @Test
-    void aRemovedSessionIsNeverNamed() {
+    void aRemovedSessionNeverExpires() {
         SessionExpiry expiry = create();
         expiry.touch(1, 4_000, START);
         expiry.touch(2, 4_000, START);
@@ -132,7 +132,7 @@ public abstract class SessionExpiryContract {
 
     @Test
     @Remedy("In touch(), accept any id, including 0 and negative ones.")
-    void allIdsAreSessions() {
+    void anyValueIsAValidSessionId() {
         SessionExpiry expiry = create();
         List<Long> ids = List.of(Long.MIN_VALUE, -1L, 0L, 1L, 1L << 56, Long.MAX_VALUE);
         ids.forEach(id -> expiry.touch(id, 4_000, START));

@@ -101,7 +101,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     /** Checks the completion time of a snapshot. A storage may report -1 instead, as older storage plugins do. */
     @Test
     @Remedy("In completedMillis(), return the wall-clock time of end(), or -1 if it is unknown.")
-    void aSnapshotWasCompletedWhenItWasWrittenIfThatIsSaid() {
+    void aReportedCompletionTimeIsCorrect() {
         long before = ServerClock.system().wallMillis() - FILE_TIME_MILLIS;
         write(9, 10);
         fixture().reopen();
@@ -115,7 +115,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
     }
 
     @Test
-    void aSnapshotOfNothingIsASnapshot() {
+    void anEmptySnapshotIsValid() {
         try (SnapshotWriter writer = writer(0)) {
             writer.end(null);
         }
@@ -175,7 +175,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     @Test
     @Remedy("Publish a snapshot only in end(), and discard it if close() comes first.")
-    void aSnapshotIsNotThereBeforeItsEnd() {
+    void anIncompleteSnapshotIsNotVisible() {
         write(1, 10);
         try (SnapshotWriter writer = writer(2)) {
             WrittenSnapshot.writeNodes(new Random(3), 2_000, writer);
@@ -214,7 +214,7 @@ public abstract class SnapshotStoreContract extends StorageContract {
 
     @Test
     @Remedy("In end(), atomically replace an earlier snapshot with the same zxid.")
-    void theLaterSnapshotOfOneZxidCounts() {
+    void aLaterSnapshotReplacesOneWithTheSameZxid() {
         try (SnapshotWriter writer = writer(6)) {
             WrittenSnapshot.writeRandom(99, 50, writer);
         }

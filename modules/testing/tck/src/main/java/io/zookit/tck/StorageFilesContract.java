@@ -160,7 +160,7 @@ public abstract class StorageFilesContract {
 
     @Test
     @Remedy("Commit before sync() returns, and make put() and deletions atomic. Recover in open().")
-    void everythingPromisedIsThereAfterAKill() throws IOException, InterruptedException {
+    void durableDataSurvivesAKill() throws IOException, InterruptedException {
         for (long seed = 1; seed <= (syncsInNativeCode() ? NATIVE_KILLS : KILLS); seed++) {
             Path place = newPlace("killed-" + seed);
             int begun = runUntilKilled(place, seed, 1 + new Random(seed).nextInt(CALLS_BEFORE_KILL_MAX));
@@ -201,7 +201,7 @@ public abstract class StorageFilesContract {
 
     @Test
     @Remedy("Force the changed files and directories before sync(), put(), a truncation or a deletion returns.")
-    void everythingPromisedIsThereAfterALossOfPower() throws IOException, InterruptedException {
+    void durableDataSurvivesPowerLoss() throws IOException, InterruptedException {
         if (syncsInNativeCode()) {
             String untested =
                     "NOT TESTED: power loss of the storage " + provider().id() + ", which syncs in native code."

@@ -10,8 +10,8 @@ import io.zookit.spi.storage.StorageWrapperProvider;
 import org.junit.jupiter.api.Test;
 
 /**
- * Contract test for a {@link StorageWrapperProvider}: the wrapper hides no ability of the wrapped storage, and can be
- * removed again. Also run the other storage contracts with the same fixture.
+ * Contract test for a {@link StorageWrapperProvider}: the wrapper hides no capability of the wrapped storage, and can
+ * be removed again. Also run the other storage contracts with the same fixture.
  */
 public abstract class StorageWrapperContract extends StorageContract {
     /** Constructor for subclasses. */

@@ -78,7 +78,7 @@ public abstract class UnforcedLogContract {
     }
 
     @Test
-    void aLossOfPowerLeavesABeginningOfTheLog() {
+    void powerLossLeavesAPrefixOfTheLog() {
         int shorter = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             long last = lastAfterPowerLoss(new SimulatedDisk(), seed);

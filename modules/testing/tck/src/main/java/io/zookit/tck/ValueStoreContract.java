@@ -22,7 +22,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
-    void aValueThatWasNeverWrittenIsNotThere() {
+    void anUnwrittenValueIsAbsent() {
         assertNull(values().get("acceptedEpoch"));
     }
 
@@ -38,7 +38,7 @@ public abstract class ValueStoreContract extends StorageContract {
     }
 
     @Test
-    void valuesDoNotTouchEachOther() {
+    void valuesAreIndependent() {
         values().put("one", new byte[] {1, 10, 13, 0});
         values().put("two", new byte[] {2});
         values().put("one", new byte[] {3});

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fixture for a codec or a wrapper on top of another storage, on a {@link SimulatedDisk}. It supports all capabilities:
- * to corrupt encoded data, it looks up what the codec made of the content.
+ * A fixture for a codec or a wrapper on top of another storage, on a {@link SimulatedDisk}. It supports all
+ * capabilities: to corrupt encoded data, it looks up the encoded form of the content.
  */
 public final class WrappedStorageFixture implements StorageFixture {
     private static final Path DIRECTORY = Path.of("/data");

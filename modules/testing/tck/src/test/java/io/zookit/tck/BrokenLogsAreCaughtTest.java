@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Who tests the contract of the log: logs with one bug each, and each has to fail a test of it. */
+/** Verifies that the log contract detects each of several logs with one bug. */
 class BrokenLogsAreCaughtTest {
     @TestFactory
     Stream<DynamicTest> everyBugIsCaught() {
@@ -36,7 +36,7 @@ class BrokenLogsAreCaughtTest {
                         try {
                             super.append(zxid, record);
                         } catch (StorageException e) {
-                            // Nobody is told.
+                            // Swallow the failure.
                         }
                     }
 
@@ -45,7 +45,7 @@ class BrokenLogsAreCaughtTest {
                         try {
                             super.sync();
                         } catch (StorageException e) {
-                            // Nobody is told.
+                            // Swallow the failure.
                         }
                     }
                 }),
@@ -101,7 +101,7 @@ class BrokenLogsAreCaughtTest {
                         try {
                             super.truncateAfter(zxid);
                         } catch (StorageException e) {
-                            // Nobody is told.
+                            // Swallow the failure.
                         }
                     }
                 }),
@@ -126,9 +126,9 @@ class BrokenLogsAreCaughtTest {
                 }));
     }
 
-    /** Nothing but a crash shows it: until then, all that was synced can be read. */
+    /** Only a crash reveals this bug, because all synced records are readable until then. */
     @TestFactory
-    Stream<DynamicTest> aTailThatIsLostWithThePowerIsMissed() {
+    Stream<DynamicTest> aTailLostInAPowerFailureIsDetected() {
         return Stream.of(ContractVerdict.finds("what was synced stays in the page cache", () -> new LogStoreContract() {
             @Override
             protected StorageFixture newStorage() {
@@ -146,7 +146,7 @@ class BrokenLogsAreCaughtTest {
         });
     }
 
-    /** Passes everything on. */
+    /** Delegates every call. */
     private static class Passing implements TransactionLog {
         private final TransactionLog sound;
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Who tests the contract of snapshots: stores with one bug each, and each has to fail a test of it. */
+/** Verifies that the snapshot contract detects each of several stores with one bug. */
 class BrokenSnapshotStoresAreCaughtTest {
     @TestFactory
     Stream<DynamicTest> everyBugIsCaught() {
@@ -92,7 +92,7 @@ class BrokenSnapshotStoresAreCaughtTest {
         });
     }
 
-    /** Passes everything on. */
+    /** Delegates every call. */
     private static class Passing implements SnapshotStore {
         private final SnapshotStore sound;
 
@@ -121,7 +121,7 @@ class BrokenSnapshotStoresAreCaughtTest {
         }
     }
 
-    /** Passes everything on. */
+    /** Delegates every call. */
     private static class Sink implements SnapshotSink {
         private final SnapshotSink sound;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Who tests the contract of values: stores with one bug each, and each has to fail a test of it. */
+/** Verifies that the value contract detects each of several stores with one bug. */
 class BrokenValueStoresAreCaughtTest {
     @TestFactory
     Stream<DynamicTest> everyBugIsCaught() {
@@ -19,7 +19,7 @@ class BrokenValueStoresAreCaughtTest {
                         try {
                             super.put(name, value);
                         } catch (StorageException e) {
-                            // Nobody is told.
+                            // Swallow the failure.
                         }
                     }
                 }),
@@ -50,7 +50,7 @@ class BrokenValueStoresAreCaughtTest {
         });
     }
 
-    /** Passes everything on. */
+    /** Delegates every call. */
     private static class Passing implements ValueStore {
         private final ValueStore sound;
 

@@ -10,16 +10,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
-/** What a contract says about a storage: runs its tests one by one, as JUnit would. */
+/** Runs the tests of a storage contract one by one, as JUnit would. */
 final class ContractVerdict {
     private ContractVerdict() {}
 
-    /** A test that passes when the contract finds the bug. */
+    /** Returns a test that passes if the contract detects the bug. */
     static DynamicTest finds(String bug, Supplier<StorageContract> contract) {
         return DynamicTest.dynamicTest(bug, () -> assertTrue(fails(contract), "no test of the contract notices it"));
     }
 
-    /** Whether a test fails. One that is skipped is a mistake of the fixture here. */
+    /** Returns whether any test fails. A skipped test is an error in the fixture. */
     private static boolean fails(Supplier<StorageContract> contracts) throws Exception {
         for (Method test : contracts.get().getClass().getSuperclass().getDeclaredMethods()) {
             if (test.isAnnotationPresent(Test.class)) {

@@ -21,7 +21,7 @@ final class ExactBytes {
         return checksum == checksum();
     }
 
-    /** Changes the byte in the middle of a run of bytes, if these hold it. */
+    /** Changes the middle byte of a byte sequence, if the stored bytes contain it. */
     boolean damage(byte[] run) {
         for (int i = 0; i + run.length <= content.length; i++) {
             if (Arrays.equals(content, i, i + run.length, run, 0, run.length)) {

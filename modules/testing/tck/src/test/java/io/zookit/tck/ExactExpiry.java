@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
-/** Session expiry to the millisecond, ordered by deadline: a second implementation, so that the contract is not shaped by one. */
+/**
+ * Expires sessions to the millisecond, in deadline order. It is a second implementation, which keeps the contract
+ * independent of the first.
+ */
 final class ExactExpiry implements SessionExpiry {
     private record Deadline(long millis, long sessionId) implements Comparable<Deadline> {
         @Override

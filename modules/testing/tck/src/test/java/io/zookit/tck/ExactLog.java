@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
-/** A log as the contract has it, in memory. Safe for all threads. */
+/** An in-memory reference implementation of the log contract. Thread-safe. */
 final class ExactLog implements TransactionLog {
     private record Entry(long zxid, ExactBytes bytes) {}
 
@@ -77,7 +77,7 @@ final class ExactLog implements TransactionLog {
 
     @Override
     public synchronized void purgeBefore(long zxid) {
-        // The last one stays: it says where the log ends.
+        // Keep the last record, which marks the end of the log.
         int count = Math.min(countUpTo(zxid - 1), durable.size() - 1);
         if (count > 0) {
             purgedZxid = durable.get(count - 1).zxid();

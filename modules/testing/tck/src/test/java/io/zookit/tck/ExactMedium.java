@@ -2,7 +2,7 @@ package io.zookit.tck;
 
 import io.zookit.spi.storage.StorageException;
 
-/** What an exact storage is kept on. It can be made to refuse every write, and can be one that says it forced what it did not. */
+/** The medium of an {@link ExactStorage}. It can fail all writes, or report forces that it has not performed. */
 final class ExactMedium {
     private final boolean lying;
     private volatile boolean failing;

@@ -14,7 +14,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Snapshots as the contract has them, in memory: the calls that wrote them, to be made again. Used by one thread. */
+/**
+ * An in-memory reference implementation of the snapshot contract. It records the calls that write a snapshot, and
+ * replays them for a read. Not thread-safe.
+ */
 final class ExactSnapshots implements SnapshotStore {
     private record Snapshot(List<Consumer<SnapshotSink>> calls, List<ExactBytes> data) {
         Snapshot() {
@@ -110,7 +113,7 @@ final class ExactSnapshots implements SnapshotStore {
 
         @Override
         public void close() {
-            // What has no end is nowhere yet.
+            // An incomplete snapshot has not been stored.
         }
     }
 }

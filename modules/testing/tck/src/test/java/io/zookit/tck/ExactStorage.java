@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A storage that does what the contracts say and nothing more, in memory, with every means of a fixture; and the place for a bug: around
- * each of its three parts something can be put that does one thing wrong.
+ * A minimal in-memory reference implementation of the storage contracts, with all fixture capabilities. A test can wrap
+ * its log, snapshot store or value store to inject a bug.
  */
 final class ExactStorage implements StorageFixture {
     private final ExactMedium medium;
@@ -36,7 +36,7 @@ final class ExactStorage implements StorageFixture {
         storage = opened();
     }
 
-    /** Without a bug. */
+    /** Returns a storage without a bug. */
     static ExactStorage sound() {
         return with(UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity());
     }
@@ -53,7 +53,7 @@ final class ExactStorage implements StorageFixture {
         return with(UnaryOperator.identity(), UnaryOperator.identity(), bug);
     }
 
-    /** With a log that loses in a crash what was synced since it was opened. */
+    /** Returns a storage whose log loses, in a crash, everything synced since it was opened. */
     static ExactStorage withLostTail() {
         ExactMedium lying = new ExactMedium(true);
         return new ExactStorage(lying, UnaryOperator.identity(), UnaryOperator.identity(), UnaryOperator.identity());

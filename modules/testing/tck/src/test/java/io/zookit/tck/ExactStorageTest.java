@@ -2,7 +2,7 @@ package io.zookit.tck;
 
 import org.junit.jupiter.api.Nested;
 
-/** The contracts let a storage pass that does what they say. */
+/** Verifies that the reference storage passes the contracts. */
 class ExactStorageTest {
     @Nested
     class Log extends LogStoreContract {

@@ -5,7 +5,7 @@ import io.zookit.spi.storage.ValueStore;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Small values as the contract has them, in memory. Used by one thread. */
+/** An in-memory reference implementation of the value contract. Not thread-safe. */
 final class ExactValues implements ValueStore {
     private static final int BYTES_MAX = 64 * 1024;
 

@@ -80,7 +80,7 @@ class FailureMessagesTest {
 
     @Test
     void everyRuleHasARemedy() {
-        // The messages of AuthSchemeContract contain theirs.
+        // The messages of AuthSchemeContract include their own remedies.
         for (Class<?> contract : List.of(
                 ByteStorageContract.class,
                 StorageFilesContract.class,

@@ -7,17 +7,17 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/** One file, written and forced in one of the ways that Java has. */
+/** A file that is written and forced through one of Java's file APIs. */
 interface PlainFile extends AutoCloseable {
     int MAPPED_BYTES = 1 << 20;
 
-    /** Writes at a place, durably when this way is. */
+    /** Writes at an offset. The write is durable if the chosen method forces it. */
     void write(byte[] bytes, int offset) throws IOException;
 
     @Override
     void close() throws IOException;
 
-    /** Opens a file to be written. */
+    /** Opens a file for writing. */
     static PlainFile open(Path path, String way) throws IOException {
         RandomAccessFile file = new RandomAccessFile(path.toFile(), way.equals("through") ? "rwd" : "rw");
         FileChannel channel = file.getChannel();

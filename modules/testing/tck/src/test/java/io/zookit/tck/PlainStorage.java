@@ -29,13 +29,13 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Keeps an {@link ExactLog} and what belongs to it by writing down the calls that changed it, each with length and checksum, and making them
- * again when it is opened. Used by one thread.
+ * Persists an {@link ExactLog} and its related stores by recording each modifying call with a length and a checksum,
+ * and replaying the calls when it is opened. Not thread-safe.
  */
 final class PlainStorage implements Storage {
     private static final int HEADER_BYTES = 12;
 
-    /** Writes down one call. */
+    /** Encodes one call. */
     private interface Call {
         void write(DataOutputStream out) throws IOException;
     }
@@ -288,7 +288,7 @@ final class PlainStorage implements Storage {
         };
     }
 
-    /** Nodes with one entry in their list, and no sessions: what the workload writes. */
+    /** Supports only what the workload writes: znodes with one ACL entry, and no sessions. */
     private final class Snapshot implements SnapshotWriter {
         private final SnapshotWriter kept;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();

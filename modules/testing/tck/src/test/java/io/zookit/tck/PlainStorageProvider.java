@@ -6,9 +6,9 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageProvider;
 import java.util.List;
 
-/** A small storage in one file. How it writes is a setting, and so are its bugs. */
+/** A small storage in one file. Settings select its write method and its bugs. */
 public final class PlainStorageProvider implements StorageProvider {
-    /** Called by the loader of services. */
+    /** Called by the service loader. */
     public PlainStorageProvider() {}
 
     @Override

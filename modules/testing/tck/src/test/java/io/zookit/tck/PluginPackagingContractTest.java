@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.AssertionFailedError;
 
-/** The contract lets a good plugin pass and holds a bad one. */
+/** Verifies that the contract accepts a valid plugin and rejects an invalid one. */
 class PluginPackagingContractTest {
     private static final String SERVICE = "META-INF/services/io.zookit.spi.auth.IdentityGrantProvider";
 

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 
-/** The contract accepts what ZooKeeper accepts of a provider: an identity that is no valid id, and a comparison that validates nothing. */
+/**
+ * Like ZooKeeper, the contract accepts a provider whose identities are not valid ids, and whose comparison does not
+ * validate its input.
+ */
 class PortedSchemeTest extends AuthSchemeContract {
     private final Ported ported = new Ported();
 

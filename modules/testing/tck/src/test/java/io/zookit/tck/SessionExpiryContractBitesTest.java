@@ -7,9 +7,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** The contract finds implementations that are wrong in the ways that matter. */
+/** Verifies that the contract detects typical bugs. */
 class SessionExpiryContractBitesTest {
-    /** Passes everything on to a right one. */
+    /** Delegates every call to a correct implementation. */
     private static class Passing implements SessionExpiry {
         final SessionExpiry right = new ExactExpiry();
 
@@ -61,7 +61,7 @@ class SessionExpiryContractBitesTest {
                 right.expired(nowMillis + 1, sessionId);
             }
         });
-        assertThrows(AssertionError.class, contract::aSilentSessionIsNamedAfterItsTimeoutAndNotBefore);
+        assertThrows(AssertionError.class, contract::anIdleSessionExpiresAfterItsTimeoutAndNotBefore);
         assertThrows(AssertionError.class, contract::randomHistoriesExpireWithinTheAllowedTime);
     }
 
@@ -71,7 +71,7 @@ class SessionExpiryContractBitesTest {
             @Override
             public void remove(long sessionId) {}
         });
-        assertThrows(AssertionError.class, contract::aRemovedSessionIsNeverNamed);
+        assertThrows(AssertionError.class, contract::aRemovedSessionNeverExpires);
     }
 
     @Test
@@ -84,8 +84,8 @@ class SessionExpiryContractBitesTest {
                 }
             }
         });
-        assertThrows(AssertionError.class, contract::aTouchBeginsTheTimeoutAnew);
-        assertThrows(AssertionError.class, contract::theLastTouchDecidesAboutTheTimeout);
+        assertThrows(AssertionError.class, contract::aTouchRestartsTheTimeout);
+        assertThrows(AssertionError.class, contract::theLastTouchSetsTheTimeout);
     }
 
     @Test
@@ -96,6 +96,6 @@ class SessionExpiryContractBitesTest {
                 right.touch(sessionId, timeoutMillis, nowMillis + 1);
             }
         });
-        assertThrows(AssertionError.class, contract::aSilentSessionIsNamedAfterItsTimeoutAndNotBefore);
+        assertThrows(AssertionError.class, contract::anIdleSessionExpiresAfterItsTimeoutAndNotBefore);
     }
 }

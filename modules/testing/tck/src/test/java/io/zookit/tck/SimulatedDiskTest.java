@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a loss of power leaves, and what it does not: every test of a storage stands on it. */
+/** Tests which data survives power loss. Every storage test relies on this model. */
 class SimulatedDiskTest {
     private static final Path DIRECTORY = Path.of("/data");
     private static final Path A = DIRECTORY.resolve("a");
@@ -37,7 +37,7 @@ class SimulatedDiskTest {
         file.write(ByteBuffer.wrap(filled(length, value)), offset);
     }
 
-    /** A file with 700 durable bytes. */
+    /** Creates a file with 700 durable bytes. */
     @BeforeEach
     void makeAFile() throws IOException {
         disk.createDirectories(DIRECTORY);
@@ -59,7 +59,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void anySetOfSectorsThatWereNotForcedIsLeft() throws IOException {
+    void anySubsetOfUnforcedSectorsMaySurvive() throws IOException {
         try (DiskFile file = disk.open(A, Access.WRITE)) {
             write(file, 1000, 2, 700);
         }
@@ -80,7 +80,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void aNameThatWasNotForcedMayBeLostWithAllThatIsInTheFile() throws IOException {
+    void aFileWithAnUnforcedDirectoryEntryMayBeLost() throws IOException {
         try (DiskFile file = disk.open(B, Access.CREATE)) {
             write(file, 10, 3, 0);
             file.force();
@@ -109,7 +109,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void aFailedForceIsNeverMadeGoodByALaterOne() throws IOException {
+    void aLaterForceDoesNotRepairAFailedOne() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 50; seed++) {
             SimulatedDisk copy = disk.afterKill();
@@ -162,7 +162,7 @@ class SimulatedDiskTest {
             file.force();
         }
         disk.rename(A, B);
-        // The process sees it all, and nothing has happened yet.
+        // The process sees all writes, although none has reached the disk.
         assertEquals(3, disk.content(B)[100]);
         assertArrayEquals(filled(700, 1), disk.afterKill().content(A));
         assertTrue(disk.letThrough());

@@ -26,7 +26,7 @@ class SteppedThreadsTest {
         threads.step();
         threads.step();
         assertEquals(2, done.size());
-        // A plugin that is closed waits for none of them.
+        // Closing a plugin must not block on these threads.
         second.join();
         assertFalse(second.isAlive());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
-/** Who tests the contract of files: sound storages pass, whatever way they write, and each bug is noticed. */
+/** Verifies that correct storages pass the files contract with any write method, and that each bug is detected. */
 @Tag("slow")
 class StorageFilesContractTest {
     @TempDir
@@ -40,14 +40,13 @@ class StorageFilesContractTest {
     @ParameterizedTest
     @ValueSource(strings = {"channel", "descriptor", "mapped", "through"})
     void dataForcedByAnyMethodSurvives(String way) throws Exception {
-        contractOf(way, true).everythingPromisedIsThereAfterALossOfPower();
+        contractOf(way, true).durableDataSurvivesPowerLoss();
     }
 
     @Test
     void unforcedFilesAreDetectedAndNamed() throws Exception {
         StorageFilesContract contract = contractOf("never", true);
-        AssertionError noticed =
-                assertThrows(AssertionError.class, contract::everythingPromisedIsThereAfterALossOfPower);
+        AssertionError noticed = assertThrows(AssertionError.class, contract::durableDataSurvivesPowerLoss);
         assertTrue(
                 noticed.getMessage().contains("not forced at that moment: bytes of ")
                         && noticed.getMessage().contains("data/calls"),
@@ -58,7 +57,7 @@ class StorageFilesContractTest {
     void aNativeStorageIsKilledInsteadAndTheReportNamesTheGap() throws Exception {
         StorageFilesContract contract = contractOf("never", true);
 
-        contract.everythingPromisedIsThereAfterAKill();
+        contract.durableDataSurvivesAKill();
         String reason = assertThrows(TestAbortedException.class, new StorageFilesContract() {
                     @Override
                     protected StorageProvider provider() {
@@ -69,7 +68,7 @@ class StorageFilesContractTest {
                     protected boolean syncsInNativeCode() {
                         return true;
                     }
-                }::everythingPromisedIsThereAfterALossOfPower)
+                }::durableDataSurvivesPowerLoss)
                 .getMessage();
         assertTrue(reason.startsWith("NOT TESTED: power loss"), reason);
     }
@@ -78,7 +77,7 @@ class StorageFilesContractTest {
     void aKillDetectsWritesThatStayInTheProcess() throws Exception {
         StorageFilesContract contract = contractOf("buffered", true);
 
-        AssertionError noticed = assertThrows(AssertionError.class, contract::everythingPromisedIsThereAfterAKill);
+        AssertionError noticed = assertThrows(AssertionError.class, contract::durableDataSurvivesAKill);
         assertTrue(noticed.getMessage().startsWith("after a kill during call"), noticed.getMessage());
     }
 

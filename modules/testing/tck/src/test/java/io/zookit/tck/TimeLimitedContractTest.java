@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
-/** Implementations that never answer, answer nothing or throw: the rule ends, and the failure names it. */
+/** Verifies that a contract test ends, and names its rule, if an implementation hangs, returns null or throws. */
 class TimeLimitedContractTest {
     private static final TimeLimitedContract SHORT = TimeLimitedContract.within(Duration.ofMillis(100));
     private static final TimeLimitedContract USUAL = TimeLimitedContract.within(Duration.ofMinutes(1));
-    private static final String RULE = "aServerThatDoesNotAnswerEndsNothing";
+    private static final String RULE = "anUnresponsiveServerDoesNotStopTheExporter";
     private static final String NAMED =
-            "The rule \"a server that does not answer ends nothing\" of MetricsExporterContract is violated: ";
+            "The rule \"an unresponsive server does not stop the exporter\" of MetricsExporterContract is violated: ";
     private static final String REMEDY = "\nRemedy: "
             + MetricsExporterContract.class.getAnnotation(Remedy.class).value();
 
-    /** Says nothing to anyone. */
+    /** Exports nothing. */
     private static final class Silent implements MetricsExporter {
         @Override
         public void start(WatchedServer server) {}
@@ -38,7 +38,7 @@ class TimeLimitedContractTest {
         public void close() {}
     }
 
-    /** How a test gets what an exporter has told. */
+    /** Supplies the output of an exporter. */
     private interface ExportSource {
         @Nullable
         String next() throws Exception;
@@ -57,7 +57,7 @@ class TimeLimitedContractTest {
             }
 
             @Override
-            @SuppressWarnings("NullAway") // What an author may do by mistake.
+            @SuppressWarnings("NullAway") // A plugin author may return null by mistake.
             protected String exported(MetricsExporter exporter) throws Exception {
                 return source.next();
             }
@@ -161,11 +161,10 @@ class TimeLimitedContractTest {
         contract.storage().values().put("acceptedEpoch", new byte[1]);
         AssertionError failure = assertThrows(
                 AssertionError.class,
-                () -> USUAL.keep(
-                        ValueStoreContract.class.getDeclaredMethod("aValueThatWasNeverWrittenIsNotThere"), () -> {
-                            contract.aValueThatWasNeverWrittenIsNotThere();
-                            return null;
-                        }));
+                () -> USUAL.keep(ValueStoreContract.class.getDeclaredMethod("anUnwrittenValueIsAbsent"), () -> {
+                    contract.anUnwrittenValueIsAbsent();
+                    return null;
+                }));
         contract.closeStorage();
         assertTrue(
                 failure.toString().contains(": assertNull(values().get(\"acceptedEpoch\"));\nRemedy: In get()"),
@@ -181,7 +180,7 @@ class TimeLimitedContractTest {
     }
 
     @Test
-    void theTestsOfAnAuthorAreNotTouched() throws Throwable {
+    void testsAddedByAPluginAuthorAreNotAffected() throws Throwable {
         Thread[] seen = new Thread[1];
         SHORT.keep(String.class.getMethod("length"), () -> {
             seen[0] = Thread.currentThread();
