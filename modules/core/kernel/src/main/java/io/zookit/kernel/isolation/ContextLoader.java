@@ -37,16 +37,6 @@ public final class ContextLoader {
         }
     }
 
-    /** Like {@link #call}, for code without a result. Calls for each record avoid the lambda with {@link #enter}. */
-    void run(Runnable code) {
-        ClassLoader before = enter();
-        try {
-            code.run();
-        } finally {
-            leave(before);
-        }
-    }
-
     /**
      * Creates the plugin instance.
      *

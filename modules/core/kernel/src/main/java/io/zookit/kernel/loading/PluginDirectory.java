@@ -209,10 +209,6 @@ public final class PluginDirectory {
         return jars;
     }
 
-    Path path() {
-        return path;
-    }
-
     public String place() {
         return place;
     }
