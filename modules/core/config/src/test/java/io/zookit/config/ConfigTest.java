@@ -116,6 +116,12 @@ class ConfigTest {
     }
 
     @Test
+    void readOnlyModeEnablesIsro() {
+        assertFalse(parse(BASE).fourLetterWordAllowed("isro"));
+        assertTrue(parse(BASE + "readonlymode.enabled=true").fourLetterWordAllowed("isro"));
+    }
+
+    @Test
     void allInvalidValuesAreReportedTogetherWithTheirLocation() {
         Config config = parse(
                 "dataDir=/data\nclientPort=70000\ntickTime=fast\nreconfigEnabled=maybe\nconnection_throttle_fill_time=0\n");

@@ -72,7 +72,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
         core.server.metrics().register(facts);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 member == null ? callback -> callback.accept(null) : member.consensus::facts;
-        words = new FourLetterCommands(given.words());
+        words = new FourLetterCommands(given.isEnabled());
         runner = new FourLetterCommandRunner(
                 facts,
                 machine,
