@@ -3,14 +3,13 @@ package io.zookit.pipeline.memory;
 import io.zookit.model.Check;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
-import io.zookit.operation.WatchLimits;
 import io.zookit.spi.MemoryBudget;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Accounts for the heap of a server, and derives all limits on client memory from what is still free.
+ * Counts the heap that a server uses, and admits further uses within the limits of {@link MemoryShares}.
  *
  * <p>The data, the watches and the connections with their identities are <em>resident</em>: they stay until a client
  * removes them. They share the pool of the {@link MemoryBudget} in order of arrival: what does not fit is refused, and nothing is displaced. The rest of the pool and the request reserve are
@@ -35,22 +34,8 @@ public final class MemoryAccount implements MetricRegistry.Source {
     /** Identities and credentials up to this size are always admitted. */
     private static final int ORDINARY_IDENTITY_BYTES = 4_096;
 
-    private static final int PROPOSAL_BYTES_MIN = 1 << 20;
-
-    /** The number of copies of a write that a member holds at once while it receives, forwards, logs and applies that write. */
-    private static final int WRITE_COPIES = 3;
-
-    /** The free memory that a write needs, as a multiple of its length. Large arrays fragment the heap, because they are not moved. */
-    private static final int WRITE_MEMORY_FACTOR = WRITE_COPIES + 2;
-
-    /** A frame up to this length always fits. It exceeds the default {@code jute.maxbuffer}. */
-    private static final int FRAME_BYTES_MIN = 2 << 20;
-
     /** The number of members that are assumed to forward a write at the same time. */
     private static final int CONCURRENT_WRITERS = 8;
-
-    /** The largest response. A frame length has 31 bits, and this leaves a margin for headers. */
-    private static final long RESPONSE_BYTES_MAX = 1L << 30;
 
     /** The kinds of proposals. Each can use memory that the kinds before it cannot. */
     public enum Priority {
@@ -84,30 +69,18 @@ public final class MemoryAccount implements MetricRegistry.Source {
     private long dataBytes;
     private long watchBytes;
 
-    /** The part of the pool that belongs to clients: what the data leaves, and what they held before the data grew. */
-    private long clientPoolBytes;
-
     private long largeWriteBytes;
 
     private volatile long backlogBytes;
-    private volatile MemoryLimits limits;
-    private volatile long connectionBytesMax;
-    private volatile long requestBytesMax;
-    private volatile long pluginBytesMax;
-    private volatile long backlogBytesMax;
-    private volatile long freeBytes;
-    private volatile long bytesForOneRequest;
-    private long outputBytesMax;
+    private volatile MemoryShares shares;
 
     public MemoryAccount(MemoryLimits limits) {
-        this.limits = limits;
-        divide();
+        shares = MemoryShares.of(limits, usage(), 0);
     }
 
     /** Replaces the configured limits. Memory that is above a new limit is released in the ordinary way. */
     public void limits(MemoryLimits replacement) {
-        limits = replacement;
-        divide();
+        shares = MemoryShares.of(replacement, usage(), shares.clientPoolBytes());
     }
 
     /** Records the current size of the data and the watches, and recalculates the limits. */
@@ -118,53 +91,45 @@ public final class MemoryAccount implements MetricRegistry.Source {
     }
 
     private void divide() {
-        MemoryLimits now = limits;
-        MemoryBudget budget = now.budget();
-        long floor = budget.requestReserveBytes() - budget.clientReserveBytes();
-        long input = inputBytes.get();
-        long available = budget.poolBytes() + budget.requestReserveBytes() - dataBytes - residentClientBytes() - input;
-        long usedBytes = requestBytes() + forwardedBytes + proposalBytes + outputBytes + pluginBytes.get();
-        backlogBytesMax =
-                (available - budget.requestReserveBytes() - usedBytes - WRITE_MEMORY_FACTOR * largeWriteBytes) / 8 * 7;
-        available = Math.max(floor, available) - forwardedBytes - backlogBytes;
-        freeBytes = Math.max(floor / 2, available - pluginBytes.get());
-        // The input is added back here, because a transport thread may have released it by the time it checks its next
-        // frame.
-        bytesForOneRequest = freeBytes + input + budget.replicationBytes();
-        pluginBytesMax = Math.max(floor / 2, available - requestBytes() - proposalBytes - outputBytes) / 3;
-        clientPoolBytes = Math.max(budget.poolBytes() - dataBytes, Math.min(clientPoolBytes, clientDemandBytes()));
-        connectionBytesMax = Math.max(budget.clientReserveBytes(), clientBytesMax() - watchBytes - identityBytes);
-        requestBytesMax = Math.min(now.requestBytes(), freeBytes / 8);
-        outputBytesMax = now.scalesOutput() ? Math.min(now.outputBytes(), freeBytes / 3) : now.outputBytes();
+        limits(shares.limits());
     }
 
-    private long clientBytesMax() {
-        return clientPoolBytes + budget().clientReserveBytes();
+    private MemoryUsage usage() {
+        return new MemoryUsage(
+                dataBytes,
+                watchBytes,
+                connectionBytes.get(),
+                identityBytes,
+                inputBytes.get(),
+                requestBytes() + proposalBytes + outputBytes,
+                forwardedBytes,
+                backlogBytes,
+                pluginBytes.get(),
+                largeWriteBytes);
     }
 
     public MemoryBudget budget() {
-        return limits.budget();
+        return shares.limits().budget();
     }
 
     /** Returns the memory that the data and the connections leave for all watches. Some is kept for new connections. */
     public long watchBytesMax() {
-        long reserve = budget().clientReserveBytes();
-        return Math.max(reserve / 2, clientBytesMax() - reserve / 8 - connectionBytes.get() - identityBytes);
+        return shares.watchBytes(connectionBytes.get() + identityBytes);
     }
 
     /** Returns the memory that is not resident. Thread-safe. */
     public long freeBytes() {
-        return freeBytes;
+        return shares.freeBytes();
     }
 
     /** Returns the memory of the watches, the connections and their identities. */
     public long residentClientBytes() {
-        return watchBytes + connectionBytes.get() + identityBytes;
+        return usage().residentClientBytes();
     }
 
     /** Returns the part of the pool that the data must leave to the clients. With less, they could not renew their watches. */
     public long clientDemandBytes() {
-        return residentClientBytes() + watchBytes / (WatchLimits.POOL_RESERVE_DIVISOR - 1);
+        return usage().clientDemandBytes();
     }
 
     /** Returns all memory that is charged to clients. */
@@ -202,12 +167,12 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns the heap that a snapshot in progress may retain. */
     public long snapshotBytesMax() {
-        return freeBytes / 3;
+        return shares.snapshotBytes();
     }
 
     /** Returns the heap that cached responses may take. */
     public long cacheBytesMax() {
-        return freeBytes / 16;
+        return shares.cacheBytes();
     }
 
     // ---- connections
@@ -219,7 +184,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      */
     public boolean openConnection(long descriptorsMax) {
         long bytes = connectionBytes.addAndGet(CONNECTION_BYTES);
-        if (connections.incrementAndGet() > descriptorsMax || bytes > connectionBytesMax) {
+        if (connections.incrementAndGet() > descriptorsMax || bytes > shares.connectionBytes()) {
             closeConnection();
             return false;
         }
@@ -237,13 +202,13 @@ public final class MemoryAccount implements MetricRegistry.Source {
         long more = (long) bytes - owner.transportBytes;
         owner.transportBytes = bytes;
         long total = connectionBytes.addAndGet(more);
-        return more <= 0 || total <= connectionBytesMax;
+        return more <= 0 || total <= shares.connectionBytes();
     }
 
     /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
     public boolean chargeIdentities(ConnectionMemory owner, long bytes) {
         long more = bytes - owner.identityBytes;
-        if (more > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + more > freeBytes / 8) {
+        if (more > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + more > shares.identityBytes()) {
             return false;
         }
         identityBytes += more;
@@ -263,7 +228,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Charges memory that a plugin is about to hold. Returns false, without a change, if it does not fit. */
     public boolean tryChargePlugin(long bytes) {
-        if (pluginBytes.addAndGet(bytes) > pluginBytesMax && bytes > ORDINARY_IDENTITY_BYTES) {
+        if (pluginBytes.addAndGet(bytes) > shares.pluginBytes() && bytes > ORDINARY_IDENTITY_BYTES) {
             chargePlugin(-bytes);
             return false;
         }
@@ -277,7 +242,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns the most that plugins may hold now. */
     public long pluginBytesMax() {
-        return pluginBytesMax;
+        return shares.pluginBytes();
     }
 
     /** Charges memory that a plugin holds, or releases it if the number is negative. */
@@ -289,28 +254,28 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns the length of the largest frame that the server can process now. */
     public long frameBytesMax() {
-        return Math.max(
-                FRAME_BYTES_MIN, Math.min(bytesForOneRequest / WRITE_MEMORY_FACTOR, budget().inputBufferBytes()));
+        return shares.frameBytes();
     }
 
     /** Returns whether a heap might not hold writes of this length from all members of an ensemble at once. */
     public boolean isLargeWrite(int length) {
-        return length > FRAME_BYTES_MIN && length > frameBytesMax() / CONCURRENT_WRITERS;
+        return length > MemoryShares.FRAME_BYTES_MIN && length > frameBytesMax() / CONCURRENT_WRITERS;
     }
 
     /** Returns whether a frame still fits together with the objects into which it expands, such as the operations of a multi. */
     public boolean fitsDecoded(int length, long objectBytes) {
-        return length <= FRAME_BYTES_MIN || (long) WRITE_COPIES * length + objectBytes <= bytesForOneRequest;
+        return length <= MemoryShares.FRAME_BYTES_MIN
+                || (long) MemoryShares.WRITE_COPIES * length + objectBytes <= shares.oneRequestBytes();
     }
 
-    /** Returns the total length of the frames that may be arriving at once. A buffer can be twice as large as its frame. */
+    /** Returns the total length of the frames that may be arriving at once. */
     public long arrivingBytesMax() {
-        return Math.min(budget().inputBufferBytes() / 3, freeBytes / 4);
+        return shares.arrivingFrameBytes();
     }
 
     /** Returns the memory for the received parts of the frames that arrive slowly, in direct memory or on the heap. */
     public long slowFrameBytesMax(boolean isDirect) {
-        return isDirect ? budget().inputBufferBytes() : freeBytes / 8;
+        return shares.slowFrameBytes(isDirect);
     }
 
     /**
@@ -322,13 +287,14 @@ public final class MemoryAccount implements MetricRegistry.Source {
      */
     public boolean admitsRequest(ConnectionMemory owner, int length, long promisedBytes) {
         long own = owner.requestBytes();
+        long requestBytesMax = shares.requestBytes();
         long unused = requestBytesMax - requestBytes() - promisedBytes;
         if (own < unused) {
             return true;
         }
         return own == 0
                 && (length <= TINY_REQUEST_BYTES
-                        || (length <= limits.smallRequestBytes() && -unused < requestBytesMax));
+                        || (length <= shares.limits().smallRequestBytes() && -unused < requestBytesMax));
     }
 
     /** Charges the memory of a request. Call only on the transport thread of its connection. */
@@ -365,7 +331,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      */
     public boolean admitsForwarded(long bytes, boolean pipelined) {
         divide();
-        return forwardedBytes + bytes <= (pipelined ? freeBytes / 4 * 3 : freeBytes);
+        return forwardedBytes + bytes <= shares.forwardedBytes(pipelined);
     }
 
     // ---- proposals
@@ -377,7 +343,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * @return false, without a change, if the amount does not fit and is not a decrease
      */
     public boolean reserveBacklog(long bytes) {
-        if (bytes >= backlogBytes && bytes > Math.max(0, backlogBytesMax)) {
+        if (bytes >= backlogBytes && bytes > shares.backlogBytes()) {
             return false;
         }
         backlogBytes = bytes;
@@ -394,12 +360,12 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns whether the consensus has yet to shrink the backlog. */
     public boolean hasExcessBacklog() {
-        return backlogBytes > Math.max(0, backlogBytesMax);
+        return backlogBytes > shares.backlogBytes();
     }
 
     /** Returns the length of the largest write that this leader can take from a learner now. */
     public long forwardedBytesMax() {
-        return Math.max(FRAME_BYTES_MIN, (freeBytes + budget().replicationBytes()) / WRITE_MEMORY_FACTOR);
+        return shares.oneForwardedWriteBytes();
     }
 
     /** Charges the memory of a transaction that is not applied yet, or releases it if the number is negative. */
@@ -410,7 +376,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns whether there is memory for another proposal. */
     public boolean admitsProposal(Priority priority) {
-        return proposalBytes / priority.limitFactor < Math.max(PROPOSAL_BYTES_MIN, requestBytesMax);
+        return proposalBytes / priority.limitFactor < shares.proposalBytes();
     }
 
     // ---- output
@@ -427,7 +393,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Returns whether the output has reached its limit, so that the clients that hold it must read first. */
     public boolean isOutputFull() {
-        return outputBytes >= outputBytesMax;
+        return outputBytes >= shares.outputBytes();
     }
 
     /**
@@ -435,12 +401,13 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * those that hold less than remains of it, so that one client cannot block the others.
      */
     public boolean isOutputPlentiful(long heldBytes) {
-        return outputBytes < outputBytesMax / 2 || heldBytes < outputBytesMax / 4 * 3 - outputBytes;
+        return outputBytes < shares.outputOpenToAllBytes()
+                || heldBytes < shares.outputOpenToSmallHoldersBytes() - outputBytes;
     }
 
     /** Returns whether a large response may be built now. One that exceeds the limit waits until little else is held. */
     public boolean admitsResponse(long bytes) {
-        return outputBytes + bytes <= outputBytesMax || outputBytes <= outputBytesMax / 8;
+        return outputBytes + bytes <= shares.outputBytes() || outputBytes <= shares.outputBesideOneResponseBytes();
     }
 
     /**
@@ -449,7 +416,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * @param divisible whether the client can split the request, in which case the limit for all output applies
      */
     public long responseBytesMax(boolean divisible) {
-        return Math.min(RESPONSE_BYTES_MAX, divisible ? outputBytesMax : Math.max(outputBytesMax, freeBytes / 8 * 5));
+        return shares.oneResponseBytes(divisible);
     }
 
     /**
@@ -457,7 +424,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * Output grows beyond its limit through events and small responses, which cannot always wait.
      */
     public long outputHeadroomBytes() {
-        return Math.max(Math.min(outputBytesMax, Long.MAX_VALUE / 2) / 2 * 3, freeBytes / 3 * 2) - outputBytes;
+        return shares.outputBeforeDisconnectBytes() - outputBytes;
     }
 
     @Override

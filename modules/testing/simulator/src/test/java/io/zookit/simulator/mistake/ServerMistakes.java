@@ -217,12 +217,12 @@ final class ServerMistakes {
                             new Edit(
                                     PIPELINE,
                                     "MemoryAccount",
-                                    "return outputBytes >= outputBytesMax;",
+                                    "return outputBytes >= shares.outputBytes();",
                                     "return false;"),
                             new Edit(
                                     PIPELINE,
                                     "MemoryAccount",
-                                    "return outputBytes + bytes <= outputBytesMax",
+                                    "return outputBytes + bytes <= shares.outputBytes()",
                                     "return true"))),
             entry(
                     Mutant.VERSION_IGNORED,
