@@ -188,7 +188,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
                 restore(session, deleted, dryRun, fields);
             });
         } catch (SubtreeException rejected) {
-            if (String.valueOf(rejected.getMessage()).contains(ErrorCode.NOT_READ_ONLY.name())) {
+            if (rejected.code() == ErrorCode.NOT_READ_ONLY) {
                 throw new HistoryException(
                         Reason.REJECTED,
                         "This server accepts no writes (NOT_READ_ONLY). On a shadow, run zkTool.sh --config SHADOW_DIR undelete PATH --server MEMBER with your credentials.");

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -47,6 +48,21 @@ public record Problem(Severity severity, String message) {
     /** Returns whether this problem fails startup. */
     public boolean isError() {
         return severity == Severity.ERROR;
+    }
+
+    /** Returns whether this problem was reported for an entry. */
+    public boolean isAbout(ConfigEntry entry) {
+        return message.startsWith(entry.shown() + ": ");
+    }
+
+    /** Returns whether this problem was reported for a configuration file as a whole, rather than for one of its lines. */
+    public boolean isAbout(Path file) {
+        return message.startsWith(file + ": ");
+    }
+
+    /** Returns whether the message includes the path of a file. */
+    public boolean namesFile(String path) {
+        return message.contains(path);
     }
 
     /** Returns the messages of the errors in a list of problems, in order. */

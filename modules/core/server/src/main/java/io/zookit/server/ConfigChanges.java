@@ -97,15 +97,21 @@ final class ConfigChanges {
      * ZooKeeper tolerates it, but a typing error must not remove a limit from a running server.
      */
     List<String> invalidLimits() {
-        List<String> origins = keys.stream()
-                .filter(ConfigChanges::isReloadableLimit)
+        return warningsAbout(
+                ConfigChanges::isReloadableLimit,
+                running.withKeysOf(read, ConfigChanges::isReloadableLimit).problems());
+    }
+
+    /** Returns the warnings about the new values of some changed keys. */
+    List<String> warningsAbout(Predicate<String> selected, List<Problem> problems) {
+        List<ConfigEntry> entries = keys.stream()
+                .filter(selected)
                 .flatMap(key -> read.entry(key).stream())
-                .map(entry -> entry.shown() + ": ")
                 .toList();
-        return running.withKeysOf(read, ConfigChanges::isReloadableLimit).problems().stream()
+        return problems.stream()
                 .filter(problem -> problem.severity() == Problem.Severity.WARNING)
+                .filter(problem -> entries.stream().anyMatch(problem::isAbout))
                 .map(Problem::message)
-                .filter(message -> origins.stream().anyMatch(message::startsWith))
                 .toList();
     }
 

@@ -81,7 +81,7 @@ final class ServerReloader implements ConfigReloader {
         Set<String> aliases = plugins.aliases();
         List<String> unknown = changes.names(key -> Config.isUnknownKey(key, aliases));
         // A new unknown key may be a misspelled limit, which would otherwise return to its default.
-        errors.addAll(warningsAbout(unknown, problems));
+        errors.addAll(changes.warningsAbout(unknown::contains, problems));
         List<String> warnings = problems.stream()
                 .filter(problem -> problem.severity() == Problem.Severity.WARNING)
                 .map(Problem::message)
@@ -130,13 +130,5 @@ final class ServerReloader implements ConfigReloader {
             needRestart.add(DATA_LIMIT_KEY + " on server " + lower.get().serverId());
         }
         return new ReloadReport(List.of(), warnings, applied, needRestart);
-    }
-
-    private static List<String> warningsAbout(List<String> keys, List<Problem> problems) {
-        return problems.stream()
-                .filter(problem -> problem.severity() == Problem.Severity.WARNING)
-                .map(Problem::message)
-                .filter(message -> keys.stream().anyMatch(key -> message.contains(" " + key + "=")))
-                .toList();
     }
 }

@@ -52,9 +52,9 @@ public record PluginConfig(Path source, Map<String, String> entries) {
     public static PluginConfig of(Path home, Map<String, String> properties) throws IOException {
         Path source = sourceIn(home);
         Config config = Config.read(List.of(source.toString()), properties);
-        for (String error : Problem.errorsOf(config.problems())) {
-            if (error.startsWith(source + ": ") && !Files.notExists(source)) {
-                throw new IOException(error);
+        for (Problem problem : config.problems()) {
+            if (problem.isError() && problem.isAbout(source) && !Files.notExists(source)) {
+                throw new IOException(problem.message());
             }
         }
         Map<String, String> entries = new LinkedHashMap<>();

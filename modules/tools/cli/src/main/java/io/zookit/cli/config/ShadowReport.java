@@ -109,7 +109,7 @@ final class ShadowReport {
                 notes.add(finding.message());
             } else if (!finding.isError()) {
                 (blocksMigration(production, finding) ? problems : warnings).add(finding.message());
-            } else if (absent.stream().anyMatch(finding.message()::contains)) {
+            } else if (absent.stream().anyMatch(finding::namesFile)) {
                 missing.add(finding.message() + " Run zkTool.sh check-config on a member.");
             } else {
                 problems.add(finding.message());
@@ -122,7 +122,7 @@ final class ShadowReport {
                 .filter(entry -> BLOCKING_KEYS.matcher(entry.key()).matches())
                 .filter(entry ->
                         !entry.value().isEmpty() && !production.meaning(entry).equalsIgnoreCase("false"))
-                .anyMatch(entry -> warning.message().startsWith(entry.shown() + ":"));
+                .anyMatch(warning::isAbout);
     }
 
     /** Adds the sizes, and compares the data with the configuration and the ACL schemes that a migrated member would have. */
