@@ -1,4 +1,4 @@
-/** Tests in a module of their own, which JUnit may look into. */
+/** A named module of tests, open for JUnit's reflection. */
 open module com.example.inventory {
     requires io.zookit.junit;
     requires io.zookit.server;

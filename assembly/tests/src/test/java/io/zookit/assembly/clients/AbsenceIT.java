@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client is cut off for a while: what it hears when it is back, and what is lost when it comes too late. */
+/** The events that a disconnected client receives when it reconnects, and what it loses if its session expires. */
 class AbsenceIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
     private static final int SHORT_TIMEOUT_MILLIS = 4_000;
@@ -98,7 +98,7 @@ class AbsenceIT {
         }
     }
 
-    /** The server knows a state and no history: a znode that is as absent as before gives no event. */
+    /** The server compares only the current state, in which the znode is still absent. */
     @Test
     void znodeCreatedAndDeletedWhileDisconnectedFiresNoEvent() throws Exception {
         try (Link link = Link.to(server.port());

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's Java client, unchanged, against one server that all tests share; each test has a znode of its own. */
+/** Runs Apache's unmodified Java client against one shared server. Each test has its own znode. */
 @Tag("premerge")
 public class ApacheClientIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
@@ -135,7 +135,7 @@ public class ApacheClientIT {
     }
 
     @Test
-    void sequentialNodesCountUpAndNeverAgain() throws Exception {
+    void sequenceNumbersIncreaseAndAreNeverReused() throws Exception {
         try (Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             String first = zk.create(home + "/n-", null, OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
@@ -173,7 +173,7 @@ public class ApacheClientIT {
             client.await(KeeperState.SyncConnected);
             assertEquals(session, client.zk().getSessionId());
             assertNotNull(client.zk().exists(home + "/e", false));
-            // The watch came along: the client sets it again, and the server has it.
+            // The watch survives, because the client registers it again.
             client.zk().setData(home, bytes("new"), -1);
             assertEquals(EventType.NodeDataChanged, client.nextNodeEvent().getType());
         }
@@ -221,14 +221,14 @@ public class ApacheClientIT {
             assertEquals("[NodeChildrenChanged, NodeDeleted]", both.toString());
 
             zk.setData(home + "/a", bytes("3"), -1);
-            // The answer to a later request of the same session comes after all its events.
+            // The response to a later request of the session follows all its events.
             watching.zk().exists("/", false);
             assertEquals(List.of(), watching.arrivedNodeEvents());
         }
     }
 
     @Test
-    void aRemovedWatchIsSilent() throws Exception {
+    void aRemovedWatchDoesNotFire() throws Exception {
         try (Client watching = Client.connect(server)) {
             watching.zk().getData(home, true, null);
             watching.zk().removeWatches(home, watching, WatcherType.Data, false);
@@ -242,7 +242,7 @@ public class ApacheClientIT {
     }
 
     @Test
-    void aMultiIsDoneAsAWholeOrNotAtAll() throws Exception {
+    void aMultiIsAtomic() throws Exception {
         try (Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             List<OpResult> results = zk.multi(List.of(
@@ -324,7 +324,7 @@ public class ApacheClientIT {
     }
 
     @Test
-    void manyRequestsInFlightAreAnsweredInOrder() throws Exception {
+    void pipelinedRequestsCompleteInOrder() throws Exception {
         try (Client client = Client.connect(server)) {
             int count = 2000;
             List<Integer> versions = Collections.synchronizedList(new ArrayList<>());

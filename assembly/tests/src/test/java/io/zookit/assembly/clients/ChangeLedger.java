@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that a stream of changes has told. Played from the beginning it has to give the znodes that there are, each with its versions: so nothing is
- * missing, and nothing came twice.
+ * Records the changes from a stream. Replaying them must yield the current znodes and their versions, which shows that
+ * no change was lost or duplicated.
  */
 final class ChangeLedger implements ChangeListener {
     private static final long NOT_YET = -1;
@@ -29,7 +29,7 @@ final class ChangeLedger implements ChangeListener {
     private volatile long upTo = NOT_YET;
     private volatile ClientException end;
 
-    /** A znode as the changes have it. */
+    /** The state of a znode according to the changes. */
     record Known(long czxid, long mzxid, int version) {
         private Known withoutVersion() {
             return new Known(czxid, mzxid, 0);
@@ -56,7 +56,7 @@ final class ChangeLedger implements ChangeListener {
         end = why;
     }
 
-    /** How often the stream has said that changes are missing. */
+    /** Returns the number of gaps that the stream has reported. */
     int gaps() {
         return gaps.size();
     }
@@ -71,7 +71,7 @@ final class ChangeLedger implements ChangeListener {
         }
     }
 
-    /** Waits until the stream has told of a znode. */
+    /** Waits until the stream has reported a znode. */
     void await(String path) throws Exception {
         Waiting.until(
                 () -> changes().stream().anyMatch(change -> change.path().equals(path)),
@@ -79,12 +79,12 @@ final class ChangeLedger implements ChangeListener {
                         + Long.toHexString(upTo) + ", ended by " + end);
     }
 
-    /** Checks that each single change was told, and once. */
+    /** Checks that each change was delivered exactly once. */
     void verify(BlockingClient zk, String root) {
         assertEquals(there(zk, root), played(true));
     }
 
-    /** Whether it knows what has come of all changes. */
+    /** Returns whether the replayed changes match the server's znodes, ignoring versions. */
     boolean knowsAll(BlockingClient zk, String root) {
         Map<String, Known> there = there(zk, root);
         there.replaceAll((path, each) -> each.withoutVersion());
@@ -94,9 +94,9 @@ final class ChangeLedger implements ChangeListener {
     }
 
     /**
-     * The znodes as the changes make them.
+     * Replays the changes, and returns the resulting znodes.
      *
-     * @param each whether no change may be missing or come twice
+     * @param each whether every change must occur exactly once
      */
     private Map<String, Known> played(boolean each) {
         Map<String, Known> known = new HashMap<>();

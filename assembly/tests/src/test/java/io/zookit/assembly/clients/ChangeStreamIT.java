@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A stream of changes misses nothing and tells nothing twice, whatever becomes of the servers and connections. */
+/** A change stream neither loses nor duplicates changes when servers and connections fail. */
 @Timeout(1800)
 class ChangeStreamIT {
     private static final int BLOWS = 12;
@@ -73,7 +73,7 @@ class ChangeStreamIT {
         }
     }
 
-    /** Kills the member that the client is connected to, or the leader, or all; or cuts the client off. */
+    /** Kills the client's member, the leader or all members, or disconnects the client. */
     private static void strike(Ensemble ensemble, Links links, Client client, int kind, Random random)
             throws Exception {
         List<Member> victims = new ArrayList<>();
@@ -99,7 +99,7 @@ class ChangeStreamIT {
         links.heal();
     }
 
-    /** Its servers do not tell what was missed, so that the client reads the znodes again. */
+    /** Apache ZooKeeper does not replay missed changes, so the client reads the znodes again. */
     @Test
     void streamFallsBackToComparisonOnApache() throws Exception {
         try (ApacheServer server = ApacheServer.start(directory)) {
@@ -107,7 +107,7 @@ class ChangeStreamIT {
         }
     }
 
-    /** Their events do not say of which transaction they are. */
+    /** The events of these servers have no zxid. */
     @ParameterizedTest
     @ValueSource(strings = {"3.6.4", "3.8.6"})
     void streamFallsBackToComparisonOnOlderApacheServers(String version) throws Exception {
@@ -151,7 +151,7 @@ class ChangeStreamIT {
         }
     }
 
-    /** A way to each member for one client. */
+    /** The links from one client to each member. */
     private static final class Links implements AutoCloseable {
         private final List<Link> links;
 
@@ -179,7 +179,7 @@ class ChangeStreamIT {
         }
     }
 
-    /** Clients that create, change and delete znodes, alone and together, until they are closed. */
+    /** Clients that create, update and delete znodes, singly and in multis, until they are closed. */
     private static final class Writers implements AutoCloseable {
         private final List<Client> clients = new ArrayList<>();
         private final List<Thread> threads = new ArrayList<>();
@@ -211,7 +211,7 @@ class ChangeStreamIT {
                     }
                     written.incrementAndGet();
                 } catch (ClientException lost) {
-                    // What became of it the stream has to know. It may still happen, and be in the way of the next one.
+                    // The outcome is unknown. The write may still take effect, and conflict with the next one.
                     if (!EXPECTED.contains(lost.code())) {
                         failure = lost;
                         return;

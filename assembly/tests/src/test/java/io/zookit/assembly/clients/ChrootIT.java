@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that are confined to a part of the tree. */
+/** Clients with a chroot. */
 @Tag("premerge")
 class ChrootIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
@@ -39,7 +39,7 @@ class ChrootIT {
     }
 
     @Test
-    void twoTenantsWithTheSamePathsDoNotMeet() throws Exception {
+    void tenantsWithTheSamePathsAreIsolated() throws Exception {
         try (Client outside = Client.connect(server)) {
             outside.zk().create("/red", null, OPEN, CreateMode.PERSISTENT);
             outside.zk().create("/blue", null, OPEN, CreateMode.PERSISTENT);

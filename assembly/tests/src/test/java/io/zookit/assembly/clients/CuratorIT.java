@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The recipes most people use, as Curator has them. */
+/** Curator's most common recipes. */
 @Tag("premerge")
 public class CuratorIT {
     private static Server server;
@@ -52,7 +52,7 @@ public class CuratorIT {
     }
 
     @Test
-    void aLockIsHeldByOneAtATime() throws Exception {
+    void aLockHasOneHolderAtATime() throws Exception {
         int workers = 4;
         int turns = 25;
         int[] counter = {0};
@@ -79,7 +79,7 @@ public class CuratorIT {
     }
 
     @Test
-    void leadershipGoesToTheNextWhenTheLeaderLeaves() throws Exception {
+    void leadershipPassesOnWhenTheLeaderLeaves() throws Exception {
         BlockingQueue<String> leaders = new LinkedBlockingQueue<>();
         List<LeaderLatch> latches = new ArrayList<>();
         for (String id : List.of("a", "b", "c")) {
@@ -92,7 +92,7 @@ public class CuratorIT {
 
                 @Override
                 public void notLeader() {
-                    // Who is next says so.
+                    // The next leader reports itself.
                 }
             });
             latch.start();
@@ -114,7 +114,7 @@ public class CuratorIT {
         assertEquals(3, order.stream().distinct().count());
     }
 
-    /** Curator has newer caches; this one lives on one-shot watches alone. */
+    /** Unlike Curator's newer caches, this one uses only one-shot watches. */
     @Test
     @SuppressWarnings("deprecation")
     void aNodeCacheFollowsItsNode() throws Exception {

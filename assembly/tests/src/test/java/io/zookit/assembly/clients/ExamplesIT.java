@@ -119,7 +119,7 @@ class ExamplesIT {
     }
 
     @Test
-    void oneLeadsAtATimeInTheOrderOfTheirNumbers() throws Exception {
+    void candidatesLeadOneAtATimeInSequenceOrder() throws Exception {
         assertPrints("LeaderElection", "ben leaves before his turn", "anna leads", "carla leads", "dora leads");
     }
 
@@ -134,7 +134,7 @@ class ExamplesIT {
     }
 
     @Test
-    void readersShareALockAndAWriterIsAlone() throws Exception {
+    void readLocksAreSharedAndWriteLocksExclusive() throws Exception {
         assertPrints(
                 "SharedLock",
                 "3 readers were inside together",

@@ -63,14 +63,14 @@ class OwnClientIT {
     Path directory = Path.of("");
 
     @Test
-    void everyRequestIsAnsweredByThisServer() throws Exception {
+    void everyRequestWorksOnZookit() throws Exception {
         try (Server server = Server.start(Distribution.built(), directory)) {
             everyRequest(server.connectString(), 9);
         }
     }
 
     @Test
-    void everyRequestIsAnsweredByApachesServer() throws Exception {
+    void everyRequestWorksOnApache() throws Exception {
         try (ApacheServer server = ApacheServer.start(directory)) {
             everyRequest(server.connectString(), 9);
         }
@@ -108,7 +108,7 @@ class OwnClientIT {
         }
     }
 
-    /** Requests that such a server does not know are refused with the reason, and the session goes on. */
+    /** Requests that these servers do not support fail with a reason, and the session continues. */
     @ParameterizedTest
     @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.6"})
     void clientWorksWithOlderApacheServers(String version) throws Exception {
@@ -117,9 +117,7 @@ class OwnClientIT {
         }
     }
 
-    /**
-     * @param minor the second number of the server's version
-     */
+    /** @param minor the server's minor version */
     private void everyRequest(String servers, int minor) throws Exception {
         try (Client whole = Client.connect(ClientOptions.of(servers))) {
             whole.blocking().create("/app", null, CreateMode.PERSISTENT);
@@ -249,7 +247,7 @@ class OwnClientIT {
         }
     }
 
-    /** So many watches that no single request can set them again. */
+    /** Uses more watches than a single request can restore. */
     private void surviveALostConnection(int port) throws Exception {
         BlockingQueue<SessionState> states = new LinkedBlockingQueue<>();
         try (Link link = Link.to(port);

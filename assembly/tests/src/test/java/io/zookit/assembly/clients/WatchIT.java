@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a watch promises, seen through Apache's client. */
+/** The guarantees of watches, tested with Apache's client. */
 @Tag("premerge")
 public class WatchIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
@@ -186,7 +186,7 @@ public class WatchIT {
     }
 
     @Test
-    void callbacksRunOneAfterTheOtherAndASlowOneHoldsUpNoReply() throws Exception {
+    void callbacksRunSeriallyAndASlowOneDelaysNoReply() throws Exception {
         List<String> paths = new ArrayList<>();
         List<String> order = Collections.synchronizedList(new ArrayList<>());
         Set<String> threads = Collections.synchronizedSet(new TreeSet<>());

@@ -22,7 +22,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Promises that are about bytes, spoken by hand. */
+/** Checks guarantees of the wire protocol with manually encoded frames. */
 class WireIT {
     private static final int GET_DATA = 4;
     private static final int SET_DATA = 5;
@@ -31,7 +31,7 @@ class WireIT {
     Path directory = Path.of("");
 
     @Test
-    void aWatchIsOneByteOfTheRequestAndItsEventIsTypeStateAndPathAlone() throws Exception {
+    void aWatchIsOneRequestByteAndItsEventHasOnlyTypeStateAndPath() throws Exception {
         try (Server server = Server.start(Distribution.built(), directory);
                 Client client = Client.connect(server);
                 RawSession raw = new RawSession(server)) {
@@ -80,7 +80,7 @@ class WireIT {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** A session of frames: a length, and so many bytes. */
+    /** A session that exchanges length-prefixed frames. */
     private static final class RawSession implements AutoCloseable {
         private final Socket socket;
         private final DataInputStream input;
@@ -98,7 +98,7 @@ class WireIT {
             read();
         }
 
-        /** Sends a request on a path, with the bytes that come after the path, and returns the reply from its xid on. */
+        /** Sends a request with a path and the bytes after it, and returns the response starting at its xid. */
         ByteBuffer call(int xid, int operation, String path, byte[] rest) throws IOException {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             DataOutputStream request = new DataOutputStream(bytes);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client called zkclient, older than Curator and still in many programs: listeners that renew their watches. */
+/** Tests zkclient, a widely used predecessor of Curator whose listeners renew their watches. */
 @Tag("premerge")
 class ZkclientIT {
     @TempDir

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members whose addresses change while their names stay, as those of pods do with each start. */
+/** Members whose addresses change while their names stay the same, like restarted pods. */
 @Timeout(300)
 @Tag("premerge")
 class ChangedAddressIT {
@@ -56,9 +56,9 @@ class ChangedAddressIT {
                                         file.toString()))));
     }
 
-    /** In turn each has to be found by those that knew it elsewhere, whichever of two connects to the other. */
+    /** The others must reach each member at its new address, whichever side opens the connection. */
     @Test
-    void areFoundByThoseThatKnewTheOldOnes() throws Exception {
+    void membersAreReachedAtTheirNewAddresses() throws Exception {
         try (Hosts hosts = Hosts.named(
                 directory,
                 IntStream.range(0, MEMBERS).mapToObj(ChangedAddressIT::name).toList())) {

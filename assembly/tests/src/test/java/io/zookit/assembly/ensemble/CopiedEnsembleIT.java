@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The data of an ensemble that was reconfigured begins a new ensemble on other hosts. */
+/** Starts a new ensemble on other hosts from the data of a reconfigured ensemble. */
 @Timeout(600)
 class CopiedEnsembleIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
@@ -32,7 +32,7 @@ class CopiedEnsembleIT {
         return Ensemble.ofOurs(directory.resolve(name), MEMBERS).with("reconfigEnabled=true", "skipACL=yes");
     }
 
-    /** Writes a znode, makes the last member an observer, and ends all members. */
+    /** Writes a znode, makes the last member an observer, and stops all members. */
     private static void reconfigureAndEnd(Ensemble ensemble) throws Exception {
         Member last = ensemble.member(MEMBERS);
         String observer = last.line("observer", last.clientPort());

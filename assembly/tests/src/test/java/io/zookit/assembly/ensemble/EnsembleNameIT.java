@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's client says which ensemble it looks for. */
+/** Apache's client specifies the name of the ensemble that it expects. */
 @Tag("premerge")
 class EnsembleNameIT {
-    /** Without an answer, so that its library goes on to the next server of its connect string. */
+    /** The server sends no response, so that the client tries the next server in its connect string. */
     @Test
     void clientExpectingAnotherEnsembleIsDisconnected(@TempDir Path directory) throws Exception {
         try (Server server = Server.start(

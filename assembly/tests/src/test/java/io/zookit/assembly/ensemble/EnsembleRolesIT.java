@@ -27,7 +27,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What leader, followers and observers are to their clients and to each other. */
+/** The behavior of the leader, followers and observers towards clients and each other. */
 class EnsembleRolesIT {
     private static final int OBSERVER = 4;
 
@@ -38,7 +38,7 @@ class EnsembleRolesIT {
         zk.create(path, bytes("1"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    /** Waits until a server has everything that was acknowledged anywhere before. */
+    /** Waits until a server has applied all writes that any server has acknowledged. */
     private static void sync(ZooKeeper zk) throws Exception {
         CompletableFuture<Integer> done = new CompletableFuture<>();
         zk.sync("/", (code, path, context) -> done.complete(code), null);
@@ -115,7 +115,7 @@ class EnsembleRolesIT {
     }
 
     @Test
-    void aWriteWithoutAMajorityIsNotDoneAndWithOneItIsDoneOnce() throws Exception {
+    void aWriteNeedsAMajorityAndIsAppliedOnce() throws Exception {
         try (Ensemble ensemble =
                 Ensemble.ofOurs(directory, 3).with("syncLimit=200").startAll()) {
             Member leader = ensemble.awaitLeader();
@@ -163,7 +163,7 @@ class EnsembleRolesIT {
                 for (int i = 0; i < 100; i++) {
                     create(client.zk(), "/n" + i);
                 }
-                // It counts in no quorum: with one voter less the others are still enough, ...
+                // The observer is not part of any quorum. Without one voter, the others still form one.
                 ensemble.awaitLeader().kill();
                 ensemble.awaitLeader();
             }
@@ -174,7 +174,7 @@ class EnsembleRolesIT {
                 assertNotNull(client.zk().exists("/n99", false));
                 create(client.zk(), "/through-the-observer");
             }
-            // ... and with two less it does not make up for them.
+            // Without two voters, the observer cannot complete a quorum.
             ensemble.awaitLeader().kill();
             Member left = ensemble.members().stream()
                     .filter(member -> member.lives() && member.id() != OBSERVER)
@@ -218,11 +218,11 @@ class EnsembleRolesIT {
     }
 
     @Test
-    void aLeaderThatIsNotToServeLeavesItsClientsToTheOthers() throws Exception {
+    void clientsUseOtherMembersIfLeaderServesIsOff() throws Exception {
         try (Ensemble ensemble =
                 Ensemble.ofOurs(directory, 3).with("leaderServes=no").startAll()) {
             Member leader = ensemble.awaitLeader();
-            // A client that knows the leader first ends at another one, and what it writes counts.
+            // A client that tries the leader first connects to another member, and its writes are committed.
             StringBuilder hosts = new StringBuilder(leader.connectString());
             for (Member member : ensemble.members()) {
                 if (member != leader) {

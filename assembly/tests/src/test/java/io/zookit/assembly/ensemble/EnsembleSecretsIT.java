@@ -27,7 +27,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What proves that a session is one's own, where it may go on at any member. */
+/** Session passwords in an ensemble, where a session can resume on any member. */
 class EnsembleSecretsIT {
     private static final String WARNING = "Session passwords can be derived from session ids";
 
@@ -37,7 +37,7 @@ class EnsembleSecretsIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** The password that every program can make that knows a session's id. */
+    /** Returns the password that anyone can derive from a session id. */
     private static byte[] compatible(long sessionId) {
         byte[] password = new byte[16];
         new Random(sessionId ^ 0xB341_5C00L).nextBytes(password);
@@ -94,7 +94,7 @@ class EnsembleSecretsIT {
         }
     }
 
-    /** Waits until a client goes on, at a member that was restarted already, or at one that was not. */
+    /** Waits until a client is served again, whether or not its member has been restarted yet. */
     private static void awaitAnswer(ZooKeeper zk) throws Exception {
         Waiting.until(
                 () -> {
@@ -108,7 +108,7 @@ class EnsembleSecretsIT {
     }
 
     @Test
-    void aFileThatHoldsNoSecretStopsTheStart() throws Exception {
+    void aFileWithoutASecretFailsTheStartup() throws Exception {
         Path secret = secret("too short\n");
         try (Running refused =
                 Server.refused(Distribution.built(), directory.resolve("alone"), "session.secretFile=" + secret)) {

@@ -38,7 +38,7 @@ class EnsembleSessionsIT {
     Path directory = Path.of("");
 
     @Test
-    void clientsKeepTheirSessionsThroughARollingRestartAndThroughAnEndOfAllServers() throws Exception {
+    void sessionsSurviveARollingRestartAndAFullRestart() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll();
                 Client client = ensemble.client();
                 CuratorFramework curator = curator(ensemble)) {
@@ -78,10 +78,10 @@ class EnsembleSessionsIT {
         }
     }
 
-    /** Each write names the version that the one before has made, so none can be left out or done twice. */
+    /** Each write expects the version of the previous one, so a lost or repeated write fails. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void clientsOfOtherMembersNoticeNothingOfAnotherLeader(boolean killed) throws Exception {
+    void clientsOfFollowersDoNotNoticeALeaderChange(boolean killed) throws Exception {
         int writes = 1_000;
         // Clients wait for half a tick.
         try (Ensemble ensemble =

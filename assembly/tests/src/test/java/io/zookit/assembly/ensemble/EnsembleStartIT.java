@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a member says that cannot start, or must not take part: one line, with what is wrong and what to do. */
+/** A member that cannot start, or must not participate, logs one line with the cause and the remedy. */
 @Timeout(600)
 class EnsembleStartIT {
     @TempDir
@@ -87,9 +87,12 @@ class EnsembleStartIT {
         }
     }
 
-    /** 3 had everything and lost it; 1 is behind; 2, who has what 1 misses, is away. 1 and 3 are a quorum, and must not be one. */
+    /**
+     * Server 3 has lost its data, 1 lags, and 2, which has the missing writes, is down. Although 1 and 3 are a
+     * majority, they must not form a quorum.
+     */
     @Test
-    void aMemberWithoutDataDoesNotHelpOneThatIsBehind() throws Exception {
+    void aWipedMemberFormsNoQuorumWithALaggingOne() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll()) {
             try (Client client = ensemble.client()) {
                 client.zk().create("/old", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -108,7 +111,7 @@ class EnsembleStartIT {
             assertTrue(line.contains("the servers [1] report data") && line.contains("initialize"), line);
             assertTrue(line.contains("server 2 (127.0.0.1:" + ensemble.member(2).electionPort() + ")"), line);
             assertTrue(ensemble.leader().isEmpty(), ensemble.text());
-            // No member leads until the one comes back that knows, and then nothing is lost.
+            // No member leads until the one with all writes returns, so nothing is lost.
             ensemble.start(2);
             ensemble.awaitAll();
             assertEquals(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Local sessions where servers of ours and of Apache's make one ensemble: either kind leads, the other follows. */
+/** Local sessions in a mixed ensemble, with either Zookit or Apache ZooKeeper as the leader. */
 @Timeout(300)
 class LocalSessionsIT {
     private static final int LEADER = 2;
@@ -32,7 +32,7 @@ class LocalSessionsIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** Two of the one kind begin, so that number 2 leads; number 3 comes later and follows or observes. */
+    /** Starts two servers of one kind, so that server 2 leads. Server 3 then joins as a follower or an observer. */
     private Ensemble start(Member.Kind leading, boolean observing, boolean upgrading) throws Exception {
         Ensemble ensemble = Ensemble.of(directory, leading, leading, leading == OURS ? APACHE : OURS)
                 .with("localSessionsEnabled=true", "localSessionsUpgradingEnabled=" + upgrading);
@@ -53,7 +53,7 @@ class LocalSessionsIT {
         }
     }
 
-    /** The zxid of a new znode. */
+    /** Creates a znode, and returns its zxid. */
     private static long create(ZooKeeper zk, String path, CreateMode mode) throws Exception {
         Stat stat = new Stat();
         zk.create(path, null, Ids.OPEN_ACL_UNSAFE, mode, stat);
@@ -98,7 +98,7 @@ class LocalSessionsIT {
         }
     }
 
-    /** A session that is known to all goes on at another server, and ends there. */
+    /** Resumes a global session on another server, and closes it there. */
     private static void move(Client client, Member other, ZooKeeper looking, int id) throws Exception {
         try (Client moved = attach(other, client)) {
             moved.await(KeeperState.SyncConnected);
@@ -115,7 +115,7 @@ class LocalSessionsIT {
         assertNull(looking.exists("/more-" + id, false));
     }
 
-    /** What becomes of a multi whose second part makes an ephemeral. */
+    /** Returns the failure of a multi whose second operation creates an ephemeral znode. */
     private static KeeperException multi(ZooKeeper zk) {
         return assertThrows(
                 KeeperException.class,

@@ -28,7 +28,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A member that has lost the others, and clients that are content with reading what it has. */
+/** Read-only clients of a member that has lost its quorum. */
 class ReadOnlyIT {
     @TempDir
     Path directory = Path.of("");
@@ -44,7 +44,7 @@ class ReadOnlyIT {
             }
             Member left = ensemble.member(1);
             try (Client client = Client.connect(left.connectString())) {
-                // After a sync the member that stays behind has it.
+                // Waits until the member that will survive has the znode.
                 Waiting.until(() -> client.zk().exists("/a", false) != null, () -> "server 1 has it");
             }
             ensemble.member(2).kill();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The members of an ensemble of ours change while it serves, asked for with Apache's client. */
+/** Reconfigures a running Zookit ensemble with Apache's client. */
 @Timeout(600)
 class ReconfigurationIT {
     private static final String CONFIG = "/zookeeper/config";
@@ -32,7 +32,7 @@ class ReconfigurationIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** Three members and a fourth that belongs to no ensemble yet. */
+    /** Returns three members, and a fourth server that has not joined yet. */
     private Ensemble fourOfWhichThreeAreMembers() {
         return Ensemble.ofOurs(directory, 4).observer(4).with("reconfigEnabled=true", "skipACL=yes");
     }
@@ -45,7 +45,7 @@ class ReconfigurationIT {
         return new String(config, StandardCharsets.UTF_8);
     }
 
-    /** What the ensemble answers: the members from there on. */
+    /** Reconfigures the ensemble, and returns the new membership. */
     private static String reconfigure(Ensemble ensemble, String joining, String leaving) throws Exception {
         return reconfigure(ensemble.connectString(), joining, leaving);
     }
@@ -77,7 +77,7 @@ class ReconfigurationIT {
             assertEquals(four, text(after));
             assertTrue(four.endsWith("version=" + Long.toHexString(stat.getMzxid())), four);
 
-            // Of four voters three are needed, and the new one is one of them.
+            // The quorum is three of four voters, and needs the new one.
             Member gone = ensemble.member(1);
             gone.kill();
             ensemble.awaitAll();
@@ -98,7 +98,7 @@ class ReconfigurationIT {
         }
     }
 
-    /** The server that is asked serves no client for a moment after it, having become something else; the answer leaves before. */
+    /** The server stops serving briefly when its role changes, so it must send the response first. */
     @Test
     void reconfigReturnsAResponseEvenIfItChangesTheConnectedServer() throws Exception {
         try (Ensemble ensemble = fourOfWhichThreeAreMembers().startAll()) {
@@ -140,7 +140,7 @@ class ReconfigurationIT {
                 assertNotNull(early.zk().exists("/after", false));
                 assertEquals(session, early.zk().getSessionId());
             }
-            // Its files say so, too, after a restart.
+            // The change survives a restart.
             moving.kill();
             moving.startAgain();
             try (Client again = Client.connect("127.0.0.1:" + port)) {

@@ -6,7 +6,7 @@ import io.zookit.assembly.fixture.Running;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Opens after so many acknowledged writes. */
+/** A latch that opens after a given number of acknowledged writes. */
 final class Countdown {
     private final CountDownLatch latch;
 

@@ -268,8 +268,9 @@ final class FaultInjector {
     private void partition(Member member, IntConsumer from) {
         forOthers(member, from);
         fail(member, () -> {});
-        // Apache ZooKeeper members keep voting for a former leader that they can hear but not reach. They can also open
-        // an election connection past the proxies, to the address that the peer announces.
+        // Apache ZooKeeper members keep voting for a former leader from which they receive messages, but which they
+        // cannot reach. They can also open an election connection past the proxies, to the address that the peer
+        // announces.
         progressExpected &= member != leader || !schedule.isMixed();
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kill -9 in the middle of concurrent writes, again and again on the same data. */
+/** Kills a server repeatedly during concurrent writes, and restarts it on the same data. */
 @Tag("premerge")
 class KillIT {
     private static final int ROUNDS = Integer.getInteger("zookit.killRounds", 20);
@@ -29,7 +29,7 @@ class KillIT {
     void everyAcknowledgedWriteSurvivesRepeatedKills() throws Exception {
         long seed = Long.getLong("zookit.seed", System.nanoTime());
         Random random = new Random(seed);
-        // Small numbers make snapshots and purges part of what is interrupted.
+        // With these small limits, the kills also interrupt snapshots and purges.
         try (Server server = Server.start(
                 Distribution.built(), directory, "snapCount=2000", "autopurge.purgeInterval=1", "maxClientCnxns=0")) {
             List<Writer> writers = new ArrayList<>();
@@ -56,7 +56,7 @@ class KillIT {
         }
     }
 
-    /** Lets all writers go at once, and kills the server after so many acknowledgements. */
+    /** Starts all writers at once, and kills the server after the given number of acknowledgements. */
     private static void writeAndKill(Server server, List<Writer> writers, int acknowledgements) throws Exception {
         Countdown countdown = new Countdown(acknowledgements);
         List<Client> clients = new ArrayList<>();
@@ -72,7 +72,7 @@ class KillIT {
             for (Writer writer : writers) {
                 writer.stop();
             }
-            // Each close first looks for the server that is gone; together they take no longer than one.
+            // Each close first tries to reach the dead server, so they run in parallel.
             clients.parallelStream().forEach(Client::close);
         }
     }

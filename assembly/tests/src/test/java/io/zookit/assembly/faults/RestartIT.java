@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What outlives a server: after an orderly end and after none. */
+/** The state that survives a graceful restart and a kill. */
 @Tag("premerge")
 class RestartIT {
     @TempDir

@@ -12,9 +12,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Writes numbers in order into one znode and creates one child for each, always {@value #WINDOW} of them in flight, and remembers
- * what was acknowledged. What was sent and not answered may or may not have happened; but since a session's writes happen in
- * order, what is found must be a prefix of what was sent, no shorter than what was acknowledged.
+ * Writes increasing numbers to one znode and creates a child for each, with {@value #WINDOW} in flight. A write without
+ * a response may or may not have taken effect. Because a session's writes are ordered, the stored writes must be a
+ * prefix of those sent, and include all acknowledged ones.
  */
 final class Writer {
     private static final int WINDOW = 8;
@@ -37,17 +37,17 @@ final class Writer {
         }
     }
 
-    /** Sends nothing more. */
+    /** Stops sending writes. */
     synchronized void stop() {
         stopped = true;
     }
 
-    /** How many writes of both kinds were acknowledged in all. */
+    /** Returns the total number of acknowledged writes of both kinds. */
     synchronized long acknowledged() {
         return set + created;
     }
 
-    /** Looks at what a server has, and goes on from there. */
+    /** Checks the server's state, and continues from it. */
     synchronized void verify(Client client, String where) throws Exception {
         Stat stat = new Stat();
         long found = Long.parseLong(Client.text(client.zk().getData(home, false, stat)));

@@ -132,7 +132,7 @@ class FullHeapIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"netty", "selector"})
-    void simultaneousWritesThatExceedAllMemoryWaitTheirTurn(String transport) throws Exception {
+    void simultaneousWritesThatExceedAllMemoryAreQueued(String transport) throws Exception {
         Distribution distribution = Distribution.built().copyWithSelectorTransport(directory.resolve("copy"));
         int writers = 200;
         ExecutorService threads = Executors.newCachedThreadPool();

@@ -24,7 +24,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Data goes from Apache's server to ours and back, and nothing of it changes: no byte, no fact, no session. */
+/** Data migrates from Apache ZooKeeper to Zookit and back with the same values, stats and sessions. */
 class ApacheDataIT {
     private static final int SESSION_TIMEOUT_MILLIS = 40_000;
     private static final String OURS = "plugin.storage=files";
@@ -41,7 +41,7 @@ class ApacheDataIT {
             ZooKeeper client = connect(apache.connectString());
             Znodes.fill(client, "/one", 2_500, 1);
             written = TreeReading.of(client);
-            // Without an end of the session: its ephemerals are to live on.
+            // Kills the server first, so that the session and its ephemerals survive.
             apache.process().kill();
             client.close();
         }
@@ -135,7 +135,7 @@ class ApacheDataIT {
         }
     }
 
-    /** Reason: Apache's server leaves the digest out of its snapshots then, and reads none that has one. */
+    /** Without digests, Apache ZooKeeper omits the digest from its snapshots, and rejects those that have one. */
     @Test
     void dataWithoutDigestsMigratesInBothDirections() throws Exception {
         String off = "digest.enabled=false";
@@ -187,7 +187,7 @@ class ApacheDataIT {
         }
     }
 
-    /** Deletes all that is not needed beside the newest snapshot, so that nothing can take its place. */
+    /** Deletes all files that the newest snapshot does not need, so that recovery must use it. */
     private void keepNewestSnapshot() throws IOException {
         NavigableMap<Long, Path> snapshots = files("snapshot.");
         long newest = snapshots.lastKey();

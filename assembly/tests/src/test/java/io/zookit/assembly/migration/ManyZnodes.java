@@ -16,7 +16,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** A large tree with something of everything, written by many requests at a time. Used by one thread. */
+/** Writes a large tree with all kinds of znodes, with many requests in flight. Not thread-safe. */
 final class ManyZnodes {
     private static final int IN_FLIGHT_MAX = 500;
     private static final int DIRECTORIES = 40;
@@ -33,10 +33,10 @@ final class ManyZnodes {
     }
 
     /**
-     * Writes below {@code /many}: persistent, sequential and ephemeral znodes, containers and times to live, under lists of all kinds; then
-     * changes a part of them. A tenth of the directories has a quota.
+     * Creates persistent, sequential, ephemeral, container and TTL znodes with various ACLs below {@code /many}, and
+     * then changes some of them. A tenth of the directories have a quota.
      *
-     * @param clients the owners of the ephemerals, in turn
+     * @param clients the owners of the ephemerals, in rotation
      */
     static void fill(List<ZooKeeper> clients, int count, long seed) throws Exception {
         new ManyZnodes(clients, seed).fill(count);
@@ -113,7 +113,7 @@ final class ManyZnodes {
     private void change(List<String> lasting) throws Exception {
         int at = random.nextInt(lasting.size());
         String path = lasting.get(at);
-        // One session alone, because a change has to come after the one before it.
+        // Uses a single session, so that the changes are ordered.
         ZooKeeper client = clients.get(0);
         room.acquire();
         switch (random.nextInt(8)) {

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * An ensemble changes from Apache's servers to ours and back, one member after the other, while clients write. Each member goes another
- * way: one begins with nothing, one with its data converted, one on its data as it is.
+ * Migrates an ensemble from Apache ZooKeeper to Zookit and back, one member at a time, while clients write. One member
+ * starts empty, one with converted data, and one with its unchanged data.
  */
 @Timeout(600)
 class MigrationIT {
@@ -56,7 +56,7 @@ class MigrationIT {
             }
             ledger.awaitMore(200, ensemble);
             assertTrue(ensemble.members().stream().allMatch(member -> member.kind() == OURS));
-            // While only ours are there, the leader dies as well.
+            // Also kills the leader while all members run Zookit.
             Member leader = ensemble.awaitLeader();
             leader.kill();
             ledger.awaitMore(200, ensemble);
@@ -92,7 +92,7 @@ class MigrationIT {
     }
 
     @Test
-    void aSecondMemberMayDieWhileOneIsExchanged() throws Exception {
+    void aSecondMemberMayFailWhileOneIsMigrated() throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE).startAll();
                 Ledger ledger = Ledger.start(ensemble.connectString(), CLIENTS)) {
             for (int id = 1; id <= 3; id++) {
@@ -101,7 +101,7 @@ class MigrationIT {
                 ensemble.member(id).kill();
                 ensemble.member(id).wipe();
                 ensemble.member(id).becomes(OURS);
-                // Now there is no quorum, and what begins with nothing must not help to make one without the other's
+                // There is no quorum now, and the empty member must not help to form one without the other member's
                 // data.
                 other.kill();
                 ensemble.start(id);
@@ -127,7 +127,7 @@ class MigrationIT {
         ensemble.awaitAll();
     }
 
-    /** What its configuration needs in addition, as one of ours. */
+    /** Returns the additional configuration lines that the member needs on Zookit. */
     private String[] lines(int id) {
         return storages.containsKey(id) ? new String[] {storages.get(id)} : new String[0];
     }

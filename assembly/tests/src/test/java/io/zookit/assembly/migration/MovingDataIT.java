@@ -24,11 +24,11 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a client reads of a large tree is the same before and after each way from one storage to another. */
+/** Clients read the same large tree before and after each kind of move between storages. */
 class MovingDataIT {
     private static final int ZNODES = Integer.getInteger("zookit.moving.znodes", 5_000);
     private static final String TTL = "extendedTypesEnabled=true";
-    /** The owners of the ephemerals are not there while the others read. */
+    /** Keeps the ephemerals while their owners are disconnected. */
     private static final String LONG_SESSIONS = "maxSessionTimeout=3600000";
 
     private static final int SESSION_TIMEOUT_MILLIS = 3_600_000;
@@ -42,7 +42,7 @@ class MovingDataIT {
         Map<String, String> written = writtenByApache("snapCount=" + Math.max(1_000, ZNODES / 3));
         System.out.println(written.size() + " znodes read, digest of what was read " + TreeReading.digest(written));
 
-        // The same directory, then another storage, then another directory in Apache's form.
+        // First the same directory, then another storage, then a new directory in Apache's format.
         try (Server ours = Server.start(Distribution.built(), directory, "plugin.storage=files", TTL, LONG_SESSIONS)) {
             TreeReading.assertSame(written, readFrom(ours.connectString()));
             ours.process().kill();
@@ -92,7 +92,7 @@ class MovingDataIT {
         assertFalse(Files.exists(directory.resolve("there")), "something was written");
     }
 
-    /** Leaves a data directory as a killed server does, with the sessions of two clients that are gone. */
+    /** Leaves the data directory of a killed server, with the sessions of two disconnected clients. */
     private Map<String, String> writtenByApache(String snapCount) throws Exception {
         try (ApacheServer apache = ApacheServer.start(directory, snapCount, LONG_SESSIONS)) {
             List<ZooKeeper> owners = new ArrayList<>();

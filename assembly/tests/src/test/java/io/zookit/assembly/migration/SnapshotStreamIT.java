@@ -30,7 +30,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The admin commands snapshot and restore, between servers of ours and of Apache. */
+/** The admin commands {@code snapshot} and {@code restore}, between Zookit and Apache ZooKeeper. */
 class SnapshotStreamIT {
     private static final int SESSION_TIMEOUT_MILLIS = 40_000;
     private static final String EACH_TIME = "admin.rateLimiterIntervalInMS=0";
@@ -69,11 +69,11 @@ class SnapshotStreamIT {
                 .body();
     }
 
-    /** What a restored tree has in common with the one it comes from: everything but zxids, times and ephemerals. */
+    /** Returns what a restore preserves: everything except zxids, times and ephemerals. */
     private static Map<String, String> lasting(ZooKeeper client) throws Exception {
         Map<String, String> lasting = new TreeMap<>();
         TreeReading.of(client).forEach((path, line) -> {
-            // Data, stat and list; the stat is czxid, mzxid, ctime, mtime, version, cversion, aversion, owner and more.
+            // Data, stat and ACL. The stat starts with czxid, mzxid, ctime, mtime, version, cversion, aversion, owner.
             String[] parts = line.split(" ", 3);
             String[] stat = parts[1].split(",", -1);
             String version = stat[4];
@@ -109,7 +109,7 @@ class SnapshotStreamIT {
     }
 
     @Test
-    void oursIsRestoredFromASnapshotOfApachesAndAllMembersHaveIt() throws Exception {
+    void anApacheSnapshotIsRestoredOnAllZookitMembers() throws Exception {
         Map<String, String> written;
         try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"), "snapCount=100")) {
             ZooKeeper client = connect(apache.connectString());
@@ -117,7 +117,7 @@ class SnapshotStreamIT {
             client.create("/one/restored", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.close();
         }
-        // A start ends with a snapshot of everything.
+        // Apache ZooKeeper writes a full snapshot at the end of its startup.
         try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"))) {
             ZooKeeper client = connect(apache.connectString());
             written = lasting(client);

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An ensemble of Apache's servers is taken over by {@code zkTool.sh takeover}, with commands as an operator has them, and led back. */
+/**
+ * Migrates an Apache ZooKeeper ensemble with {@code zkTool.sh takeover} and typical operator scripts, and rolls it
+ * back.
+ */
 @Timeout(600)
 class TakeoverIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
@@ -167,7 +170,7 @@ class TakeoverIT {
     }
 
     @Test
-    void theMembersAreExchangedAndLedBackAndNoSessionIsLost() throws Exception {
+    void takeoverAndRollbackLoseNoSession() throws Exception {
         for (int port : ports) {
             try (Running start = Running.start(
                     directory, Map.of("ZK_PORT", Integer.toString(port)), List.of("sh", "apache.sh", "start"))) {
@@ -234,7 +237,7 @@ class TakeoverIT {
         }
     }
 
-    /** Writes until it is interrupted; what was not acknowledged may have been written. */
+    /** Writes until it is interrupted. An unacknowledged write may have taken effect. */
     private static void write(Client client, AtomicInteger written) {
         while (!Thread.currentThread().isInterrupted()) {
             try {

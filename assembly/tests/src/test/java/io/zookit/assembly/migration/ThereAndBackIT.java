@@ -22,7 +22,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The walk of docs/operate/migrating-from-apache.md with one data directory: from Apache's server to ours and back, twice, by the page's commands. */
+/** Follows docs/operate/migrating-from-apache.md to migrate one data directory to Zookit and back, twice. */
 class ThereAndBackIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final String CONFIG_OF_PAGE = "/etc/zookeeper/zoo.cfg";
@@ -33,7 +33,7 @@ class ThereAndBackIT {
 
     private final List<String> znodes = new ArrayList<>();
 
-    /** The conversions that the page shows, in their order: there and back. */
+    /** Returns the page's conversion commands: to Zookit, and back. */
     private List<List<String>> conversions() throws Exception {
         Path config = Files.write(
                 directory.resolve("page.cfg"),
@@ -58,7 +58,7 @@ class ThereAndBackIT {
         }
     }
 
-    /** Everything written so far is there, and one more znode is added. */
+    /** Checks all earlier writes, and adds a znode. */
     private void use(String connectString) throws Exception {
         ZooKeeper client = ApacheDataIT.connect(connectString, SESSION_TIMEOUT_MILLIS);
         try {
@@ -86,7 +86,7 @@ class ThereAndBackIT {
         }
     }
 
-    /** A start with a storage that was left behind. */
+    /** Asserts that the server refuses to start with a storage that no longer has the data. */
     private void assertRefused(String... configuration) throws Exception {
         try (Running refused = Server.refused(DISTRIBUTION, directory, configuration)) {
             assertEquals(3, refused.exitCode(), refused.text());

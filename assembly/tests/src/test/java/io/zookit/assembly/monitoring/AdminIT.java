@@ -38,7 +38,7 @@ class AdminIT {
     private static final Pattern LINK = Pattern.compile("<a href=\"(/commands/\\w+)\">");
     private static final Pattern FIELD = Pattern.compile("(?m)^  \"([^\"]+)\" : ");
 
-    /** A hash that no answer may show. */
+    /** A hash that no response may contain. */
     private static final String SUPER = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
     @TempDir

@@ -167,7 +167,7 @@ class ConsoleIT {
         browser.open(console + "#/" + place);
     }
 
-    /** Opens a znode, and waits until its value is there. */
+    /** Opens a znode, and waits until its value is shown. */
     private static String value(String path) {
         open("znodes" + path);
         browser.until("document.querySelector('#znode h2')?.textContent === " + Chromium.quoted(path));
@@ -288,7 +288,7 @@ class ConsoleIT {
         assertEquals("/config/motd", browser.value("document.querySelector('#found li').textContent"));
     }
 
-    /** Another page of the same reader has the list read again: it has as many names as before, and another one is the first. */
+    /** Another tab of the same user reloads the list, which then has the same length but another first name. */
     @Test
     void searchResultIsSelectableAfterItsSiblingsChange() throws Exception {
         for (String path : List.of("/queue", "/queue/1", "/queue/1/old", "/queue/2", "/queue/2/wanted")) {
@@ -328,7 +328,7 @@ class ConsoleIT {
     }
 
     @Test
-    void anEditIsForTheVersionThatItsReaderSaw() throws Exception {
+    void anEditIsConditionalOnTheDisplayedVersion() throws Exception {
         ZooKeeper zk = client.zk();
         create(zk, "/shop/title", "Chairs");
         logIn();
@@ -373,7 +373,7 @@ class ConsoleIT {
     }
 
     @Test
-    void clientsWatchesMembersAndNumbersHaveTheirViews() {
+    void clientsWatchesMembersAndMetricsHaveViews() {
         open("sessions");
         browser.until("document.querySelector('#sessions tbody').textContent.includes('0x"
                 + Long.toHexString(client.zk().getSessionId()) + "')");
@@ -598,7 +598,7 @@ class ConsoleIT {
     }
 
     @Test
-    void itFitsLargeAndSmallWindowsAndIsLightOrDark() throws IOException {
+    void supportsLargeAndSmallWindowsAndBothColorSchemes() throws IOException {
         value("/config/limits.json");
         browser.setViewport(1000, 560, false);
         assertFits(false);

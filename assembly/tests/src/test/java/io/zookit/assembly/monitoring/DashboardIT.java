@@ -23,12 +23,9 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The series that the dashboard 10465 of Grafana and the alert rules in the guide of Apache ZooKeeper ask Prometheus for: each is in what the
- * members of an ensemble tell.
- */
+/** The members export every series used by Grafana dashboard 10465 and by the alert rules in ZooKeeper's guide. */
 class DashboardIT {
-    /** What every member has. */
+    /** The series of every member. */
     private static final String EVERYWHERE = """
             add_dead_watcher_stall_time approximate_data_size avg_latency bytes_received_count close_session_prep_time_sum
             commit_commit_proc_req_queued_sum commit_count commit_process_time_sum commit_propagation_latency_sum
@@ -61,7 +58,7 @@ class DashboardIT {
             write_final_proc_time_ms_sum write_per_namespace_sum znode_count
             """;
 
-    /** What the leader alone has. */
+    /** The series that only the leader exports. */
     private static final String LEADER = """
             ack_latency_sum last_proposal_size leader_uptime learner_handler_qp_size_sum learners max_proposal_size
             min_proposal_size synced_non_voting_followers synced_observers
@@ -104,7 +101,7 @@ class DashboardIT {
             try (Client client = ensemble.client()) {
                 client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            // Reads are told by the member that answers them.
+            // Each member reports only the reads that it serves.
             for (Member member : ensemble.members()) {
                 try (Client client = Client.connect(member.connectString())) {
                     client.zk().sync("/", (code, path, context) -> {}, null);
@@ -114,7 +111,7 @@ class DashboardIT {
             int leader = ports.get(ensemble.awaitLeader().id());
             int follower = ports.get(ensemble.awaitFollower().id());
             Set<String> all = names(EVERYWHERE + LEADER);
-            // A member tells of itself with its first sign of life, and of a write when it has it.
+            // A member's series appear after its first heartbeat, and those of a write once it has received one.
             Waiting.until(
                     () -> missing(all, scrape(leader)).isEmpty(),
                     () -> "the leader tells of " + missing(all, scrape(leader)));

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the servers of an ensemble say when they are asked, beside those of an ensemble of Apache ZooKeeper, for which monitoring was
- * written: two voters and an observer each, asked as leader, follower and observer.
+ * Compares the four-letter commands of each role with those of Apache ZooKeeper, which monitoring tools expect. Each
+ * ensemble has two voters and an observer.
  */
 @Tag("premerge")
 class EnsembleWordsIT {
@@ -81,7 +81,7 @@ class EnsembleWordsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"leader", "follower", "observer"})
-    void theNumbersOfMonitoringHaveTheNamesAndTheFormsThatToolsKnow(String role) throws Exception {
+    void metricsHaveTheNamesAndFormatsThatToolsExpect(String role) throws Exception {
         Map<String, String> apache = WordsIT.metrics(in(theirs, role).word("mntr"));
         Map<String, String> zookit = WordsIT.metrics(in(ours, role).word("mntr"));
         List<String> names = new ArrayList<>(List.of("zk_server_state", "zk_peer_state", "zk_quorum_size"));

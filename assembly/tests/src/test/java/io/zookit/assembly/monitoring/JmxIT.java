@@ -41,7 +41,7 @@ class JmxIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** A client of a process on this machine, as jconsole is one. */
+    /** Attaches to a local process, as jconsole does. */
     private static JMXConnector attach(Running process) throws Exception {
         VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
         try {
@@ -51,7 +51,7 @@ class JmxIT {
         }
     }
 
-    /** The names of the beans without what is another one in each server. */
+    /** Returns the bean names, with placeholders for ports and session ids. */
     private static Set<String> names(MBeanServerConnection beans) {
         try {
             return beans.queryNames(new ObjectName(DOMAIN + "*"), null).stream()
@@ -76,7 +76,7 @@ class JmxIT {
                         MBeanAttributeInfo::getName, MBeanAttributeInfo::getType, (one, other) -> one, TreeMap::new));
     }
 
-    /** Each attribute is one of Apache's, of its type, and has a value. */
+    /** Asserts that each attribute exists in Apache's bean with the same type, and has a value. */
     private static void assertLikeTheirs(
             MBeanServerConnection ours, MBeanServerConnection theirs, String end, List<String> readByExporters)
             throws Exception {
@@ -92,7 +92,7 @@ class JmxIT {
     }
 
     @Test
-    void aServerAloneHasTheBeansOfApaches() throws Exception {
+    void aStandaloneServerHasApachesBeans() throws Exception {
         try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"));
                 Server server = Server.start(Distribution.built(), directory.resolve("ours"));
                 Client theirClient = Client.connect(apache.connectString());
@@ -174,7 +174,7 @@ class JmxIT {
     }
 
     @Test
-    void thePortOfTheScriptLeadsToTheBeans() throws Exception {
+    void theScriptsJmxPortServesTheBeans() throws Exception {
         int port = Ports.free();
         Server.writeConfiguration(directory, Ports.free());
         Map<String, String> environment = Map.of(

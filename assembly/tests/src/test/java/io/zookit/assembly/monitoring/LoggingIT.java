@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The log as people configure it who come from Apache ZooKeeper. */
+/** Logging configurations that users bring from Apache ZooKeeper. */
 class LoggingIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final String OWN_ENCODER = "com.example.BracketEncoder";
@@ -84,7 +84,7 @@ class LoggingIT {
     }
 
     @Test
-    void aJarForLoggingCountsOnTheClassPathAndInLib() throws Exception {
+    void aLoggingJarIsLoadedFromTheClassPathOrLib() throws Exception {
         Path jar = jarWithEncoder();
         Files.writeString(
                 directory.resolve("logback.xml"), configuration("INFO", "<encoder class=\"" + OWN_ENCODER + "\"/>"));
@@ -94,7 +94,7 @@ class LoggingIT {
         }
         Distribution copy = DISTRIBUTION.copyTo(directory.resolve("kit"));
         Files.copy(jar, copy.lib().resolve("encoder.jar"));
-        // Appenders bring libraries along that a plugin may have too, in a version of its own.
+        // An appender may depend on a library that a plugin bundles in another version.
         Path compression = Distribution.list(copy.plugins().resolve("storage-mapdb")).stream()
                 .filter(file -> file.getFileName().toString().startsWith("lz4-"))
                 .findFirst()

@@ -24,14 +24,14 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The port for metrics and health of running servers, as monitoring systems and orchestrators ask it. */
+/** The metrics and health port, as monitoring systems and orchestrators use it. */
 class MonitoringIT {
     private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (gauge|counter)$");
 
     @TempDir
     Path directory = Path.of("");
 
-    /** The lines that people have for Apache ZooKeeper, on a port of this machine. */
+    /** Returns the usual Apache ZooKeeper configuration for metrics on a local port. */
     static String[] metricsOn(int port) {
         return new String[] {
             "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
@@ -42,7 +42,7 @@ class MonitoringIT {
     }
 
     @Test
-    void aScrapeHasTheNumbersOfMntrUnderTheSameNames() throws Exception {
+    void aScrapeHasTheMetricsOfMntrUnderTheSameNames() throws Exception {
         int port = Ports.free();
         try (Server server = Server.start(Distribution.built(), directory, metricsOn(port));
                 Client client = Client.connect(server)) {

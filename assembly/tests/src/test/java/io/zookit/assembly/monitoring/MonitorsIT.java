@@ -25,9 +25,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How monitoring agents that people have take our answers apart. An answer of another form would leave their charts empty. */
+/** Parses the responses like common monitoring agents, whose charts would stay empty with another format. */
 class MonitorsIT {
-    /** A name with everything that a line could stumble over. */
+    /** A name with all the characters that could break a parser. */
     private static final String ODD = "/my app's {x=\"1\"} \u00e4";
 
     private static final Map<Integer, Integer> ADMIN_PORTS = new TreeMap<>();
@@ -71,8 +71,8 @@ class MonitorsIT {
     }
 
     /**
-     * Datadog: the first line has the version up to a comma. Clients follow until an empty line, then these lines in this order, each with one
-     * colon and a number behind it.
+     * Datadog expects the version up to a comma in the first line, the clients up to an empty line, and then these
+     * lines in this order, each with one colon and a number.
      */
     @Test
     void datadogReadsStat() throws Exception {
@@ -82,11 +82,11 @@ class MonitorsIT {
             Matcher version = Pattern.compile("Zookeeper version: ([0-9]+)\\.([0-9]+)[^,]*")
                     .matcher(lines.remove());
             assertTrue(version.find());
-            // Older ones are not asked for mntr, and have no line for connections.
+            // Datadog does not send mntr to older versions, and expects no Connections line from them.
             assertTrue(Integer.parseInt(version.group(1)) * 100 + Integer.parseInt(version.group(2)) > 304);
             assertEquals("Clients:", lines.remove());
             while (!lines.remove().isEmpty()) {
-                // One client each.
+                // Skips the lines of the clients.
             }
             String latency = lines.remove();
             assertTrue(latency.matches("Latency min/avg/max: [0-9.]+/[0-9.]+/[0-9.]+"), latency);
@@ -102,7 +102,7 @@ class MonitorsIT {
         }
     }
 
-    /** Datadog: after the first line each has a name and a number, or is left out. */
+    /** Datadog skips the first line, and any line that is not a name and a number. */
     @Test
     void datadogReadsMntr() throws Exception {
         String[] lines = word(leader, "mntr").split("\n", -1);
@@ -118,7 +118,7 @@ class MonitorsIT {
         assertTrue(Arrays.asList(lines).contains("zk_server_state\tleader"));
     }
 
-    /** Telegraf: asks with a line feed, and gives everything up for one line that has another form. */
+    /** Telegraf ends the command with a line feed, and discards the response if any line is malformed. */
     @Test
     void telegrafReadsMntr() throws Exception {
         Pattern form = Pattern.compile("^zk_(\\w[\\w.\\-]*)\\s+([\\w.\\-]+)");
@@ -129,7 +129,7 @@ class MonitorsIT {
         assertTrue(answer.contains("\nzk_cnt_my_app_s__x__1_____write_per_namespace\t1\n"), answer);
     }
 
-    /** Zabbix: takes these fields out of the answer over HTTP, the last ones where the state is that of a leader. */
+    /** Zabbix reads these fields from the HTTP response, and the last ones only from a leader. */
     @Test
     void zabbixReadsMonitor() {
         String everywhere = "uptime approximate_data_size max_file_descriptor_count open_file_descriptor_count"

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who asks a running server for most, and what a limit for a path does to clients. */
+/** Reports of the busiest clients, and the effect of per-path limits. */
 @Tag("premerge")
 class UsageIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
@@ -120,7 +120,7 @@ class UsageIT {
         }
     }
 
-    /** How many of some requests come back with data; the client goes on after each that is refused. */
+    /** Returns how many requests succeed. The client continues after a rejected one. */
     private static int carriedOut(Server server) throws Exception {
         int count = 0;
         try (Client client = Client.connect(server)) {

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The four-letter words beside those of Apache ZooKeeper, which monitoring was written for: both servers get the same requests, and
- * are compared line by line in everything but the values that differ by nature.
+ * Compares the four-letter commands with those of Apache ZooKeeper, which monitoring tools expect. Both servers get the
+ * same requests, and must return the same lines except for values that inherently differ.
  */
 @Tag("premerge")
 class WordsIT {
@@ -79,7 +79,7 @@ class WordsIT {
     }
 
     @Test
-    void watchesByPathAreTheSameToTheByteButForTheOrderOfPaths() throws IOException {
+    void watchesByPathMatchApacheExceptForTheirOrder() throws IOException {
         assertEquals(paths(queryApache("wchp")), paths(queryZookit("wchp")));
     }
 
@@ -105,7 +105,7 @@ class WordsIT {
         return new TreeSet<>(form(answer).lines().toList());
     }
 
-    /** The lines that begin a part of an answer; those between them come in any order and number. */
+    /** Returns the section headings of a response. The lines between them vary in order and number. */
     private static List<String> heads(String answer) {
         return form(answer)
                 .lines()
@@ -141,7 +141,7 @@ class WordsIT {
     }
 
     @Test
-    void theNumbersOfTheStateAreThoseOfApacheAfterTheSameRequests() throws IOException {
+    void stateMetricsMatchApacheAfterTheSameRequests() throws IOException {
         List<String> names = List.of(
                 "zk_server_state",
                 "zk_ephemerals_count",
@@ -179,7 +179,7 @@ class WordsIT {
         assertEquals(lastOperations(theirClient.zk(), theirs.port()), lastOperations(ourClient.zk(), ours.port()));
     }
 
-    /** A request, to a server that has the znodes of this test. */
+    /** A request on the znodes of this test. */
     private interface Request {
         void send(ZooKeeper zk) throws KeeperException, InterruptedException;
     }
@@ -207,7 +207,7 @@ class WordsIT {
         requests.put("whoAmI", z -> z.whoAmI());
         requests.put("addWatch", z -> z.addWatch("/persistent", event -> {}, AddWatchMode.PERSISTENT));
         requests.put("removeWatches", z -> z.removeAllWatches("/persistent", WatcherType.Any, false));
-        // The client pings when it was silent for long: right after this one, and not again before all are asked.
+        // Resets the client's ping timer, so that no ping falls between the following requests.
         zk.exists("/", false);
         Map<String, String> names = new LinkedHashMap<>();
         for (Map.Entry<String, Request> request : requests.entrySet()) {
@@ -216,12 +216,12 @@ class WordsIT {
         return names;
     }
 
-    /** The name after a request. */
+    /** Sends a request, and returns the abbreviation of the session's last operation. */
     private static String lastOperation(ZooKeeper zk, int port, Request request) throws Exception {
         try {
             request.send(zk);
         } catch (KeeperException expected) {
-            // Refused by both servers, as the test of the name wants it.
+            // Both servers reject some of the requests, as intended.
         }
         Matcher line = Pattern.compile("sid=0x" + Long.toHexString(zk.getSessionId()) + ",lop=([A-Z]+),")
                 .matcher(Server.word(port, "cons"));
@@ -241,7 +241,7 @@ class WordsIT {
         return answer.replaceAll("0x[0-9a-f]{10,}", "SESSION");
     }
 
-    /** An answer with a letter in place of each value: H hexadecimal, D decimal, N whole, T a time, A an address. */
+    /** Replaces each value with a letter: H hexadecimal, D decimal, N integer, T time, A address. */
     static String form(String answer) {
         return answer.replaceAll("(?m)^(Zookeeper version: |zookeeper.version=)3\\.\\d+\\.\\d+-\\S.*$", "$1V")
                 .replaceAll("(?m)^(host\\.name|java\\.[a-z.]+|user\\.[a-z.]+|dataDir|dataLogDir)=.*$", "$1=TEXT")

@@ -25,9 +25,9 @@ final class Chart {
     }
 
     /**
-     * Renders the chart for a release named zookit, as for an upgrade, so that all hooks are there.
+     * Renders the chart as an upgrade of a release named zookit, so that it includes all hooks.
      *
-     * @param options of Helm, for values
+     * @param options Helm options that set values
      */
     static Chart render(Path directory, String... options) throws Exception {
         Path output = directory.resolve("rendered.yaml");
@@ -58,7 +58,7 @@ final class Chart {
         return resources;
     }
 
-    /** The resource of a kind whose name ends so. */
+    /** Returns the resource with this kind and name suffix. */
     Map<String, Object> resource(String kind, String nameEnd) {
         return resources.stream()
                 .filter(each -> each.get("kind").equals(kind)

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of all keys is what the built distribution says of itself. */
 @Tag("premerge")
 class ConfigurationPageIT {
     @TempDir

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page of guarantees against the sources: every promise names tests, and every test it names is there. */
+/** Checks that each documented guarantee names tests, and that those tests exist. */
 class GuaranteesTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern NAME = Pattern.compile("`(\\w+)#(\\w+)`");
@@ -36,7 +36,7 @@ class GuaranteesTest {
                 continue;
             }
             do {
-                // Two plugins may have a test of the same name for the same promise: then both must have it.
+                // If two plugins have a test class of the same name, both must have the method.
                 List<Path> files = sources.getOrDefault(names.group(1), List.of());
                 if (files.isEmpty()) {
                     problems.add(names.group() + " is nowhere");
@@ -69,7 +69,7 @@ class GuaranteesTest {
     }
 
     private static boolean isTest(Path source, String method) throws IOException {
-        // From the annotation to the very next method: nothing in between is what a test returns.
+        // Matches from the annotation to the next method, with no other return type in between.
         Pattern test = Pattern.compile(
                 "@(Test|TestFactory|ParameterizedTest|Property)\\b((?!" + RETURNED + ").)*" + RETURNED + " " + method
                         + "\\(",
@@ -90,7 +90,7 @@ class GuaranteesTest {
         try (Stream<Path> entries = Files.list(folder)) {
             for (Path entry : entries.toList()) {
                 String path = entry.toString();
-                // The tests of contracts are main code: others extend them.
+                // Contract tests are in main sources, because other modules extend them.
                 boolean test = path.contains("src/test/java/") || path.contains("tck/src/main/java/");
                 if (Files.isDirectory(entry) && !entry.endsWith("target")) {
                     addTestSources(entry, sources);

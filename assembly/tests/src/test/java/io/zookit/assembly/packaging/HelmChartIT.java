@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
-/** The Helm chart: what it renders, and what its pods do. */
+/** The resources that the Helm chart renders, and the behavior of its pods. */
 @Timeout(600)
 @Tag("premerge")
 class HelmChartIT {
@@ -96,7 +96,7 @@ class HelmChartIT {
                 "resources.limits.memory=0.25Gi",
                 "resources.limits.memory=500000000",
                 "persistence.directory=../x",
-                // A number is another text than the one that was typed: 1.10 would be 1.1.
+                // YAML would change a numeric tag: 1.10 would become 1.1.
                 "image.tag=110"
             })
     void unsupportedValuesAreRejected(String value) {
@@ -206,7 +206,7 @@ class HelmChartIT {
                         .map(line -> line.replaceFirst("=.*", ""))
                         .distinct()
                         .count());
-        // Fails when a name is there twice.
+        // Fails on a duplicate name.
         assertEquals("/data/logs", Chart.environment(container(chart)).get("ZOO_LOG_DIR"));
     }
 
@@ -237,7 +237,7 @@ class HelmChartIT {
         Set<String> mounted = new HashSet<>();
         Documents.list(container(chart), "volumeMounts").forEach(each -> mounted.add(Documents.text(each, "name")));
         assertEquals(volumes, mounted);
-        // The image has other folders for them, which go with the pod.
+        // The image's default directories are deleted with the pod.
         for (String folder : List.of("ZOO_DATA_DIR", "ZOO_DATA_LOG_DIR")) {
             String value = String.valueOf(Chart.environment(container(chart)).get(folder));
             assertTrue(value.matches("/data(/.*)?"), folder + "=" + value);
@@ -275,7 +275,7 @@ class HelmChartIT {
         }
     }
 
-    /** Three pods, then five, then three, as Kubernetes starts and ends them, with a password and options that are not for the client. */
+    /** Scales from three pods to five and back like Kubernetes, with a password and server-only options. */
     @Test
     void thePodsAreAnEnsembleThatGrowsAndShrinks() throws Exception {
         Map<String, String> variables = Map.of("ZOO_SUPER_PASSWORD", "a \"b\\c$d", "JVMFLAGS", "-Xms48m");
@@ -307,7 +307,7 @@ class HelmChartIT {
             pods.get(4).start();
             pods.get(0).awaitVoters(5);
 
-            // As an upgrade leaves the configuration that has failed half way.
+            // Simulates the configuration after an upgrade that failed halfway.
             Pod.configure(directory, three);
             assertTrue(check(hosts, three).contains("after this step the quorum is 2 of 3 servers"));
             // A pod that is down cannot leave by itself.
@@ -335,9 +335,9 @@ class HelmChartIT {
         }
     }
 
-    /** The new pods are there before the first one knows of them, and must not begin an ensemble without its data. */
+    /** The new pods start before the first one is reconfigured, and must not form an ensemble without its data. */
     @Test
-    void aServerAloneTakesItsDataIntoTheEnsemble() throws Exception {
+    void aStandaloneServerKeepsItsDataWhenScaledUp() throws Exception {
         Chart three = Chart.render(directory);
         List<Pod> pods = new ArrayList<>();
         try (Hosts hosts = Hosts.named(
@@ -370,7 +370,7 @@ class HelmChartIT {
         }
     }
 
-    /** What the servers have stored of each other counts before the new configuration, until each has said where its clients connect now. */
+    /** The stored membership overrides the new configuration until each server has announced its new client address. */
     @Test
     void clientsConnectToTheAddressInTheNewConfiguration() throws Exception {
         Chart open = Chart.render(directory);
@@ -413,7 +413,7 @@ class HelmChartIT {
         }
     }
 
-    /** The exit code of a connection from another host to the port for clients. */
+    /** Connects to the client port from another host, and returns the exit code. */
     private int connected(Hosts hosts, String name) throws Exception {
         List<String> command = List.of("bash", "-c", "exec 3<> \"/dev/tcp/$0/2181\"", name);
         try (Running attempt =
@@ -423,7 +423,7 @@ class HelmChartIT {
     }
 
     @Test
-    void aServerDoesNotBeginWithoutTheDataThatIsElsewhereInItsVolume() throws Exception {
+    void aServerDoesNotStartEmptyIfItsVolumeHasDataElsewhere() throws Exception {
         Files.writeString(
                 Files.createDirectories(directory.resolve("volume-0/data/earlier/place"))
                         .resolve("myid"),
@@ -448,7 +448,7 @@ class HelmChartIT {
         throw new AssertionError("no pod leads");
     }
 
-    /** What the job says that an upgrade waits for, with the configuration of before. */
+    /** Runs the check job of an upgrade against the previous configuration, and returns its output. */
     private String check(Hosts hosts, Chart next) throws Exception {
         Map<String, Object> job = Documents.list(chartJob(next), "spec", "template", "spec", "containers")
                 .get(0);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The entry points of the images, with the variables of those that they stand in for, on directories of the test. */
+/** Runs the images' entry points on temporary directories, with the variables of the images that they replace. */
 @Tag("premerge")
 class ImageEntryIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
@@ -39,7 +39,7 @@ class ImageEntryIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** Runs a command through an entry point; root stays root, whose directories these are. */
+    /** Runs a command through an entry point, without switching from root, which owns the directories. */
     private Running enter(String entryPoint, Map<String, String> variables, Object... command) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.put("ZOO_UID", "0");
@@ -75,7 +75,7 @@ class ImageEntryIT {
     }
 
     @Test
-    void theVariablesOfTheOfficialImageBecomeAServer() throws Exception {
+    void theVariablesOfTheOfficialImageConfigureAServer() throws Exception {
         int port = Ports.free();
         Map<String, String> variables = official(port);
         variables.put("ZOO_TICK_TIME", "1500");
@@ -171,14 +171,14 @@ class ImageEntryIT {
         assertEquals(before, Files.readString(own));
     }
 
-    /** Folders of the variables are made where they are missing, and the data that counts is that of the configuration. */
+    /** Missing directories in the variables are created, but the configuration's data directory takes precedence. */
     @Test
-    void dataOfApacheThatAnOwnConfigurationNamesIsServed() throws Exception {
+    void apacheDataInACustomConfigurationIsServed() throws Exception {
         try (ApacheServer apache = ApacheServer.start(directory.resolve("own"));
                 Client client = Client.connect(apache.connectString())) {
             client.zk().create("/from-apache", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        // A copy that an administrator has made is no other storage.
+        // An administrator's copy must not be mistaken for another storage.
         Path data = directory.resolve("own/data");
         Distribution.copy(data.resolve("version-2"), data.resolve("version-2.bak"));
         int port = Ports.free();
@@ -226,7 +226,7 @@ class ImageEntryIT {
         }
     }
 
-    /** Data that Apache's server has written stays in its format, so that it can go on with the folder. */
+    /** The data keeps Apache ZooKeeper's format, so that a rollback can use the same directory. */
     @Test
     void theDataFolderOfBitnamisImageIsServedInPlace() throws Exception {
         int port = Ports.free();
@@ -329,7 +329,7 @@ class ImageEntryIT {
     }
 
     @Test
-    void theServersOfBitnamisImageKeepTheirNumbers() throws Exception {
+    void theServersOfBitnamisImageKeepTheirIds() throws Exception {
         int election = Ports.free();
         int quorum = Ports.free();
         Map<String, String> variables = bitnami(Ports.free());
@@ -338,7 +338,7 @@ class ImageEntryIT {
         variables.put("ZOO_SERVER_ID", "5");
         variables.put("ZOO_SERVERS", "127.0.0.1%1$s::5,127.0.0.2%1$s::7 127.0.0.3%1$s::9".formatted(ports));
         variables.put("ZOO_CFG_snapshot_trust_empty", "true");
-        // As an image of the official kind has them, whose log would go with the container.
+        // The defaults of the official image, with which the log would be deleted with the container.
         variables.put("ZOO_DATA_DIR", "/data");
         variables.put("ZOO_DATA_LOG_DIR", "/datalog");
         try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {

@@ -30,7 +30,7 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What lies where in a distribution. */
+/** The file layout of a distribution. */
 @Tag("premerge")
 class LayoutIT {
     private final Distribution distribution = Distribution.built();
@@ -111,7 +111,7 @@ class LayoutIT {
                 .forEach(descriptor -> assertFalse(descriptor.isAutomatic(), descriptor::toNameAndVersion));
     }
 
-    /** Java looks into each jar on its module path before a server begins. */
+    /** Java opens each jar on the module path during startup. */
     @Test
     void aServerIsStartedWithTheModulesItNeedsAndNoOthers() throws Exception {
         List<String> command = List.of(distribution.script().toString(), "print-cmd");
@@ -174,7 +174,7 @@ class LayoutIT {
                         .toList());
     }
 
-    /** But for what clients need for TLS and SASL: a server does not load that from lib, where plugins bring it. */
+    /** The client's TLS and SASL libraries are exempt, because the server does not load them from lib. */
     @Test
     void pluginsDoNotDuplicateServerLibraries() {
         Set<String> server = new HashSet<>(modulesIn(distribution.lib()).keySet());
@@ -187,7 +187,7 @@ class LayoutIT {
     }
 
     @Test
-    void everyPluginDirectoryIsWhole() {
+    void everyPluginDirectoryIsComplete() {
         Set<String> roots = new HashSet<>(modulesIn(distribution.lib()).keySet());
         ModuleFinder.ofSystem()
                 .findAll()
@@ -230,7 +230,7 @@ class LayoutIT {
         }
     }
 
-    /** The other pages are for those who have the source tree. */
+    /** The other pages assume that the reader has the source tree. */
     @Test
     void filesReferencedByOperatorDocsExist() throws Exception {
         Pattern named = Pattern.compile("\\bdeploy/(?!image/|Containerfile)[\\w./-]*\\w");

@@ -18,10 +18,10 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** The manifests for Kubernetes without Helm. */
 class ManifestsTest {
-    /** A server that takes no more clients lives, and one that is asked as a client by its probe would be ended then. */
+    /** A probe that connects as a client would restart a healthy server that has reached its connection limit. */
     @ParameterizedTest
     @ValueSource(strings = {"kubernetes.yaml", "kubernetes-ensemble.yaml"})
-    void probesAreNoClients(String name) throws IOException {
+    void probesDoNotConnectAsClients(String name) throws IOException {
         String text = Files.readString(Path.of("../../deploy").resolve(name));
         Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
         Map<String, Object> set = StreamSupport.stream(yaml.loadAll(text).spliterator(), false)

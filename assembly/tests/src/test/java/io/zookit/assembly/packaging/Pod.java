@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A pod of the chart without Kubernetes: its command with its variables, on a host of its own, with folders of the test in the place of its
+ * Simulates a pod of the chart: runs its command and variables on a separate host, with temporary directories as
  * volumes.
  */
 final class Pod implements AutoCloseable {
@@ -33,7 +33,7 @@ final class Pod implements AutoCloseable {
         this.container = container;
     }
 
-    /** Writes what the chart's configuration has for the container. */
+    /** Writes the configuration files that the chart provides to the container. */
     static void configure(Path directory, Chart chart) throws IOException {
         Path folder = Files.createDirectories(directory.resolve("configuration"));
         for (Map.Entry<String, Object> file : Documents.map(Documents.at(chart.resource("ConfigMap", "zookit"), "data"))
@@ -55,7 +55,7 @@ final class Pod implements AutoCloseable {
         return variables;
     }
 
-    /** Folders of the container are folders of the test. */
+    /** Maps the container's paths to the test's directories. */
     private String here(String value) {
         if (value.startsWith("/etc/zookit")) {
             return directory.resolve("configuration").toString();
@@ -80,7 +80,7 @@ final class Pod implements AutoCloseable {
         return ((List<?>) command).stream().map(Object::toString).toList();
     }
 
-    /** What the container runs. */
+    /** Starts the container's command. */
     Running command() throws IOException {
         return run(words(Documents.at(container, "command")), Map.of());
     }
@@ -89,7 +89,7 @@ final class Pod implements AutoCloseable {
         running = command();
     }
 
-    /** Ends it as Kubernetes does: the hook before, then the signal. */
+    /** Stops the pod like Kubernetes: first the preStop hook, then the signal. */
     void stop(int wanted) throws Exception {
         List<String> hook = words(Documents.at(container, "lifecycle", "preStop", "exec", "command"));
         try (Running before = run(hook, Map.of("ZOO_MEMBERS_WANTED", Integer.toString(wanted)))) {
@@ -99,12 +99,12 @@ final class Pod implements AutoCloseable {
         running.exitCode();
     }
 
-    /** Waits until the container has ended by itself, as Kubernetes does before it starts it again. */
+    /** Waits until the container has exited, as Kubernetes does before a restart. */
     void awaitEnd() throws Exception {
         running.exitCode();
     }
 
-    /** What the command line for clients prints in this pod. */
+    /** Runs the command-line client in this pod, and returns its output. */
     String client(String... words) throws Exception {
         List<String> command = new ArrayList<>(List.of("/opt/zookit/bin/zkCli.sh"));
         command.addAll(List.of(words));
@@ -120,7 +120,7 @@ final class Pod implements AutoCloseable {
         return run(List.of("sh", "-c", "cat \"$1\" | \"$0\" restore", script.toString(), backup.toString()), Map.of());
     }
 
-    /** An answer on the pod's own loopback. */
+    /** Sends a four-letter command over the pod's loopback interface. */
     String word(String word) throws Exception {
         String script = "exec 3<> /dev/tcp/127.0.0.1/2181 && printf %s \"$0\" >&3 && cat <&3";
         try (Running query = Running.start(directory, Map.of(), hosts.on(place, List.of("bash", "-c", script, word)))) {
@@ -128,14 +128,14 @@ final class Pod implements AutoCloseable {
         }
     }
 
-    /** Waits until it serves as one of these. */
+    /** Waits until the server is in one of these modes. */
     void awaitMode(String... modes) throws Exception {
         Waiting.until(
                 () -> List.of(modes).stream().anyMatch(word("srvr")::contains),
                 () -> "server " + place + " is one of " + List.of(modes) + "\n" + text());
     }
 
-    /** Waits until the members that it goes by are so many voters. */
+    /** Waits until the server's membership has this number of voters. */
     void awaitVoters(int count) throws Exception {
         Waiting.until(
                 () -> word("conf")

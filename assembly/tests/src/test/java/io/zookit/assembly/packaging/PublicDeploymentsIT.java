@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the start scripts of public images and charts leave behind and then run, told anew: the same files, variables and commands start
- * ensembles of ours. Three hosts, each with all ports of its own.
+ * Starts Zookit ensembles with files, variables and commands like those of public images and charts. Each of the three
+ * hosts has its own ports.
  */
 @Timeout(300)
 class PublicDeploymentsIT {
@@ -40,7 +40,7 @@ class PublicDeploymentsIT {
         return IntStream.range(0, MEMBERS).mapToObj(PublicDeploymentsIT::host).toList();
     }
 
-    /** The folder of a host, where the configuration of an installation has been moved to. */
+    /** Copies the distribution's configuration directory for a host. */
     private Path configuration(int place) throws Exception {
         Path folder = directory.resolve(place + "/conf");
         Distribution.copy(DISTRIBUTION.directory().resolve("conf"), folder);
@@ -63,7 +63,7 @@ class PublicDeploymentsIT {
         return Running.start(directory, all, hosts.on(place, List.of(command)));
     }
 
-    /** Starts all, and has a client write through one and read through another. */
+    /** Starts all servers, writes through one, and reads through another. */
     private void serve(int firstId) throws Exception {
         List<Running> servers = new ArrayList<>();
         try (Hosts hosts = Hosts.named(directory, hosts())) {
@@ -97,7 +97,7 @@ class PublicDeploymentsIT {
         }
     }
 
-    /** ZooKeeper's official image: clients' ports stand in the server lines, and the log has a folder of its own. */
+    /** ZooKeeper's official image has the client ports in the server lines, and a separate log directory. */
     @Test
     void theOfficialImage() throws Exception {
         for (int place = 0; place < MEMBERS; place++) {
@@ -121,7 +121,7 @@ class PublicDeploymentsIT {
         serve(1);
     }
 
-    /** CloudPirates' chart: servers are counted from 0, and zoo.cfg cannot be written to. */
+    /** CloudPirates' chart numbers the servers from 0, and zoo.cfg is read-only. */
     @Test
     void theChartOfCloudPirates() throws Exception {
         for (int place = 0; place < MEMBERS; place++) {
@@ -151,7 +151,7 @@ class PublicDeploymentsIT {
         serve(0);
     }
 
-    /** Altinity's manifests: one group with weights, a log4j.properties, and options of Java in java.env. */
+    /** Altinity's manifests have one weighted group, a log4j.properties, and JVM options in java.env. */
     @Test
     void theManifestsOfAltinity() throws Exception {
         for (int place = 0; place < MEMBERS; place++) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A user's own distribution, made from ours by a list. */
+/** Builds custom distributions from the standard one and a list. */
 @Tag("premerge")
 class AssembleIT {
     private static final List<String> SMALL = List.of(
@@ -54,7 +54,7 @@ class AssembleIT {
         List<String> settings = MINIMAL_SELECTION;
         Path selector = directory.resolve("own/transport-selector");
         Distribution.copy(Maven.optionalPlugin("transport-selector"), selector);
-        // Under the name of a plugin of ours, but from outside: what a user names comes before what we have.
+        // A user's plugin takes precedence over a bundled one of the same name.
         Path own = directory.resolve("own/storage-memory");
         Distribution.copy(Distribution.built().plugins().resolve("storage-memory"), own);
         List<String> minimal = Files.readAllLines(lists.resolve("minimal.list"));
@@ -67,7 +67,7 @@ class AssembleIT {
         try (Running run = assemble(minimal, String.join("\n", settings), selector, own)) {
             assertEquals(0, run.exitCode(), run.text());
         }
-        // Without a program zip there is none.
+        // The archive exists only if zip is installed.
         if (Files.exists(archive)) {
             try (ZipFile zip = new ZipFile(archive.toFile())) {
                 assertNull(zip.getEntry(removed), "a plugin of an earlier distribution");
@@ -112,7 +112,7 @@ class AssembleIT {
         }
     }
 
-    /** With a prompt, and a question before much is deleted, though lines cannot be edited. */
+    /** Without line editing, the shell still prompts, and confirms a large deletion. */
     private void assertLinesAreReadAtATerminal(Distribution made, Server server) throws Exception {
         StringBuilder typed = new StringBuilder("create /a\n");
         for (int i = 0; i < 20; i++) {
@@ -144,7 +144,7 @@ class AssembleIT {
     }
 
     @Test
-    void aPluginThatIsNowhereIsNamedWithItsLine() throws Exception {
+    void aMissingPluginIsReportedWithItsLine() throws Exception {
         assertRefused(List.of("transport-netty", "storage-mapbd"), "my.list:2", "no plugin storage-mapbd");
     }
 

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The walk of docs/extend/writing-other-plugins.md for each kind, by the lines that the page shows: a project is made, built and proved in an empty
- * folder, and a server of the distribution serves with the plugin.
+ * Follows docs/extend/writing-other-plugins.md for each kind of plugin: generates, builds and tests a project in an
+ * empty directory, and runs a server with the plugin.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class NewPluginsIT {
@@ -64,7 +64,7 @@ class NewPluginsIT {
         kit = new Distribution(downloads.resolve("zookit-" + System.getProperty("zookit.version")));
     }
 
-    /** Makes, builds and installs a plugin, and returns the lines of {@code zoo.cfg} that choose it. */
+    /** Generates, builds and installs a plugin, and returns the lines of {@code zoo.cfg} that select it. */
     private List<String> install(String kind, String name, String... tests) throws Exception {
         Path folder = Files.createDirectories(directory.resolve("projects"));
         type(folder, PAGE.linesFrom("\"$KIT\"/bin/zkTool.sh plugin new " + kind + " " + name));
@@ -104,7 +104,7 @@ class NewPluginsIT {
         }
     }
 
-    /** A client that is never heard of again. */
+    /** Opens a session, and abandons it. */
     private static void beginSessionAndGo(Server server) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             ByteBuffer connect = ByteBuffer.allocate(Integer.BYTES + CONNECT_BYTES);

@@ -75,7 +75,7 @@ class OwnDistributionIT {
             String second = tool(kit, "plugin", "install", "storage-journal");
             assertTrue(second.contains("replaced storage journal: com.example.zookit.journal@1.0.0"), second);
             assertEquals(List.of("storage-journal-1.0.0.jar"), names(installed));
-            // The running server has the older build open, and goes on with it.
+            // The running server keeps using the older build, which it has open.
             try (Client client = Client.connect(server)) {
                 client.zk().create("/a", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -100,7 +100,7 @@ class OwnDistributionIT {
     }
 
     @Test
-    void anAuthPluginUnderANewNameIsBuiltAndProved() throws Exception {
+    void anAuthPluginUnderANewNameIsBuiltAndTested() throws Exception {
         tool(Distribution.built(), "plugin", "new", "auth", "badge", "--group", "org.acme");
         String built = maven.run(0, directory.resolve("auth-badge"), "verify");
         assertTrue(built.contains("Running org.acme.zookit.badge.BadgeSchemeTest"), built);
@@ -159,7 +159,7 @@ class OwnDistributionIT {
         return project;
     }
 
-    /** The server starts where there is no Java but its own, and its data is kept by the plugin. */
+    /** Asserts that the server starts with only its bundled Java runtime, and stores its data with the plugin. */
     private static void assertServes(Distribution made) throws Exception {
         Path home = directory.resolve("server");
         int port = Ports.free();
@@ -182,7 +182,7 @@ class OwnDistributionIT {
         }
     }
 
-    /** A directory of all programs that the scripts may use, and of no java. */
+    /** Fills a directory with all programs that the scripts may use, except java. */
     private static void copyPrograms(Path tools) throws IOException {
         Files.createDirectories(tools);
         for (String program : List.of(

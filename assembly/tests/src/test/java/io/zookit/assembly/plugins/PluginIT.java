@@ -23,7 +23,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A third person's plugin, from its source outside of the tree to a running server, and the mistakes on that way. */
+/** Builds a third-party plugin outside the source tree and runs it, including common mistakes. */
 class PluginIT {
     private static final Path AUTH = Path.of("../../plugins/example-auth-token");
     private static final Path STORAGE = Path.of("../../templates/storage-plugin");
@@ -32,7 +32,7 @@ class PluginIT {
     Path directory = Path.of("");
 
     @Test
-    void anAuthPluginIsBuiltAloneDroppedInAndUsed() throws Exception {
+    void anAuthPluginIsBuiltSeparatelyInstalledAndUsed() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         PluginCompiler.build(directory, kit, AUTH, kit.plugins().resolve("auth-token"));
         assertTokensWork(kit);
@@ -54,8 +54,8 @@ class PluginIT {
     }
 
     /**
-     * The jar was compiled from the example's source against the SPI of the first release. It is kept,
-     * because a compiler of today would compile it for the contracts of today.
+     * The jar was compiled from the example against the SPI of the first release. It is checked in, because a new build
+     * would use the current SPI.
      */
     @Test
     void anAuthPluginCompiledForThePreviewOfTheContractsStillRuns() throws Exception {

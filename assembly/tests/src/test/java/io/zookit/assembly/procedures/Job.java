@@ -3,8 +3,8 @@ package io.zookit.assembly.procedures;
 import java.util.List;
 
 /**
- * An operator's shell commands, which know nothing of Zookit. They run for each volume, with its path in {@code $DIR} and an empty
- * directory in {@code $SAVED}.
+ * An operator's shell commands, which were not written for Zookit. They run for each volume, with its path in
+ * {@code $DIR} and an empty directory in {@code $SAVED}.
  *
  * @param prepare saves the data, or runs before the restart that precedes a purge
  * @param change restores or deletes files

@@ -44,7 +44,7 @@ final class Operator {
         this.steps = new StepExecutor(deployment, previous, intended);
     }
 
-    /** Sets how to repair a fault of a host, such as its disk, if a remedy says so. */
+    /** Sets how to repair a fault of a host, such as its disk, if a remedy requires that. */
     void canRepairHost(Action repair) {
         steps.setHostRepair(repair);
     }

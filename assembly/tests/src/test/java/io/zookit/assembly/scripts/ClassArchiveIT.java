@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive of classes, by which the second start of an unpacked distribution is shorter than the first. */
+/** The class data sharing archive, which speeds up every startup after the first. */
 @Tag("premerge")
 class ClassArchiveIT {
     @TempDir
@@ -49,8 +49,8 @@ class ClassArchiveIT {
         assertDone(kit, Map.of(), "stop");
         assertFalse(Files.exists(archive) || Files.exists(directory.resolve("kit/classes.jsa.busy")));
 
-        // What is set there is for the server: the second one, of which the archive is made, leaves its log and memory
-        // alone.
+        // These settings are for the server. The training server that creates the archive must not use its log or
+        // memory settings.
         String settings =
                 "export ZOO_LOG4J_PROP=INFO,ROLLINGFILE ZOO_NOEXEC=true ZOO_LOG_FILE=" + directory + "/own.log\n";
         Path variables = Files.writeString(directory.resolve("zookeeper-env.sh"), settings);
@@ -75,7 +75,7 @@ class ClassArchiveIT {
         Files.delete(variables);
         Files.delete(options);
 
-        // Java says nothing when it passes an archive over: what counts is where the classes came from.
+        // Java ignores an unusable archive silently, so the test checks where the classes were loaded from.
         assertTrue(Files.exists(kit.directory().resolve("client-classes.jsa")));
         Path loadedByClient = directory.resolve("loaded-by-client");
         try (Running client = Running.start(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The nightly job of every guide: {@code zkCleanup.sh} beside a server that goes on writing. */
+/** Runs {@code zkCleanup.sh}, the usual nightly job, while the server writes. */
 class CleanupIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final int SNAPSHOTS = 6;

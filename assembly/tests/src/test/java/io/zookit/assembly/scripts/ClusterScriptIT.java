@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An ensemble on one machine by one command: zkCluster.sh. */
+/** Runs a local ensemble with zkCluster.sh. */
 @Tag("premerge")
 class ClusterScriptIT {
     private static final int SERVERS = 3;
@@ -37,7 +37,7 @@ class ClusterScriptIT {
     @TempDir
     Path directory = Path.of("");
 
-    /** Daemons are no children of the test: whatever a failed test has left is ended here. */
+    /** Daemons are not child processes of the test, so this stops those that a failed test has left. */
     @AfterEach
     void endLeftDaemons() throws IOException {
         for (int number = 0; number <= SERVERS; number++) {
@@ -147,7 +147,7 @@ class ClusterScriptIT {
         return (int) Pattern.compile(regex).matcher(text).results().count();
     }
 
-    /** Runs the script for this directory; any exit code is right when -1 is expected. */
+    /** Runs the script for this directory. An expected exit code of -1 accepts any. */
     private String run(int expected, String... arguments) throws InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(Distribution.built().directory().resolve("bin/zkCluster.sh").toString());

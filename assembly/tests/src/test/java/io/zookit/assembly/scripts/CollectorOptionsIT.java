@@ -44,7 +44,7 @@ class CollectorOptionsIT {
     }
 
     @Test
-    void theLastHeapSizeCounts() throws Exception {
+    void theLastHeapSizeTakesPrecedence() throws Exception {
         assertFalse(flags(Map.of("SERVER_JVMFLAGS", "-Xmx8g -Xmx1g")).contains(CHOSEN));
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Scripts and classes of Apache ZooKeeper that jobs and people call, beside the server and the command line for clients. */
+/** Apache ZooKeeper's script and class names, other than those of the server and the shell. */
 @Tag("premerge")
 class OldNamesIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
@@ -36,7 +36,7 @@ class OldNamesIT {
         return run(exitCode, List.of(DISTRIBUTION.directory().resolve("bin").resolve(name)), arguments);
     }
 
-    /** A class as people start it: from the class path, with a jar each of the installation. */
+    /** Runs a class from the class path, with the distribution's jars, as users do. */
     private String java(int exitCode, String classPath, String name, Object... arguments) throws InterruptedException {
         return run(
                 exitCode,
@@ -63,7 +63,7 @@ class OldNamesIT {
         }
     }
 
-    /** Both tools read the same file, which a server writes meanwhile. */
+    /** Both tools read the same file while a server writes it. */
     @Test
     void fileToolOutputMatchesApache() throws Exception {
         try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=files");
@@ -186,7 +186,7 @@ class OldNamesIT {
             assertTrue(refused.contains("stop it first"), refused);
             refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", "zoo.cfg");
             assertTrue(refused.contains("stop it first"), refused);
-            // As of a member without a leader, which does not answer on its port.
+            // Simulates a member without a leader, which does not respond on its port.
             Files.writeString(directory.resolve("silent.cfg"), "dataDir=data\nclientPort=1\n");
             refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", "silent.cfg");
             assertTrue(refused.contains("is in use by another server"), refused);

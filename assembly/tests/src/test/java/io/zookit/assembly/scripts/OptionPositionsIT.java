@@ -23,8 +23,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Puts options at each position of each script's arguments. A script must apply an option, pass it on, or report it. A stand-in for
- * {@code java} prints its arguments, so no server is started.
+ * Puts options at each position of each script's arguments. A script must apply an option, pass it on, or report it. A
+ * stub of {@code java} prints its arguments, so no server is started.
  */
 @Tag("premerge")
 @Timeout(300)

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a server must not start, it says what, where and what to do, and leaves everything as it was. */
+/** A server that refuses to start reports the cause, the location and the remedy, and changes nothing. */
 class RefusalIT {
     private final Distribution distribution = Distribution.built();
 
@@ -24,7 +24,7 @@ class RefusalIT {
     void apacheDataIsNeverMistakenForAnEmptyDirectory() throws Exception {
         Path theirs = Files.createDirectories(directory.resolve("data/version-2"));
         Files.write(theirs.resolve("log.1"), new byte[] {'Z', 'K', 'L', 'G'});
-        // What the first refusal leaves behind must not be taken for data of ours by the second.
+        // The second attempt must not mistake files from the first one for Zookit data.
         for (int attempt = 0; attempt < 2; attempt++) {
             try (Running server = Server.refused(distribution, directory, "plugin.storage=mapdb")) {
                 assertEquals(3, server.exitCode(), server.text());
@@ -82,7 +82,7 @@ class RefusalIT {
         }
     }
 
-    /** The name service may come up later than the server: systemd's unit starts it again after exit code 1, and not after 2. */
+    /** DNS may start after the server. The systemd unit restarts the server after exit code 1, but not after 2. */
     @Test
     void unresolvedHostNameIsNotAConfigurationError() throws Exception {
         try (Running server = Server.refused(distribution, directory, "clientPortAddress=zk1.invalid")) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verbs of zkServer.sh, the environment it reads, and its exit codes. */
+/** The commands, environment variables and exit codes of zkServer.sh. */
 @Tag("premerge")
 class ScriptIT {
     @TempDir
@@ -41,7 +41,7 @@ class ScriptIT {
     private final Distribution distribution = Distribution.built();
     private final List<Path> pidFiles = new ArrayList<>();
 
-    /** Daemons are no children of the test: whatever a failed test has left is ended here. */
+    /** Daemons are not child processes of the test, so this stops those that a failed test has left. */
     @AfterEach
     void endLeftDaemons() throws Exception {
         for (Path file : pidFiles) {
@@ -126,7 +126,7 @@ class ScriptIT {
         assertRun(0, "STOPPED", "stop", configuration);
     }
 
-    /** As by "sh zkServer.sh" where sh is a bash: there a redirection that fails ends a script. */
+    /** Simulates "sh zkServer.sh" where sh is Bash. In POSIX mode, a failed redirection ends the script. */
     @Test
     void errorsAreAlsoReportedUnderAPosixShell() throws Exception {
         String configuration = configure(directory).toString();
@@ -149,7 +149,7 @@ class ScriptIT {
     }
 
     @Test
-    void theConfigurationDirectoryAndItsFilesCountInTheirOrder() throws Exception {
+    void theConfigurationDirectoryAndItsFilesApplyInOrderOfPrecedence() throws Exception {
         Path conf = Files.createDirectories(directory.resolve("conf of mine"));
         configure(directory);
         Files.move(directory.resolve("zoo.cfg"), conf.resolve("zoo.cfg"));
@@ -208,7 +208,7 @@ class ScriptIT {
     }
 
     @Test
-    void aShellStaysInBetweenOnRequest() throws Exception {
+    void theShellRemainsTheParentProcessOnRequest() throws Exception {
         Path configuration = configure(directory);
         Files.writeString(configuration, "clientPort=notANumber\n", StandardOpenOption.APPEND);
         try (Running shell = run(Map.of("ZOO_NOEXEC", "true"), "start-foreground", configuration.toString())) {
@@ -241,7 +241,7 @@ class ScriptIT {
         configure(directory);
         List<String> command = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
-            // The permissions of files do not bind root.
+            // Root ignores file permissions.
             assumeTrue(Files.isExecutable(Path.of("/usr/bin/setpriv")), "needs setpriv to stop being root");
             command.addAll(List.of("/usr/bin/setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -295,7 +295,7 @@ class ScriptIT {
     }
 
     @Test
-    void levelAndTargetsOfTheLogAreReadAsPeopleWriteThem() throws Exception {
+    void commonSpellingsOfLogLevelAndAppendersAreAccepted() throws Exception {
         String configuration = configure(directory).toString();
         for (String written : List.of("INFO, CONSOLE", "info,console", " Info , Console ", "INFO,CONSOL")) {
             String command = printed(Map.of("ZOO_LOG4J_PROP", written), "print-cmd", configuration);
@@ -337,7 +337,7 @@ class ScriptIT {
         }
     }
 
-    /** The way in which service units that call Java themselves start a server. */
+    /** Some service units call Java directly instead of the script. */
     @Test
     void aServerStartsFromTheClassPathByTheNameThatUnitsUse() throws Exception {
         Path configuration = configure(directory);
@@ -425,7 +425,7 @@ class ScriptIT {
         return Long.parseLong(Files.readString(pidFiles.get(0)));
     }
 
-    /** A process that has ended and was not waited for by its parent still has an entry, but no command line any more. */
+    /** A zombie process still has an entry, but no command line. */
     private static boolean alive(long pid) throws IOException {
         try {
             return !Files.readString(Path.of("/proc/" + pid + "/cmdline")).isEmpty();
@@ -434,7 +434,7 @@ class ScriptIT {
         }
     }
 
-    /** A daemon does not tell when it is ready: asks until it answers. */
+    /** Polls the daemon until it responds, because it does not signal readiness. */
     private void awaitAnswer() throws Exception {
         String line = Files.readAllLines(directory.resolve("zoo.cfg")).stream()
                 .filter(text -> text.startsWith("clientPort="))

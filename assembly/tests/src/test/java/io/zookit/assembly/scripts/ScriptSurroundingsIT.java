@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts with what an operator has around them: variables, links, files saved on another system, and a user with few rights. */
+/** Runs the scripts with unusual variables, links, files from other systems, and an unprivileged user. */
 @Tag("premerge")
 class ScriptSurroundingsIT {
     private final Distribution distribution = Distribution.built();
@@ -40,9 +40,9 @@ class ScriptSurroundingsIT {
         }
     }
 
-    /** The shell goes by this variable before the working directory, and prints where it went. */
+    /** cd searches CDPATH before the working directory, and prints the directory that it has found. */
     @Test
-    void anExportedCdpathLeadsNowhereElse() throws Exception {
+    void anExportedCdpathIsIgnored() throws Exception {
         Files.createDirectories(directory.resolve("home/bin"));
         String command = run(
                 0,
@@ -98,14 +98,14 @@ class ScriptSurroundingsIT {
     }
 
     @Test
-    void everyScriptWorksByALink() throws Exception {
+    void everyScriptWorksThroughALink() throws Exception {
         Path link = Files.createSymbolicLink(
                 directory.resolve("zkAssemble.sh"), distribution.directory().resolve("bin/zkAssemble.sh"));
         String output = run(2, directory, Map.of(), List.of(link.toString()));
         assertTrue(output.contains("Usage: zkAssemble.sh"), output);
     }
 
-    /** Without this a directory for the log would end with a CR, and the number of the server would be none. */
+    /** Otherwise the log directory would end with a CR, and the server id would be invalid. */
     @Test
     void filesWithWindowsLineEndingsAreParsedTheSame() throws Exception {
         String configuration = configure(
@@ -151,7 +151,7 @@ class ScriptSurroundingsIT {
         assertTrue(output.contains("this user has no permission to search " + data.getParent()), output);
     }
 
-    /** The server reads the file as properties, and so would have its pid file elsewhere. */
+    /** The server parses the file as Java properties. Otherwise the script would look for the pid file elsewhere. */
     @Test
     void scriptParsesEscapesLikeTheServer() throws Exception {
         String output = run(
@@ -165,7 +165,7 @@ class ScriptSurroundingsIT {
         assertTrue(output.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), output);
     }
 
-    /** The one that fails must not take the pid file of the other one along: stop would find no server. */
+    /** The failing start must not delete the other one's pid file, or stop would find no server. */
     @Test
     void oneOfTwoConcurrentStartsReportsTheOther() throws Exception {
         String configuration = configure(

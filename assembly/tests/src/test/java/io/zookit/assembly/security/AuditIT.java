@@ -36,14 +36,14 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The audit log, directed by the lines that people have in their logback.xml for Apache ZooKeeper, and compared with that of its server. */
+/** Configures the audit log with the usual logback.xml of Apache ZooKeeper, and compares it with that server's. */
 class AuditIT {
     private static final String EPHEMERALS = "operation=ephemeralZNodeDeletionOnSessionCloseOrExpire";
 
     @TempDir
     Path directory = Path.of("");
 
-    /** A log of its own for what is audited. */
+    /** Writes a Logback configuration with a separate audit log. */
     private static Path logback(Path directory) throws IOException {
         Files.createDirectories(directory);
         return Files.writeString(directory.resolve("logback.xml"), """
@@ -70,7 +70,9 @@ class AuditIT {
                 """.formatted(directory.resolve("audit.log")));
     }
 
-    /** The lines so far, with the same name for the same session whatever its number; Apache's server has no order of a client's users. */
+    /**
+     * Returns the lines so far with normalized session ids. Apache ZooKeeper lists a client's users in no fixed order.
+     */
     private static List<String> audited(Path directory) throws IOException {
         List<String> sessions = new ArrayList<>();
         List<String> lines = new ArrayList<>();
@@ -119,7 +121,7 @@ class AuditIT {
         assertTrue(expected.size() > 20, () -> expected.toString());
     }
 
-    /** Requests of all kinds that are told, some that fail, and some that are not told. */
+    /** Sends every kind of audited request, some that fail, and some that are not audited. */
     private static void use(String connectString) throws Exception {
         List<ACL> open = Ids.OPEN_ACL_UNSAFE;
         try (Client client = Client.connect(connectString)) {

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Takes three members of {@code zkSetup.sh} through a year, while libfaketime advances the clock of all processes. Open connections hide a
- * bad certificate, so whenever {@code status} says that a failure is tolerated, the test kills the leader and connects a new client.
+ * Takes three members of {@code zkSetup.sh} through a year, while libfaketime advances the clock of all processes. Open
+ * connections hide a bad certificate, so whenever {@code status} reports that a failure is tolerated, the test kills
+ * the leader and connects a new client.
  */
 @Timeout(1800)
 class CertificateYearIT {
@@ -65,7 +66,7 @@ class CertificateYearIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"OPENSSL", "JDK"})
-    void aFailureIsToleratedWheneverStatusSaysSo(String provider, @TempDir Path directory) throws Exception {
+    void aFailureIsToleratedWheneverStatusReportsThat(String provider, @TempDir Path directory) throws Exception {
         assumeTrue(Running.program("faketime").isPresent(), "needs faketime");
         // Without the semaphore of this process, commands leak their own, which are named after their pids. One fails
         // if its pid recurs.

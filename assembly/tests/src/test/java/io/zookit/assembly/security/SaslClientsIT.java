@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's Java client by SASL, with passwords and with tickets of a Kerberos server. */
+/** SASL logins of Apache's Java client, with passwords and with Kerberos tickets. */
 @Timeout(300)
 @Tag("premerge")
 class SaslClientsIT {
@@ -62,7 +62,7 @@ class SaslClientsIT {
     }
 
     @Test
-    void usersLogInByPasswordsThatAreNotSent() throws Exception {
+    void usersLogInWithoutSendingTheirPasswords() throws Exception {
         Path file = Files.writeString(directory.resolve("jaas.conf"), """
                 Server {
                   org.apache.zookeeper.server.auth.DigestLoginModule required

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers that prove to each other who they are by SASL, ours and Apache's. */
+/** SASL authentication between Zookit and Apache ZooKeeper members. */
 @Timeout(300)
 class SaslMembersIT {
     private static final String[] BOTH_WAYS = {
@@ -55,7 +55,7 @@ class SaslMembersIT {
 
     @ParameterizedTest
     @CsvSource({"OURS, OURS, APACHE", "APACHE, APACHE, OURS"})
-    void bothKindsMakeOneEnsembleByPasswords(Member.Kind first, Member.Kind second, Member.Kind third)
+    void aMixedEnsembleAuthenticatesWithPasswords(Member.Kind first, Member.Kind second, Member.Kind third)
             throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, first, second, third)
                 .with(BOTH_WAYS)
@@ -68,7 +68,7 @@ class SaslMembersIT {
     }
 
     @Test
-    void bothKindsMakeOneEnsembleByKerberos() throws Exception {
+    void aMixedEnsembleAuthenticatesWithKerberos() throws Exception {
         try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             Path realms = kerberos.configuration(directory.resolve("krb5.conf"));
             String login = kerberos.loginLine("zkquorum/localhost");
@@ -107,7 +107,7 @@ class SaslMembersIT {
     }
 
     @Test
-    void aServerWithoutThePasswordStaysOutside() throws Exception {
+    void aServerWithoutThePasswordCannotJoin() throws Exception {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with(BOTH_WAYS)) {
             Path good = passwords("jaas.conf", "together");
             ensemble.start(1, "java.security.auth.login.config=" + good);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's Java client by TLS. */
+/** Apache's Java client over TLS. */
 @Tag("premerge")
 class SecureClientsIT {
     private final Distribution distribution = Distribution.built();
@@ -69,7 +69,7 @@ class SecureClientsIT {
     }
 
     @Test
-    void aClientIsTheSubjectOfItsCertificate() throws Exception {
+    void aClientsIdentityIsTheSubjectOfItsCertificate() throws Exception {
         String[] lines = with(
                 Keys.linesFor(keys.secret("server", keys.issue("server"))),
                 "X509AuthenticationProvider.superUser=CN=admin");
@@ -97,7 +97,7 @@ class SecureClientsIT {
 
     @Test
     void untrustedClientIsRejectedAndTheReasonLogged() throws Exception {
-        // A client shows its certificate only to a server that names its authority, so both have the same name.
+        // A client presents its certificate only if the server names its CA, so both CAs have the same name.
         Keys elsewhere = new Keys(directory.resolve("elsewhere").resolve(files.getFileName()));
         X509Bundle stranger = elsewhere.issue("stranger");
         try (Server server = Server.startForTls(
@@ -129,7 +129,7 @@ class SecureClientsIT {
         }
     }
 
-    /** Settings as a file that Apache's command line reads; Curator gets them as they are. */
+    /** Apache's command line reads the settings from a file, and Curator receives them directly. */
     @Test
     void curatorAndApachesCommandLineConnectToo() throws Exception {
         ZKClientConfig settings = keys.client(keys.issue("app"));
@@ -179,9 +179,9 @@ class SecureClientsIT {
         }
     }
 
-    /** The way from plain to TLS, while clients go on. */
+    /** Allows a migration from plaintext to TLS while clients stay connected. */
     @Test
-    void onePortTakesBothKindsOfClients() throws Exception {
+    void onePortAcceptsPlaintextAndTlsClients() throws Exception {
         String[] lines = with(
                 Keys.linesFor(keys.secret("server", keys.issue("server"))),
                 "client.portUnification=true",
@@ -197,7 +197,7 @@ class SecureClientsIT {
     }
 
     @Test
-    void aRenewedCertificateCountsWithoutARestart() throws Exception {
+    void aRenewedCertificateTakesEffectWithoutARestart() throws Exception {
         Path first = keys.secret("first", keys.issue("first"));
         Path mounted = Files.createSymbolicLink(directory.resolve("tls"), first);
         try (Server server = Server.startForTls(distribution, directory.resolve("server"), Keys.linesFor(mounted));

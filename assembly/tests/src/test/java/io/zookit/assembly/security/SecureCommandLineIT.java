@@ -98,7 +98,7 @@ class SecureCommandLineIT {
     }
 
     @Test
-    void theCommandLineLogsInByAPassword() throws Exception {
+    void theCommandLineLogsInWithAPassword() throws Exception {
         Path users = Files.writeString(directory.resolve("server.conf"), """
                 Server {
                   org.apache.zookeeper.server.auth.DigestLoginModule required user_alice="wonder";
@@ -128,7 +128,7 @@ class SecureCommandLineIT {
     }
 
     @Test
-    void theCommandLineLogsInByKerberos() throws Exception {
+    void theCommandLineLogsInWithKerberos() throws Exception {
         try (Kerberos kerberos = new Kerberos(Kerberos.REALM, directory.resolve("kdc"))) {
             String realms = "-Djava.security.krb5.conf=" + kerberos.configuration(directory.resolve("krb5.conf"));
             Path services = Files.writeString(

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers that talk to each other by TLS, ours and Apache's. */
+/** TLS between Zookit and Apache ZooKeeper members. */
 @Timeout(600)
 class SecureMembersIT {
     private static final int CLIENTS = 2;
@@ -46,7 +46,7 @@ class SecureMembersIT {
 
     @ParameterizedTest
     @CsvSource({"OURS, OURS, APACHE", "APACHE, APACHE, OURS"})
-    void bothKindsMakeOneEnsemble(Member.Kind first, Member.Kind second, Member.Kind third) throws Exception {
+    void aMixedEnsembleFormsOverTls(Member.Kind first, Member.Kind second, Member.Kind third) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, first, second, third)
                         .with("sslQuorum=true")
                         .with(keys.linesForMembers(keys.issue("member")))
@@ -70,7 +70,7 @@ class SecureMembersIT {
         }
     }
 
-    /** One member after the other, three times, while clients write; each keeps its session. */
+    /** Three rolling restarts while clients write. Every client keeps its session. */
     @Test
     void membersOfBothKindsChangeFromPlainToTlsUnderLoad() throws Exception {
         String[] files = keys.linesForMembers(keys.issue("member"));
@@ -95,9 +95,9 @@ class SecureMembersIT {
         }
     }
 
-    /** Certificates of another authority take the place of the first ones while clients write, and no server is restarted for that. */
+    /** Replaces the certificates with those of another CA while clients write, without a restart. */
     @Test
-    void certificatesAndTheirAuthorityAreRenewedUnderLoad() throws Exception {
+    void certificatesAndTheirCaAreRenewedUnderLoad() throws Exception {
         Keys next = new Keys(directory.resolve("next"));
         Path mounted = directory.resolve("tls");
         mount(mounted, keys.secret("first", keys.issue("first")));
@@ -196,7 +196,7 @@ class SecureMembersIT {
         ensemble.awaitAll();
     }
 
-    /** A new server has a certificate for its own host, which stands in no server line before it is one of the members. */
+    /** The new server's host is in no server line until it joins. */
     @Test
     @Tag("premerge")
     void aServerJoinsWithACertificateForItsOwnHost() throws Exception {
@@ -224,7 +224,7 @@ class SecureMembersIT {
                 String members = Client.text(admin.zk().reconfigure(line, null, null, -1, new Stat()));
                 assertTrue(members.contains(line), members);
             }
-            // Of four voters three are needed, and the new one is one of them.
+            // The quorum is three of four voters, and needs the new one.
             ensemble.member(1).kill();
             ensemble.awaitAll();
             try (Client client = Client.connect(joining.connectString())) {

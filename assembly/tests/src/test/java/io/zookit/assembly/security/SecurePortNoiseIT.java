@@ -31,11 +31,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections to a port for TLS that lead nowhere, by the thousand, beside a client that works. */
+/** Opens thousands of useless connections to a TLS port while a valid client is active. */
 @Timeout(600)
 class SecurePortNoiseIT {
     private static final int OF_EACH_KIND = 400;
-    /** Little more than a server needs that has nothing to do. */
+    /** Slightly more than an idle server needs. */
     private static final String HEAP = "-Xmx64m";
 
     private final Distribution distribution = Distribution.built();
@@ -49,7 +49,7 @@ class SecurePortNoiseIT {
         keys = new Keys(files);
     }
 
-    /** What a client says first that has one version of TLS. */
+    /** Returns the ClientHello of a client that supports only one TLS version. */
     private byte[] hello(String version) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, null, null);
@@ -62,7 +62,7 @@ class SecurePortNoiseIT {
     }
 
     @Test
-    void aClientThatWorksIsServedAllTheTime() throws Exception {
+    void aValidClientIsServedThroughout() throws Exception {
         byte[] hello = hello("TLSv1.3");
         byte[] old = hello("TLSv1.2");
         List<byte[]> kinds = List.of(
@@ -113,7 +113,7 @@ class SecurePortNoiseIT {
         channel.register(selector, SelectionKey.OP_READ);
     }
 
-    /** The server ends each of them by itself. */
+    /** Waits until the server has closed every connection. */
     private static void awaitEnds(Selector selector) throws Exception {
         ByteBuffer answer = ByteBuffer.allocate(1 << 16);
         Waiting.until(

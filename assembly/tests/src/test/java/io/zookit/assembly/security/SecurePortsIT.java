@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ports for metrics and admin commands by TLS, under the keys of Apache ZooKeeper. */
+/** The metrics and admin ports over TLS, configured with Apache ZooKeeper's keys. */
 @Tag("premerge")
 class SecurePortsIT {
     @TempDir
@@ -79,7 +79,7 @@ class SecurePortsIT {
             do {
                 scrape = get("https://127.0.0.1:" + metrics + "/metrics").body();
                 assertTrue(scrape.contains("\ncertificate_days_left "), scrape);
-                // The client hears of the refusal before it is counted.
+                // The client sees the rejection before the server counts it.
             } while (scrape.contains("\nunsuccessful_handshake 0.0\n"));
             String plain = HttpPage.get(metrics, "/metrics").body();
             assertTrue(plain.contains("\ncertificate_days_left "), plain);

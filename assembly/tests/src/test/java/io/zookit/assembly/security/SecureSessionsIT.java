@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients keep their sessions on the way from plain to TLS, and while certificates and their authority are renewed. */
+/**
+ * Clients keep their sessions during a migration from plaintext to TLS, and a renewal of the certificates and the CA.
+ */
 @Timeout(900)
 class SecureSessionsIT {
     @TempDir
@@ -74,7 +76,7 @@ class SecureSessionsIT {
         }
     }
 
-    /** A program that ends to start again by TLS, and leaves its session to its successor. */
+    /** A client that exits without closing its session, so that its successor can resume it over TLS. */
     @SuppressWarnings("try") // Closing Apache's client can be interrupted.
     private static final class EndingProgram extends ZooKeeper {
         EndingProgram(String servers) throws IOException {
@@ -86,7 +88,7 @@ class SecureSessionsIT {
         }
     }
 
-    /** Settings of clients that show no certificate, and trust the servers of both authorities. */
+    /** Returns the settings of a client that has no certificate, and trusts both CAs. */
     private ZKClientConfig trusting(String authorities) throws Exception {
         Path trusted = Files.writeString(directory.resolve("authorities.pem"), authorities);
         ZKClientConfig settings = first.client();
@@ -100,7 +102,9 @@ class SecureSessionsIT {
         Files.move(link, mounted, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** All members have the new certificate without a restart; then each is gone once, so that every client meets it. */
+    /**
+     * Installs the new certificate without a restart. Then stops each member once, so that every client validates it.
+     */
     private void renew(Ensemble ensemble, Ledger clients, Path mounted, X509Bundle renewed, String authorities)
             throws Exception {
         Path secret = first.secret("renewed-" + renewed.getCertificate().getSerialNumber(), renewed);

@@ -29,7 +29,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups by the script, of running servers and back to others. */
+/** Backs up running servers with the script, and restores the backups to other servers. */
 class BackupIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
     private static final int FILLING = 5_000;
@@ -93,7 +93,7 @@ class BackupIT {
         assertTrue(moments.get(0) < moments.get(1), moments.toString());
     }
 
-    /** What a backup has to read beside what changes. */
+    /** Creates the znodes that do not change during the backup. */
     private static void fill(ZooKeeper client) throws Exception {
         client.create("/many", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         for (int begin = 0; begin < FILLING; begin += 500) {
@@ -267,7 +267,7 @@ class BackupIT {
         }
     }
 
-    /** Data, and with it the ACL and the kind, by path below a root; without what goes with its session. */
+    /** Reads the data, ACL and type of the znodes below a root by path, without ephemerals. */
     private static void read(ZooKeeper client, String path, String root, Map<String, String> all, boolean withFacts)
             throws Exception {
         Stat stat = new Stat();

@@ -175,7 +175,7 @@ class CheckConfigIT {
 
     @ParameterizedTest
     @CsvSource({"SNAPPY, Want, TLS", "gzip, '', tlsv1.2", "CHECKED, NONE, SSL"})
-    void wordsThatApacheAcceptsAreAccepted(String compression, String clientAuth, String protocol) throws Exception {
+    void valuesThatApacheAcceptsAreAccepted(String compression, String clientAuth, String protocol) throws Exception {
         // Apache ZooKeeper parses the values with these calls.
         boolean compressed = SnapStream.StreamMode.fromString(compression) != SnapStream.StreamMode.CHECKED;
         X509Util.ClientAuth.fromPropertyValue(clientAuth);

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * zkCli.sh beside Apache ZooKeeper's command line: one session with every command of its manual and nearly every option, played through both, each
- * on a server of its own, so that even the zxids are the same.
+ * Compares zkCli.sh with Apache ZooKeeper's command line on every documented command and nearly every option. Each runs
+ * on its own server, so that even the zxids are equal.
  */
 class CommandLineIT {
-    /** As many as the requirement names. */
+    /** The required minimum number of steps. */
     private static final int STEPS_MIN = 91;
 
-    /** Names that stand in for what differs from run to run. */
+    /** Placeholders for values that differ between runs. */
     private static final Map<String, String> MASKS = Map.of(
             "127\\.0\\.0\\.1:[0-9]+", "SERVER",
             "^([cm]time) = .*", "$1 = TIME",
@@ -70,8 +70,8 @@ class CommandLineIT {
     }
 
     /**
-     * Events are printed by another thread, so they are compared by themselves. That thread also brings the answer to {@code sync}: the session has
-     * one before it has events printed no more.
+     * Another thread prints the events, so they are compared separately. That thread also delivers the response to
+     * {@code sync}, so the session sends one before it disables the printing of events.
      */
     private Output play(List<String> command) throws Exception {
         try (Running commandLine = Running.start(directory, Map.of(), command)) {
@@ -124,8 +124,10 @@ class CommandLineIT {
         return Arrays.asList(line.split(" "));
     }
 
-    /** Reason: cron starts commands without a locale, and a login may bring along one that is not installed. The shell makes the letters: this process may
-     * know none. */
+    /**
+     * cron starts commands without a locale, and a login may select one that is not installed. The shell generates the
+     * non-ASCII characters, because this process may be unable to encode them.
+     */
     @Test
     void nonAsciiTextIsPreservedInAnyLocale() throws Exception {
         byte[] word = "gr\u00f6\u00dfe".getBytes(StandardCharsets.UTF_8);
@@ -253,7 +255,7 @@ class CommandLineIT {
                 servers);
     }
 
-    /** Apache's command line uses JLine where it finds one, and then prints prompts where there is no terminal. */
+    /** Apache's command line uses JLine if it is present, and then prints prompts even without a terminal. */
     private static String withoutJline() {
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         return Stream.of(classPath.split(File.pathSeparator))

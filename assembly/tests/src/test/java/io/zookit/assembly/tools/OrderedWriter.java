@@ -16,14 +16,14 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Writes numbered transactions, one after the other, each of which changes znodes in several places of a tree. After each there is exactly one
- * tree that is right, so that a copy shows whether it has half of a transaction, or a later one without an earlier one.
+ * Writes a sequence of numbered transactions, each of which changes znodes in several parts of the tree. Exactly one
+ * tree is valid after each, so a copy reveals a partial or missing transaction.
  */
 final class OrderedWriter {
     private static final int WINDOW = 32;
-    /** So many pairs of znodes are written in turn. */
+    /** The number of znode pairs that are written in rotation. */
     private static final int PAIRS = 200;
-    /** So many of the znodes that each transaction creates are there at a time. */
+    /** How many of the created znodes exist at a time. */
     private static final int KEPT = 500;
 
     private final ZooKeeper client;
@@ -35,7 +35,7 @@ final class OrderedWriter {
         this.client = client;
     }
 
-    /** Creates what is written to, and starts to write; each answer sends the next transaction. */
+    /** Creates the znodes and starts to write. Each response triggers the next transaction. */
     static OrderedWriter start(ZooKeeper client) throws Exception {
         for (String parent : List.of("/a-left", "/m-log", "/z-right")) {
             create(client, parent);
@@ -87,7 +87,7 @@ final class OrderedWriter {
         return acknowledged.get();
     }
 
-    /** Checks a copy, given as data by path, and returns the transaction after which it was right. */
+    /** Checks a copy, given as data by path, and returns the last transaction that it contains. */
     static long check(Map<String, String> copy) {
         long last = Long.parseLong(copy.get("/last"));
         Map<String, String> expected = new TreeMap<>();

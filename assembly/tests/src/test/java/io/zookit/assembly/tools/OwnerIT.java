@@ -36,7 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs Curator's recipes in random order on threads that share sessions, and compares the report of {@code owner} with what the threads believe. */
+/**
+ * Runs Curator's recipes in random order on threads that share sessions, and compares the report of {@code owner} with
+ * the state of the threads.
+ */
 class OwnerIT {
     private static final int SESSIONS = 3;
     private static final int THREADS = 7;

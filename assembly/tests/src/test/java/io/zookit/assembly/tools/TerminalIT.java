@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** zkCli.sh at a terminal, which the program {@code script} plays. */
+/** Runs zkCli.sh on a pseudo-terminal that the program {@code script} provides. */
 @Tag("premerge")
 class TerminalIT {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
     private static final int MANY = 25;
     private static final int POLLS_BETWEEN = 100;
-    /** What a terminal is told beside the text. */
+    /** Matches terminal control sequences. */
     private static final Pattern CONTROL = Pattern.compile("\u001b(\\[[?0-9;>=]*[a-zA-Z]|[=>])");
 
     @TempDir
@@ -48,7 +48,7 @@ class TerminalIT {
             for (int i = 0; i < MANY; i++) {
                 client.zk().create("/terminal/n" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            // What is typed before the first prompt is lost, as at many programs.
+            // Input before the first prompt is lost, as in many programs.
             typeUntil(terminal, "pwd\n", "/");
             terminal.type("cd /term\t\n");
             typeUntil(terminal, "pwd\n", "/terminal");
@@ -110,7 +110,10 @@ class TerminalIT {
                         "/dev/null"));
     }
 
-    /** A prompt is no line, so nothing says when the terminal listens: what has no answer for two seconds is typed again. */
+    /**
+     * A prompt is not a complete line, so readiness cannot be detected. Repeats the input after two seconds without a
+     * response.
+     */
     private static void typeUntil(Running terminal, String line, String answer) throws Exception {
         AtomicInteger polls = new AtomicInteger();
         Waiting.until(

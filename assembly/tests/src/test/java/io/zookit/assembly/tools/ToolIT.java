@@ -19,7 +19,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools by their scripts, with the plugins of the distribution. */
+/** Runs the tools through their scripts, with the distribution's plugins. */
 class ToolIT {
     private static final Distribution DISTRIBUTION = Distribution.built();
 

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The first build that counts as released has written the data in {@code src/test/data}, and was killed: snapshots, and a log after the last
- * one. Every later build opens it whole.
+ * The first released build wrote the data in {@code src/test/data} and was killed, leaving snapshots and a later log.
+ * Every later build must load all of it.
  */
 class EarlierDataIT {
     private static final int ZNODES = 30;

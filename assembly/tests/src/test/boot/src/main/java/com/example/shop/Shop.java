@@ -11,7 +11,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Has an embedded server, and a client of it or of the configured server. */
+/** Runs an embedded server, and a client of that server or of the configured one. */
 @SpringBootApplication
 public class Shop {
     public static void main(String[] args) {

@@ -22,7 +22,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Starts servers by the extensions and by the server's own interface. The program that runs these tests ends with their failures. */
+/** Starts servers through the JUnit extensions and the embedding API. The launcher fails if a test fails. */
 public class Inventory {
     @RegisterExtension
     static final ZookitExtension SERVER = ZookitExtension.standalone().onDisk();
