@@ -36,7 +36,7 @@ class UsageTest {
     }
 
     @Test
-    void theLastMinuteAndTheOneBeforeCount() {
+    void theLastTwoMinutesAreCounted() {
         Usage usage = new Usage(0);
         usage.add(By.PATH, "/a", 120, 12_000);
         usage.add(By.PATH, "/b", 60, 60_000);

@@ -57,7 +57,7 @@ class DataDiffTest {
     }
 
     @Test
-    void aLongLineIsCutAroundItsDifference() {
+    void aLongLineIsTruncatedAroundItsDifference() {
         DataDiff diff = diff("x".repeat(50_000) + "old", "x".repeat(50_000) + "new", 40);
         assertTrue(diff.truncated());
         assertTrue(diff.lines().get(1).matches("-\\.\\.\\.x{100}old"), diff.lines()::toString);

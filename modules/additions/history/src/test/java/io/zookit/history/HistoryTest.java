@@ -506,7 +506,7 @@ final class HistoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDeletionBeforeCorruptionDoesNotPassForTheLast(boolean indexed) throws IOException {
+    void aDeletionBeforeCorruptionIsNotReportedAsTheLast(boolean indexed) throws IOException {
         log.create("/a", "outdated");
         long first = log.delete("/a");
         log.storage.log().sync();

@@ -122,7 +122,7 @@ final class MissingKeyHistoryTest {
     }
 
     @Test
-    void anEarlierStateDoesNotPassForTheCurrentOne() {
+    void anEarlierStateIsNotReportedAsCurrent() {
         log.set("/a", "2");
         codec.current = 2;
         log.set("/a", "3");

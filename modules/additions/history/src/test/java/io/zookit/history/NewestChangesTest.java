@@ -29,7 +29,7 @@ class NewestChangesTest {
     }
 
     @Test
-    void aTransactionBeyondTheLimitIsCutAndCounted() {
+    void aTransactionBeyondTheLimitIsTruncatedAndCounted() {
         NewestChanges newest = newest(1, 1, 1, 1, 1);
         assertEquals(2, newest.omittedOfTransaction());
         assertFalse(newest.hasOlder());

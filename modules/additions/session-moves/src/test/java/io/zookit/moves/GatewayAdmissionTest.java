@@ -99,7 +99,7 @@ class GatewayAdmissionTest {
     }
 
     @Test
-    void aGatewayIsKnownByItsAddressUntilItsLastConnectionCloses() {
+    void aGatewayIsRecognizedByAddressUntilItsLastConnectionCloses() {
         assertFalse(isKnownByAddress());
         assertTrue(gateways.mayBeGateway(new SilentConnection().peer(), () -> GATEWAY));
         Forwarded first = admit();

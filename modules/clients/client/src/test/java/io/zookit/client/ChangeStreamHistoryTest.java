@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Random histories with connections that end at any moment: what a stream tells makes of nothing what is there. */
+/** Runs random histories with disconnects at any time. Replaying a stream's changes must yield the server's tree. */
 @Tag("slow")
 class ChangeStreamHistoryTest {
     private static final int HISTORIES = 2_000;

@@ -187,7 +187,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void anEventWithoutAZxidHasTheZnodeRead() {
+    void anEventWithoutAZxidTriggersARead() {
         server.eventsHaveZxids = false;
         server.knownAfter = Long.MAX_VALUE;
         open(ChangeStream.FROM_SNAPSHOT);

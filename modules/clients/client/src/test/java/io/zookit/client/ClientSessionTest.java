@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Requests, answers and the end of connections and sessions. */
+/** Requests, responses, disconnects and the end of a session. */
 class ClientSessionTest extends SessionWithoutSocket {
     @Test
-    void aRequestWaitsForTheConnectionAndIsAnswered() {
+    void aRequestWaitsForTheConnectionAndCompletes() {
         Call<Integer> call = descendants("/app/a");
         session.submit(call, 0);
         assertEquals(0, session.out().size());
@@ -75,7 +75,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(7, after.result.join());
     }
 
-    /** Reason: the request is no longer among those that the end of the connection fails. */
+    /** The request is no longer pending, so the disconnect would not fail it. */
     @Test
     void undecodableResponseFailsItsRequest() {
         connect(0x17, 0);
@@ -85,7 +85,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(ErrorCode.MARSHALLING_ERROR, failureOf(call).code());
     }
 
-    /** Reason: some programs ask for the longest session that there is, and the server has the last word. */
+    /** Some programs request the maximum timeout, and the server may grant it. */
     @Test
     void theLongestTimeoutLeavesTimeToConnect() {
         SessionTimers timers = new SessionTimers(1_500_000_000);
@@ -123,7 +123,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void aRequestThatWasNeverSentFailsAsOneThatDidNotHappen() {
+    void anUnsentRequestFailsWithAKnownOutcome() {
         Call<Integer> write = setData();
         session.submit(write, 0);
         session.tick(TIMEOUT);
@@ -134,7 +134,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void watchesAreSetAgainAndEventsBearTheClientsPaths() {
+    void watchesAreRestoredAndEventsHaveTheClientsPaths() {
         connect(0x17, 0);
         List<WatchEvent> events = new ArrayList<>();
         submitWatching(OpCode.EXISTS, Watches.Kind.DATA, "/app/a", events::add);
@@ -158,7 +158,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(List.of(new WatchEvent(WatchEvent.Type.CREATED, "/a", 9)), events);
     }
 
-    /** Reason: a connection may end between two events of one transaction. */
+    /** A connection may close between two events of one transaction. */
     @Test
     void reconnectAfterAnEventRequestsTheRestOfItsTransaction() {
         connect(0x17, 0);
@@ -182,7 +182,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(List.of("/app/b"), again.readStrings());
     }
 
-    /** Reason: only the last answer says that each change since the last connection was told. */
+    /** Only the last response confirms that all changes since the previous connection were delivered. */
     @Test
     void watchesThatWereSetInPartAreSetFromTheSameZxidAgain() {
         connect(0x17, 0);
@@ -215,7 +215,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void aSilentServerIsPingedAndThenLeft() {
+    void aSilentServerIsPingedAndThenDisconnected() {
         connect(0x17, 0);
         assertNull(session.tick(TIMEOUT / 3));
         assertEquals(Xid.PING, sentFrame().readInt());
@@ -244,7 +244,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(SessionState.EXPIRED, session.state());
     }
 
-    /** Who stood still may be asked before time was looked at. */
+    /** After a process pause, the application may call this before the timers have run. */
     @Test
     void aSessionIsCertainForLessThanItsTimeout() {
         assertFalse(session.isCertain(0));
@@ -258,7 +258,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void aSessionThatTheServersHaveEndedFailsEverything() {
+    void anExpiredSessionFailsAllRequests() {
         connect(0x17, 0);
         session.disconnected("cut", 0);
         Call<Integer> waiting = descendants("/app/a");
@@ -300,7 +300,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void aSessionOfAServerWithoutAQuorumIsNotShownToOthers() {
+    void aReadOnlySessionIsNotResumedOnOtherServers() {
         connect(0x17, true, 0);
         assertEquals(SessionState.CONNECTED_READ_ONLY, session.state());
         session.disconnected("cut", 0);
@@ -327,7 +327,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     }
 
     @Test
-    void credentialsThatNoServerTakesAreGivenUpInTime() {
+    void credentialsThatNoServerAcceptsTimeOut() {
         Call<Boolean> identity = new Call<>(
                 OpCode.AUTH, "", new byte[0], body -> true, new CompletableFuture<>(), new OutstandingBytesLimit(1));
         session.authenticate("digest", new byte[] {1}, identity, 0);
@@ -358,7 +358,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         assertEquals(List.of(both, "No server of [one:2181] responds. Last tried one: gone"), connectFailures);
     }
 
-    /** Reason: the ephemeral znodes would stay until the servers miss the client. */
+    /** Otherwise the ephemeral znodes would remain until the session expires. */
     @Test
     void closeSessionIsRetriedWhenItsResponseIsLost() {
         connect(0x17, 0);

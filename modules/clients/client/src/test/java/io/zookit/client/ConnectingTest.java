@@ -41,7 +41,7 @@ class ConnectingTest {
         }
     }
 
-    /** Reason: a thread may wait for what the second one is told, as those of the recipes do. */
+    /** A thread may be waiting for the second listener, as in the recipes. */
     @Test
     void throwingListenerDoesNotBlockOtherListeners() throws Exception {
         GreetingServer server = GreetingServer.start();
@@ -54,7 +54,7 @@ class ConnectingTest {
         await(SessionState.CLOSED);
     }
 
-    /** The same port at two addresses: the second begins to serve when the name has moved there. */
+    /** Two addresses have the same port. The second one is used once the name resolves to it. */
     @Test
     void hostNameIsResolvedForEachConnection() throws Exception {
         InetAddress here = InetAddress.getByAddress("zk.invalid", new byte[] {127, 0, 0, 1});
@@ -121,7 +121,7 @@ class ConnectingTest {
     }
 
     @Test
-    void anAddressIsOutOfReachForSocketsOfAnotherKind() throws Exception {
+    void anAddressOfAnotherFamilyIsUnreachable() throws Exception {
         Endpoint place = new Endpoint(new Server("::1", 1), InetAddress.getByName("::1"));
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.INET)) {
             assertThrows(IOException.class, () -> place.connect(channel), "the client goes on with the next address");
@@ -129,7 +129,7 @@ class ConnectingTest {
     }
 
     @Test
-    void aSessionTimeoutThatNoServerKnowsIsRefused() {
+    void anOutOfRangeSessionTimeoutIsRejected() {
         for (Duration timeout : List.of(Duration.ZERO, Duration.ofMillis(-5), Duration.ofDays(30))) {
             ClientOptions options = options("127.0.0.1:1").withSessionTimeout(timeout);
             assertThrows(IllegalArgumentException.class, () -> Client.connect(options), timeout::toString);

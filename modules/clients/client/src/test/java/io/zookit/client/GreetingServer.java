@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A server that begins sessions, answers pings and the end of a session, and nothing else. */
+/** A server that responds only to connect requests, pings and closeSession. */
 final class GreetingServer implements AutoCloseable {
     private static final int ISRO = 0x6973726f;
 
@@ -45,7 +45,7 @@ final class GreetingServer implements AutoCloseable {
         return new GreetingServer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), false, true);
     }
 
-    /** Takes connections and never says a word. */
+    /** Accepts connections, and never responds. */
     static GreetingServer startSilent() throws IOException {
         return new GreetingServer(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), true, false);
     }
@@ -128,7 +128,7 @@ final class GreetingServer implements AutoCloseable {
         stop();
     }
 
-    /** Ends it before the test does. */
+    /** Stops the server before the end of the test. */
     void stop() throws IOException {
         listener.close();
         synchronized (sockets) {

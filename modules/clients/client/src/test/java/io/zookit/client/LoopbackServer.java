@@ -8,7 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A server for one client at a time, which has a session for each and answers every request with the same bytes. */
+/** Serves one client at a time: opens its session, and responds to every request with the same bytes. */
 final class LoopbackServer implements AutoCloseable {
     private final ServerSocket port;
     private final byte[] body;
@@ -26,7 +26,7 @@ final class LoopbackServer implements AutoCloseable {
         return "127.0.0.1:" + port.getLocalPort();
     }
 
-    /** How many answers have left whole. */
+    /** Returns the number of responses that were written completely. */
     int answered() {
         return answered.get();
     }
@@ -36,7 +36,7 @@ final class LoopbackServer implements AutoCloseable {
             try (Socket client = port.accept()) {
                 talk(new DataInputStream(client.getInputStream()), client.getOutputStream());
             } catch (IOException gone) {
-                // The client, which comes again, or the port.
+                // The client has disconnected and will retry, or the port was closed.
             }
         }
     }
@@ -70,7 +70,7 @@ final class LoopbackServer implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        // The thread ends with the port.
+        // Closing the port ends the thread.
         port.close();
     }
 }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The parts of multi and multiRead, as servers write and read them. */
+/** The wire format of the operations and results of multi and multiRead. */
 class MultiRequestsTest {
     private static final Stat STAT = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
 

@@ -24,14 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** How answers come in: in any pieces, and no more of them than can be delivered. */
+/** Responses may arrive in any fragments, and are read no faster than they can be delivered. */
 class ReceivingTest {
     private static final int MANY = 64;
     private static final byte[] LONG_BODY = new byte[1024 * 1024];
 
-    /** Reason: an answer of this size comes in many reads, and all of them count. */
+    /** A response of this size takes many reads, and all of them count toward the limit. */
     @Test
-    void readingStopsWhenLongAnswersAreNotDelivered() throws Exception {
+    void readingStopsWhenLongResponsesAreNotDelivered() throws Exception {
         CountDownLatch slow = new CountDownLatch(1);
         ServerList servers = ServerList.parse("127.0.0.1:1", new Random(1));
         try (LoopbackServer server =
@@ -85,7 +85,7 @@ class ReceivingTest {
         }
     }
 
-    /** A server that has sent some bytes, of which so many come at a time. */
+    /** A connection that delivers the given bytes in fragments of a fixed size. */
     private record Pieces(ByteBuffer sent, int size) implements Wire {
         @Override
         public boolean handshake() {
@@ -142,7 +142,7 @@ class ReceivingTest {
     }
 
     @Test
-    void aFrameThatIsTooLongIsRefusedByItsLengthAlone() throws IOException {
+    void anOversizedFrameIsRejectedByItsLength() throws IOException {
         for (int length : new int[] {101, -1, Integer.MAX_VALUE}) {
             ReceivedFrames received = new ReceivedFrames(100);
             received.read(new Pieces(ByteBuffer.allocate(4).putInt(0, length), 4));

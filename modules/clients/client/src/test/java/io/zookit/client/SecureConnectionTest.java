@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client by TLS, with a server on the loopback address. */
+/** The client over TLS, with a server on the loopback address. */
 @Timeout(60)
 @Tag("slow")
 class SecureConnectionTest {
@@ -74,7 +74,7 @@ class SecureConnectionTest {
         return Map.of("zookeeper.client.secure", "true", "zookeeper.ssl.trustStore.location", authorities.toString());
     }
 
-    /** The body of an answer to getData, with a znode of many TLS records. */
+    /** Returns the body of a getData response, with data that spans many TLS records. */
     private static byte[] answer(byte[] data) {
         JuteWriter body = new JuteWriter(data.length + 128);
         body.writeBuffer(data);
@@ -124,7 +124,7 @@ class SecureConnectionTest {
         }
     }
 
-    /** What the client says of a server, without the words of the runtime. */
+    /** Returns the client's description of a connection failure, without the JDK's message. */
     private static String failure(String server, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of(server)
                 .withSessionTimeout(Duration.ofSeconds(1))
@@ -139,7 +139,7 @@ class SecureConnectionTest {
         }
     }
 
-    /** A server on the wrong kind of port closes the connection: that is all that it says. */
+    /** A server on the wrong kind of port closes the connection without any message. */
     @Test
     void aPortOfTheOtherKindIsNamedAsTheLikelyCause() throws Exception {
         try (LoopbackServer server = server("127.0.0.1", answer(new byte[0]))) {
@@ -156,13 +156,13 @@ class SecureConnectionTest {
         }
     }
 
-    /** As servers do that take the beginning of a handshake for the length of a request. */
+    /** Closes each connection, like a server that reads the start of a TLS handshake as a request length. */
     private static void refuseAll(ServerSocket port) {
         while (!port.isClosed()) {
             try (Socket client = port.accept()) {
                 client.getInputStream().readNBytes(Integer.BYTES);
             } catch (IOException gone) {
-                // The client, which comes again, or the port.
+                // The client has disconnected and will retry, or the port was closed.
             }
         }
     }

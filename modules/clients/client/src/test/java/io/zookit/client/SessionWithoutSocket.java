@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A session without a socket: the test is the server, and the clock. */
+/** A session without a socket. The test acts as the server, and controls the clock. */
 abstract class SessionWithoutSocket {
     static final int TIMEOUT = 9000;
 
@@ -81,7 +81,7 @@ abstract class SessionWithoutSocket {
         return assertThrows(ClientException.class, () -> Client.await(call.result));
     }
 
-    /** Connects and greets as a server does; a session id of 0 refuses the session. */
+    /** Connects, and delivers the connect response. A session id of 0 rejects the session. */
     void connect(long sessionId, long now) {
         connect(sessionId, false, now);
     }

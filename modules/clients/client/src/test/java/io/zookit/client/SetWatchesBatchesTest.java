@@ -15,7 +15,7 @@ class SetWatchesBatchesTest {
         Watches watches = new Watches();
         List<String> paths = new ArrayList<>();
         for (int i = 100; i < 200; i++) {
-            // Three bytes a letter.
+            // Each character takes three bytes.
             paths.add("/\u6c34\u6c34\u6c34" + i);
             watches.add(Watches.Kind.DATA, paths.get(paths.size() - 1), event -> {});
         }
@@ -35,7 +35,7 @@ class SetWatchesBatchesTest {
     }
 
     @Test
-    void watchesThatStayNeedTheNewerRequest() {
+    void persistentWatchesNeedSetWatches2() {
         Watches watches = new Watches();
         watches.add(Watches.Kind.PERSISTENT_RECURSIVE, "/a", event -> {});
         SetWatchesBatches parts = watches.parts(200, 7);

@@ -16,16 +16,19 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A server of one thread for streams: it answers a question when the test says so, and sends events at once while it is connected. */
+/**
+ * A single-threaded server for stream tests. It responds when the test calls it, and sends events at once while
+ * connected.
+ */
 final class TinyTree implements StreamRequests {
     private final NavigableMap<String, Stat> znodes = new TreeMap<>();
     private final List<WatchEvent> log = new ArrayList<>();
     private final Queue<Runnable> questions = new ArrayDeque<>();
     private @Nullable Consumer<WatchEvent> watcher;
     long zxid;
-    /** Later changes are known; {@link Long#MAX_VALUE} for a server that tells of none. */
+    /** Changes after this zxid are retained; {@link Long#MAX_VALUE} if none are. */
     long knownAfter;
-    /** Whether events say which transaction they are of. */
+    /** Whether events include their zxid. */
     boolean eventsHaveZxids = true;
     /** Whether events are lost, because no client is connected. */
     boolean away;
@@ -55,7 +58,7 @@ final class TinyTree implements StreamRequests {
         changed(WatchEvent.Type.DELETED, path);
     }
 
-    /** Another change by the transaction that was the last one. */
+    /** Creates another znode in the last transaction. */
     void alsoCreate(String path) {
         zxid--;
         create(path);
@@ -76,19 +79,19 @@ final class TinyTree implements StreamRequests {
         }
     }
 
-    /** Answers one question, the oldest. */
+    /** Responds to the oldest request. */
     void answer() {
         questions.remove().run();
     }
 
-    /** Answers until nothing is asked. */
+    /** Responds until no request is pending. */
     void answerAll() {
         while (!questions.isEmpty()) {
             answer();
         }
     }
 
-    /** Answers a question if there is one. */
+    /** Responds to a request, if one is pending. */
     void answerOne() {
         if (!questions.isEmpty()) {
             answer();
@@ -96,9 +99,9 @@ final class TinyTree implements StreamRequests {
     }
 
     /**
-     * The connection is gone, and what was asked on it.
+     * Closes the connection, and drops its pending requests.
      *
-     * @return up to where the client knows that it has had each event
+     * @return the zxid up to which the client is certain to have all events
      */
     long cut() {
         questions.clear();
@@ -111,7 +114,7 @@ final class TinyTree implements StreamRequests {
         return znodes.containsKey(path);
     }
 
-    /** One transaction that creates a znode, and those above it that are missing. */
+    /** Creates a znode and its missing ancestors in one transaction. */
     void createWithParents(String path) {
         long began = zxid;
         for (int slash = path.indexOf('/', 1); slash != -1; slash = path.indexOf('/', slash + 1)) {
@@ -127,7 +130,7 @@ final class TinyTree implements StreamRequests {
         }
     }
 
-    /** One transaction that deletes a znode with all below it. */
+    /** Deletes a subtree in one transaction. */
     void deleteAll(String path) {
         long began = zxid;
         for (String each : List.copyOf(znodes.descendingKeySet())) {
@@ -138,7 +141,7 @@ final class TinyTree implements StreamRequests {
         }
     }
 
-    /** When each znode was created, and when its data was set last. */
+    /** Returns the czxid and mzxid of each znode. */
     Map<String, List<Long>> facts() {
         Map<String, List<Long>> facts = new TreeMap<>();
         znodes.forEach((path, stat) -> facts.put(path, List.of(stat.czxid(), stat.mzxid())));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** One watcher hears no more, and others may. */
+/** Removing one watcher while others may remain. */
 class WatcherEndTest extends SessionWithoutSocket {
     private final List<WatchEvent> first = new ArrayList<>();
     private final List<WatchEvent> second = new ArrayList<>();
@@ -94,7 +94,7 @@ class WatcherEndTest extends SessionWithoutSocket {
         assertEquals(List.of(new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/a", 9)), second);
     }
 
-    /** Reason: a thread that has waited long enough for an answer leaves before it comes. */
+    /** A thread may time out and remove its watcher before the response arrives. */
     @Test
     void aWatchThatIsSetTooLateIsRemovedAtOnce() {
         connect(0x17, 0);
@@ -110,7 +110,7 @@ class WatcherEndTest extends SessionWithoutSocket {
         assertEquals(List.of(), first);
     }
 
-    /** Reason: such a server ends the connection instead. */
+    /** Such a server would close the connection. */
     @Test
     void watchRemovalIsNotSentToAServerWithoutContainerSupport() {
         connect(0x17, 0);

@@ -20,7 +20,7 @@ class WatchesTest {
         }
     }
 
-    /** Who hears of an event, and who would hear of the same event again. */
+    /** Returns the watchers that an event triggers, and those that its repetition triggers. */
     private String triggeredBy(WatchEvent.Type type, String path) {
         triggered.clear();
         WatchEvent event = new WatchEvent(type, path, 1);

@@ -9,16 +9,16 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** The way of one client to a server, on which the connection breaks once, at a request that is chosen by its number. */
+/** A proxy for one client that breaks the connection once, at the request with a given number. */
 final class BreakingLink implements AutoCloseable {
     /** What else is lost with the connection. */
     enum Loss {
         REQUEST,
-        /** The server has carried out the request. */
+        /** The server has executed the request, and the response is lost. */
         ANSWER,
-        /** The request, and the session while the client is away. */
+        /** The request is lost, and the session expires while the client is disconnected. */
         SESSION,
-        /** The server has carried out the request, and ended the session while the client is away. */
+        /** The server has executed the request, and the session expires while the client is disconnected. */
         ANSWER_AND_SESSION;
 
         boolean isOfSession() {
@@ -34,9 +34,9 @@ final class BreakingLink implements AutoCloseable {
     private final Client client;
 
     // All guarded by this.
-    /** How many requests pass before the one that is meant; negative afterwards. */
+    /** The number of requests until the connection breaks; negative afterwards. */
     private int left;
-    /** Of the request whose answer is lost; 0 for none. */
+    /** The xid of the request whose response is lost, or 0. */
     private int xid;
 
     private byte[] greeting = new byte[0];
@@ -57,7 +57,7 @@ final class BreakingLink implements AutoCloseable {
         return client;
     }
 
-    /** Whether there were enough requests. */
+    /** Returns whether the chosen request was reached. */
     synchronized boolean hasBroken() {
         return left < 0 && xid == 0;
     }
@@ -81,9 +81,9 @@ final class BreakingLink implements AutoCloseable {
         }
     }
 
-    /** What becomes of a frame. */
+    /** Filters the frames in one direction. */
     private interface Way {
-        /** Whether it goes on. */
+        /** Returns whether to forward the frame. */
         boolean passes(byte[] frame, boolean isGreeting) throws IOException;
     }
 
@@ -99,7 +99,7 @@ final class BreakingLink implements AutoCloseable {
                 frame = in.readNBytes(in.readInt());
             }
         } catch (IOException gone) {
-            // One side is gone, and now the other is too.
+            // One side has closed, so the other is closed too.
         }
     }
 

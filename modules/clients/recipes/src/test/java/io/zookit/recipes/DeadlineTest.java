@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reason: programs compute a patience from two times, and may be late. */
+/** Programs compute a timeout as the difference of two times, which may be negative. */
 class DeadlineTest {
     @Test
     void anyTimeoutYieldsAValidDeadline(@TempDir Path directory) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class EachStepTest {
     private static final int STEPS_MAX = 24;
-    /** Only what has failed takes so long. */
+    /** Only a failing test reaches this timeout. */
     private static final Duration LONG = Duration.ofSeconds(30);
 
     /** All runs wait for reconnects most of the time. */
@@ -58,13 +58,13 @@ class EachStepTest {
         server.close();
     }
 
-    /** What a caller knows of a write that outlives its session. */
+    /** The outcome of a persistent write, as reported to its caller. */
     private enum Made {
         YES,
         NO,
         PERHAPS;
 
-        /** Whether it is true. */
+        /** Asserts that the reported outcome matches the actual one. */
         void check(boolean isThere) {
             assertTrue(this == PERHAPS || isThere == (this == YES), () -> this + ", but it is " + isThere);
         }
@@ -72,7 +72,7 @@ class EachStepTest {
 
     /** A write that outlives its session. */
     private interface Write {
-        /** Whether it was made. */
+        /** Returns whether the write took effect. */
         boolean by(Client client, String path) throws Exception;
     }
 
@@ -84,7 +84,7 @@ class EachStepTest {
         }
     }
 
-    /** What the client does whose connection breaks. */
+    /** The actions of the client whose connection breaks. */
     private interface Use {
         void by(Client client, String path) throws Exception;
     }
@@ -146,7 +146,7 @@ class EachStepTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneLeadsAfterTheOther(Loss loss) throws Exception {
+    void candidatesLeadInSequence(Loss loss) throws Exception {
         breakEachStep(
                 loss,
                 (client, path) -> {
@@ -166,9 +166,9 @@ class EachStepTest {
     }
 
     /**
-     * The same for a write that outlives its session: what its caller is told has to be true.
+     * Like {@link #breakEachStep}, for a write that outlives its session. Its reported outcome must be correct.
      *
-     * @param find what the other client finds afterwards: whether the write was made
+     * @param find checks with the other client whether the write took effect
      */
     private void writeAtEachStep(Loss loss, Write write, Write find) throws Exception {
         Map<String, Made> made = new ConcurrentHashMap<>();
@@ -214,7 +214,7 @@ class EachStepTest {
 
     @ParameterizedTest
     @EnumSource
-    void anItemThatIsGivenBackGoesToTheNext(Loss loss) throws Exception {
+    void aReleasedItemGoesToTheNextConsumer(Loss loss) throws Exception {
         breakEachStep(
                 loss,
                 (client, path) -> {
@@ -259,7 +259,7 @@ class EachStepTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
-    void bothBeginAndEndTogether(Loss loss) throws Exception {
+    void bothEnterAndLeaveABarrierTogether(Loss loss) throws Exception {
         breakEachStep(
                 loss,
                 (client, path) -> {
@@ -308,7 +308,7 @@ class EachStepTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
-    void numbersRise(Loss loss) throws Exception {
+    void numbersIncrease(Loss loss) throws Exception {
         breakEachStep(
                 loss,
                 (client, path) -> {

@@ -40,10 +40,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one client leaves to the others when its answers are lost, its thread is interrupted, or its server refuses a request. */
+/**
+ * The state that other clients see after a client's response is lost, its thread is interrupted, or its request is
+ * rejected.
+ */
 @Tag("slow")
 class FaultsTest {
-    /** Only what has failed takes so long. */
+    /** Only a failing test reaches this timeout. */
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private LocalServer server;
@@ -245,7 +248,7 @@ class FaultsTest {
                 new byte[] {'t', 'w', 'o'}, other.blocking().get("/group/name").bytes());
     }
 
-    /** Reason: a caller who is told that nothing has changed does it again. */
+    /** A caller would repeat a write that is reported as failed. */
     @Test
     void writeWhoseResponseIsLostBeforeExpiryHasAnUnknownOutcome() throws Exception {
         WorkQueue queue = new WorkQueue(other, "/queue");
@@ -324,14 +327,14 @@ class FaultsTest {
     }
 
     @Test
-    void aLockIsReleasedThoughTheServerHadTooMuchToDo() throws Exception {
+    void aLockIsReleasedAlthoughTheServerWasOverloaded() throws Exception {
         Lock lock = Lock.exclusive(link.client(), "/lock");
         link.refuse(OpCode.MULTI);
         lock.close();
         assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent(), "its place is still there");
     }
 
-    /** Reason: without a server there is neither an answer nor an event that could end the waiting. */
+    /** Without a server, neither a response nor an event can end the wait. */
     @Test
     void timeoutExpiresWithoutAServer() throws Exception {
         link.loseTheAnswerTo(OpCode.SYNC);
@@ -357,7 +360,7 @@ class FaultsTest {
                 .isPresent());
     }
 
-    /** Reason: the recipes create what is missing above their znodes, and there is nothing above this one. */
+    /** The recipes create missing ancestors, but cannot create the chroot. */
     @Test
     void missingChrootFailsWithoutRetries() {
         try (Client below = Client.connect(ClientOptions.of(server.connectString() + "/missing"))) {

@@ -22,7 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The way of one client to a server, on which one answer is lost, held back, or replaced by a refusal. */
+/** A proxy for one client that drops or delays one response, or replaces it with an error. */
 final class FaultyLink implements AutoCloseable {
     private enum Fault {
         LOSES,
@@ -48,7 +48,7 @@ final class FaultyLink implements AutoCloseable {
     private boolean passes = true;
     private @Nullable OpCode operation;
     private Fault fault = Fault.LOSES;
-    /** Of the request whose answer is concerned; 0 for none. */
+    /** The xid of the affected request, or 0. */
     private int xid;
 
     private byte[] greeting = new byte[0];
@@ -85,17 +85,20 @@ final class FaultyLink implements AutoCloseable {
         return bytes.get();
     }
 
-    /** The server carries out the next request of a kind, and the connection ends before its answer. There is no other until {@link #heal}. */
+    /**
+     * Closes the connection after the server has executed the next request of a type, and before its response. Refuses
+     * connections until {@link #heal}.
+     */
     void loseTheAnswerTo(OpCode next) {
         plan(next, Fault.LOSES);
     }
 
-    /** The answer to the next request of a kind stays on its way until {@link #release}. */
+    /** Delays the response to the next request of a type until {@link #release}. */
     void holdTheAnswerTo(OpCode next) {
         plan(next, Fault.HOLDS);
     }
 
-    /** The next request of a kind is refused, as by a server that has too much to do. */
+    /** Rejects the next request of a type, like an overloaded server. */
     void refuse(OpCode next) {
         refuse(next, ErrorCode.THROTTLED_OP);
     }
@@ -118,7 +121,7 @@ final class FaultyLink implements AutoCloseable {
         released.countDown();
     }
 
-    /** Returns when the client knows that its connection is gone, and what it does about that is on its way. */
+    /** Waits until the client has noticed the disconnect, and has queued its retries. */
     void awaitLoss() throws InterruptedException {
         SessionState state = states.take();
         while (state != SessionState.CONNECTING) {
@@ -126,7 +129,7 @@ final class FaultyLink implements AutoCloseable {
         }
     }
 
-    /** Lets the client connect again, whose session the server has ended. */
+    /** Lets the client reconnect after the server has ended its session. */
     void healWithoutSession() throws IOException {
         synchronized (this) {
             SessionEnd.bring(target, greeting);
@@ -134,12 +137,12 @@ final class FaultyLink implements AutoCloseable {
         }
     }
 
-    /** Lets the client connect again, and returns when it has done all that it had to do. */
+    /** Lets the client reconnect, and waits until its pending work is complete. */
     void heal() {
         synchronized (this) {
             passes = true;
         }
-        // A question, what follows from its answer, and what follows from that.
+        // Waits for a chain of requests, each of which follows from the previous response.
         for (int step = 0; step < 4; step++) {
             client.blocking().sync("/");
         }
@@ -175,7 +178,7 @@ final class FaultyLink implements AutoCloseable {
         run(() -> carry(to, from, this::answer));
     }
 
-    /** What becomes of a frame. */
+    /** Filters the frames in one direction. */
     private interface Way {
         void take(byte[] frame, Socket from, Socket to) throws IOException, InterruptedException;
     }
@@ -184,7 +187,7 @@ final class FaultyLink implements AutoCloseable {
         try (from;
                 to) {
             DataInputStream in = new DataInputStream(from.getInputStream());
-            // The greetings have no header.
+            // The connect request and response have no header.
             byte[] first = in.readNBytes(in.readInt());
             synchronized (this) {
                 greeting = from.getPort() == target ? first : greeting;
@@ -199,7 +202,7 @@ final class FaultyLink implements AutoCloseable {
                 way.take(frame, from, to);
             }
         } catch (IOException gone) {
-            // One side is gone, and now the other is too.
+            // One side has closed, so the other is closed too.
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

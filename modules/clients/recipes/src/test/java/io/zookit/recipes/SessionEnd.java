@@ -7,17 +7,17 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 
-/** Ends the session of a client as another connection of it may, while that client knows nothing of it: to it, the session has expired. */
+/** Closes a client's session from another connection. To the client, the session appears to have expired. */
 final class SessionEnd {
     private static final int PASSWORD_BYTES = 16;
 
     private SessionEnd() {}
 
     /**
-     * Returns when the server has ended it.
+     * Returns when the server has closed the session.
      *
-     * @param port of the server
-     * @param greeting of the server to the client, which has the number and the password of the session
+     * @param port the server's port
+     * @param greeting the connect response, which has the session id and the password
      */
     static void bring(int port, byte[] greeting) throws IOException {
         ByteBuffer known = ByteBuffer.wrap(greeting);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is followed goes on, whatever a listener or the server does to it. */
+/** Subscriptions survive faults of their listeners and of the server. */
 class SubscriptionTest {
     private final BlockingQueue<ClientException> ends = new LinkedBlockingQueue<>();
     private LocalServer server;
@@ -102,7 +102,7 @@ class SubscriptionTest {
         assertEquals(0, ends.size());
     }
 
-    /** Reason: no watch tells of it, and the program would go on with what was true when the session ended. */
+    /** No watch reports the expiry, so the program would continue with stale data. */
     @Test
     void sessionExpiryIsReportedOnce() throws Exception {
         Client ending = Client.connect(ClientOptions.of(server.connectString()));
@@ -134,9 +134,9 @@ class SubscriptionTest {
         assertEquals(ErrorCode.NO_WATCHER, none.code());
     }
 
-    /** Reason: servers remove the znode of a group some time after the last member has left. */
+    /** The server deletes a group's znode some time after the last member has left. */
     @Test
-    void aGroupIsFollowedThroughATimeWithoutMembers() throws Exception {
+    void aGroupSubscriptionSurvivesAnEmptyGroup() throws Exception {
         BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
         try (Group group = Group.follow(client, "/group", seen::add, ends::add)) {
             assertEquals(Map.of(), seen.take());

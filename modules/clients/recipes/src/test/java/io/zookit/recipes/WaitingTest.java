@@ -31,10 +31,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Threads that wait: what wakes them, what sends them away, and what they leave behind. */
+/** What wakes or aborts a waiting thread, and what it leaves behind. */
 @Tag("slow")
 class WaitingTest {
-    /** Only what has failed takes so long. */
+    /** Only a failing test reaches this timeout. */
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private LocalServer server;
@@ -86,7 +86,7 @@ class WaitingTest {
                         .orElseThrow();
     }
 
-    /** Reason: a program that asks for a lock every second would have more and more watches, as long as its holder lives. */
+    /** Otherwise a program that tries a lock every second would accumulate watches while the lock is held. */
     @Test
     void timedOutWaitLeavesNoWatch() throws Exception {
         try (Lock lock = Lock.exclusive(other, "/lock")) {
@@ -115,7 +115,7 @@ class WaitingTest {
         }
     }
 
-    /** Reason: the client that was last to enter may have ended by the time the first one looks. */
+    /** The last client to enter may have left before the first one checks. */
     @Test
     void barrierOpensForAClientThatWasDisconnected() throws Exception {
         try (FaultyLink link = new FaultyLink(server.port())) {
@@ -164,9 +164,9 @@ class WaitingTest {
         assertInstanceOf(IllegalStateException.class, end.getCause());
     }
 
-    /** Reason: servers remove the znode of a queue some time after its last item. */
+    /** The server deletes a queue's znode some time after its last item. */
     @Test
-    void aConsumerWaitsOnWhenTheEmptyQueueIsRemoved() throws Exception {
+    void aConsumerKeepsWaitingWhenTheEmptyQueueIsRemoved() throws Exception {
         FutureTask<WorkQueue.Item> consumer = begin(() -> new WorkQueue(client, "/queue").take());
         awaitWatch(client, "/queue", consumer);
         other.blocking().delete("/queue", Client.ANY_VERSION);

@@ -213,7 +213,7 @@ final class ApacheNames {
             "superUser.1",
             "authProvider.1");
 
-    /** Keys its parser knows itself. */
+    /** The keys that its configuration parser handles itself. */
     static final List<String> FILE = List.of(
             "dataDir",
             "dataLogDir",

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where clients connect, when the keys and the server's own line both say it. */
+/** The client address when both the keys and the server's own line specify it. */
 class ClientListenerTest {
     private static final Map<String, String> TLS_AND_HOST =
             Map.of("secureClientPort", "2281", "clientPortAddress", "127.0.0.1");
@@ -111,7 +111,7 @@ class ClientListenerTest {
     }
 
     @Test
-    void ofAnEnsembleOnlyTheOwnLineCounts() throws IOException {
+    void onlyTheServersOwnLineApplies() throws IOException {
         String lines =
                 "clientPort=2181\nserver.1=a:1:2;127.0.0.1:2181\nserver.2=b:1:2;2181\ninitLimit=1\nsyncLimit=1\n";
         assertListens("everywhere", 2181, read("2\n", lines));
@@ -121,7 +121,7 @@ class ClientListenerTest {
     }
 
     @Test
-    void anEmptyAddressIsThisMachineAlone() throws IOException {
+    void anEmptyAddressMeansLoopback() throws IOException {
         Config config = read("", "clientPort=2181\nclientPortAddress=\n");
         assertListens("127.0.0.1", 2181, config);
         assertEquals(
@@ -141,7 +141,7 @@ class ClientListenerTest {
                                 + " Remove this line, or make both the same."),
                 Problem.errorsOf(
                         read("1\n", "clientPort=2181\nserver.1=a:1:2;2182\n").problems()));
-        // An empty address is this machine alone, and the line says everywhere.
+        // An empty address means loopback, but the server line specifies all addresses.
         assertTrue(Problem.errorsOf(read("1\n", "clientPort=2181\nclientPortAddress=\nserver.1=a:1:2;2181\n")
                         .problems())
                 .get(0)
@@ -227,7 +227,7 @@ class ClientListenerTest {
     }
 
     @Test
-    void theNumberOfAServerIsTheFirstLineOfMyid() throws IOException {
+    void theServerIdIsTheFirstLineOfMyid() throws IOException {
         assertEquals(3, read("3\n4\n", "clientPort=1\n").serverId().orElseThrow());
         assertEquals(3, read("\ufeff3\r\n", "clientPort=1\n").serverId().orElseThrow());
         assertTrue(read("three", "clientPort=1\n").serverId().isEmpty());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a value counts as. The comparison with the other server, key by key, is in the module differential. */
+/** How values are interpreted. The module differential compares each key with Apache ZooKeeper. */
 class EffectiveValueTest {
     private static Config parse(String line) {
         return Config.parse("zoo.cfg", "dataDir=/data\nclientPort=2181\n" + line + "\n", Map.of());
@@ -125,7 +125,7 @@ class EffectiveValueTest {
     }
 
     @Test
-    void noTimeAtAllIsTheDefaultTime() {
+    void aNonPositiveDurationSelectsTheDefault() {
         for (String none : List.of("0", "-1")) {
             assertEquals("30000", meaning("admin.idleTimeout", none));
             assertEquals("5000", meaning("cnxTimeout", none));

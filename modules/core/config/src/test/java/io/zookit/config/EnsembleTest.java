@@ -49,7 +49,7 @@ class EnsembleTest {
     }
 
     @Test
-    void theNumberOfAServerMustNotLookLikeATimeToLive() {
+    void aServerIdMustNotCollideWithTheTtlMarker() {
         String lines = "server.254=a:2888:3888\nserver.255=b:2888:3888\nserver.3=c:2888:3888\n";
         assertEquals(List.of(), errors(lines));
         List<String> errors = errors("extendedTypesEnabled=true\n" + lines);
@@ -129,7 +129,7 @@ class EnsembleTest {
     }
 
     @Test
-    void oneServerLineRunsAloneAndLendsItsClientPort() {
+    void oneServerLineRunsStandaloneWithItsClientPort() {
         Config config = Config.parse("zoo.cfg", "dataDir=/data\nserver.1=a:2888:3888;10.1.1.1:2182\n", Map.of());
         assertEquals(List.of(), config.problems());
         assertEquals(Mode.STANDALONE, config.mode());
@@ -138,7 +138,7 @@ class EnsembleTest {
     }
 
     @Test
-    void oneServerLineIsAnEnsembleWhenItMayNotRunAlone() {
+    void oneServerLineIsAnEnsembleIfStandaloneIsDisabled() {
         assertEquals(
                 Mode.QUORUM,
                 parse("standaloneEnabled=false\nserver.1=a:2888:3888\n").mode());

@@ -64,7 +64,7 @@ class KeyCatalogueTest {
     }
 
     @Test
-    void knowsEveryNameTheReleasedServerOfApacheZooKeeperReads() {
+    void containsEveryKeyThatApacheZooKeeperReads() {
         for (String name : ApacheNames.PREFIXED) {
             assertTrue(KeyCatalogue.find(name).isPresent(), name);
         }
@@ -85,9 +85,8 @@ class KeyCatalogueTest {
             }
         }
         for (Key key : all()) {
-            // Whole families, what only clients and scripts read, what the library below reads, and names that are
-            // newer
-            // than this release, are not among those strings.
+            // Those strings lack key patterns, keys of clients, scripts and libraries, and keys that are newer than
+            // that release.
             boolean known = theirs.contains(key.name())
                     || key.name().startsWith("ssl.x509.clientCert")
                     || (key.isPattern()

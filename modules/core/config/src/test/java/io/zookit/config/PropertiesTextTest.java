@@ -64,7 +64,7 @@ class PropertiesTextTest {
 
     @Test
     void matchesTheJdkParserOnRandomInput() throws Exception {
-        // The same texts each time: new ones are for the developer who changes the reader.
+        // A fixed seed keeps the test repeatable. Try others after changing the parser.
         long seed = 20_261_121;
         Random random = new Random(seed);
         String alphabet = "ab=: \t\f\\\n\r#!u0041.,";
@@ -87,9 +87,8 @@ class PropertiesTextTest {
                 continue;
             }
             Map<String, String> theirs = trimmed(properties, ours);
-            // A text that ends in a line of nothing but a backslash ends in an entry without key and value there, which
-            // hides
-            // an earlier one without key; here it ends in an empty line.
+            // If the last line is a single backslash, the JDK adds an entry with an empty key and value, which hides an
+            // earlier one with an empty key. This parser treats it as an empty line.
             if ("".equals(theirs.get(""))) {
                 theirs.remove("");
                 ours.remove("");
@@ -107,7 +106,7 @@ class PropertiesTextTest {
                 .replace("\f", "<f>");
     }
 
-    /** Trimming can make two keys one; which of them wins is then up to us. */
+    /** Trimming can make two keys equal. Either value is then acceptable. */
     private static Map<String, String> trimmed(Properties properties, Map<String, String> ours) {
         Map<String, String> trimmed = new TreeMap<>();
         for (String name : properties.stringPropertyNames()) {

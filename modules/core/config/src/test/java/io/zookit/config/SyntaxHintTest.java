@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files as people save and fill them in. */
+/** Common encodings and syntax mistakes in configuration files. */
 class SyntaxHintTest {
     private static final String PLAIN = "# the cluster\ntickTime=2000\ndataDir=/data\nclientPort=2181\n";
 
@@ -74,7 +74,7 @@ class SyntaxHintTest {
     }
 
     @Test
-    void lettersBeyondAsciiKeepTheNameThatTheDirectoryHas() throws IOException {
+    void nonAsciiPathsAreReadAsLatin1WithAWarning() throws IOException {
         Config config = read("dataDir=/donn\u00e9es\nclientPort=1\n");
         assertEquals(Path.of("/donn\u00c3\u00a9es"), config.dataDir());
         assertEquals(
@@ -89,7 +89,7 @@ class SyntaxHintTest {
     }
 
     @Test
-    void aCommentBehindAValueIsNamed() throws IOException {
+    void aTrailingCommentIsReported() throws IOException {
         assertOnly(
                 "zoo.cfg:2 clientPort=2181 # \u7aef\u53e3: expected a whole number from 0 to 65535. A comment needs a line of its own; here"
                         + " it is part of the value.",
@@ -134,7 +134,7 @@ class SyntaxHintTest {
     }
 
     @Test
-    void eatenBackslashesAreNamed() throws IOException {
+    void droppedBackslashesAreReported() throws IOException {
         assertOnly(
                 "zoo.cfg:1 dataDir=D:zookeeperdatazoo-1: backslashes are escape characters in this file. Write"
                         + " dataDir=D:/zookeeper/data/zoo-1.",

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The names of authentication schemes, and their life. */
+/** The names and the lifecycle of authentication schemes. */
 class AuthPluginsTest {
     private final List<String> life = new ArrayList<>();
 
@@ -41,7 +41,7 @@ class AuthPluginsTest {
     }
 
     @Test
-    void twoPluginsMayNotCallTheirSchemesTheSame() {
+    void duplicateSchemeNamesAreRejected() {
         assertEquals(
                 List.of("the plugins auth/signed (given by the application) and auth/plain (given by the"
                         + " application) both call their scheme \"token\", so an ACL entry could match the"
@@ -56,7 +56,7 @@ class AuthPluginsTest {
     }
 
     @Test
-    void aSchemeHasANameAndNoneOfTheServers() {
+    void aSchemeNameMustNotBeEmptyOrReserved() {
         for (String name : List.of("super", "auth", "", " ")) {
             List<String> failures = failures("mine", new Provider("mine", name));
             assertEquals(1, failures.size(), failures::toString);

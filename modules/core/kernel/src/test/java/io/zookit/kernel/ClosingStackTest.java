@@ -61,7 +61,7 @@ class ClosingStackTest {
     }
 
     @Test
-    void theReasonOfAFailedStartStaysTheFirstFailure() {
+    void theStartupFailureRemainsThePrimaryException() {
         RuntimeException reason = new IllegalStateException("reason");
         RuntimeException closing = new IllegalStateException("closing");
         stack.push(() -> closed.add("storage"));
@@ -74,7 +74,7 @@ class ClosingStackTest {
     }
 
     @Test
-    void nothingStartsAfterTheEnd() {
+    void nothingStartsAfterClose() {
         stack.close();
         assertThrows(IllegalStateException.class, () -> stack.push(() -> {}));
     }

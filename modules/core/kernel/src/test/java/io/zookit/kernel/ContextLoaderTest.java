@@ -39,9 +39,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What code of a plugin finds by the context class loader, at every way into it. */
+/** Plugin code runs with its own context class loader at every entry point. */
 class ContextLoaderTest {
-    /** Pure ones, which run for every request, and what only hands out a part. */
+    /** Pure methods that run for every request, and accessors of parts. */
     private static final Set<String> DIRECT = Set.of(
             "scheme",
             "valid",
@@ -123,7 +123,7 @@ class ContextLoaderTest {
         assertEquals(wanted, new TreeSet<>(calls));
     }
 
-    /** Calls every method of a type, and then those of the parts that it hands out. */
+    /** Calls every method of a type, and then those of the parts that it returns. */
     private void callAll(Class<?> type, Object target, Set<String> wanted) throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Method[] methods = type.getMethods();
@@ -181,9 +181,9 @@ class ContextLoaderTest {
     }
 
     @Test
-    void theDriverAndTheServicesThatAPluginBringsAlongAreFound() throws IOException {
+    void theDriverAndTheServicesThatAPluginBundlesAreFound() throws IOException {
         assertDriverIsFound("one");
-        // The one of the next plugin too, although DriverManager has looked for drivers already.
+        // The next plugin's driver is found too, although DriverManager has already searched for drivers.
         assertDriverIsFound("two");
     }
 

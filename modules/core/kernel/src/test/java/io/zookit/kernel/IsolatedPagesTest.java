@@ -101,7 +101,7 @@ class IsolatedPagesTest {
         assertEquals(Optional.of("/shown"), path("/shown"));
     }
 
-    /** A server does not depend on what a plugin shows. */
+    /** A plugin's pages must not prevent the server from starting. */
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "shown", "/a/b", "/a?b", "broken", "incomplete"})
     void invalidPathIsIgnored(String at) {

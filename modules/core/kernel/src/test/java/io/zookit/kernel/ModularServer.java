@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The kernel inside the layer in which a real server runs it. Tests run from the class path, where no plugin directory can be
- * loaded; so this calls the kernel's public methods in the layer, and hands back only what the JDK's own types can carry.
+ * Runs the kernel in a module layer, like a real server. Tests run from the class path, where plugin directories cannot
+ * be loaded. This class therefore calls the kernel's public methods in the layer, and returns only JDK types.
  */
 final class ModularServer {
     private final ModuleLayer layer = ServerLayer.ofClassPath();
 
-    /** Loads plugins and gives the reasons why that failed; empty when it did not. They are the same when the directories were read before. */
+    /**
+     * Loads plugins, and returns the errors, if any. Asserts that reading the directories beforehand gives the same
+     * errors.
+     */
     List<String> failures(Path plugins, String configuration) {
         List<String> reasons = failures(plugins, configuration, false);
         assertEquals(reasons, failures(plugins, configuration, true));
@@ -36,13 +39,13 @@ final class ModularServer {
         }
     }
 
-    /** Loads plugins and gives a product of them. */
+    /** Loads plugins, and returns the result of the named accessor. */
     Object product(Path plugins, String configuration, String method) throws ReflectiveOperationException {
         Object loaded = load(source(plugins), configuration);
         return loaded.getClass().getMethod(method).invoke(loaded);
     }
 
-    /** What {@code Plugins.list} gives, as text. */
+    /** Returns the result of {@code Plugins.list} as text. */
     List<String> list(Path plugins, String configuration) throws ReflectiveOperationException {
         Object found = type("Plugins")
                 .getMethod("list", config().getClass(), type("PluginSource"))

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** Writes small modules, compiled on the spot, as jars. */
+/** Compiles small modules, and writes them as jars. */
 final class PluginJar {
     private final String module;
     private String version = "1.2.0";
@@ -30,7 +30,7 @@ final class PluginJar {
         this.module = module;
     }
 
-    /** A module with nothing in it yet. */
+    /** An empty module. */
     static PluginJar module(String name) {
         return new PluginJar(name);
     }
@@ -110,14 +110,14 @@ final class PluginJar {
         return this;
     }
 
-    /** Compiles against another jar of the contracts than the one of this build. */
+    /** Compiles against another SPI jar than that of this build. */
     PluginJar againstSpi(Path spiJar) {
         modulePath.add(spiJar);
         standardSpi = false;
         return this;
     }
 
-    /** Compiles and writes the jar; directories are made. */
+    /** Compiles and writes the jar, and creates missing directories. */
     Path write(Path jar) {
         try {
             Files.createDirectories(jar.toAbsolutePath().getParent());
@@ -149,7 +149,7 @@ final class PluginJar {
         }
     }
 
-    /** Writes a jar with the contracts of this build under another version. */
+    /** Writes a jar with this build's SPI under another version. */
     static Path spi(Path jar, String version) {
         try {
             if (Files.isDirectory(spi())) {
@@ -164,7 +164,7 @@ final class PluginJar {
         }
     }
 
-    /** Where the contracts of this build are. */
+    /** Returns the path of this build's SPI. */
     static Path spi() {
         return ServerLayer.place(io.zookit.spi.PluginProvider.class);
     }

@@ -40,9 +40,9 @@ import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plugins that an application brings along, and what they are given. */
+/** Plugins that an application supplies, and the context that they receive. */
 class PluginsTest {
-    /** What a test provider answers and what it was given. */
+    /** A provider that records the context that it receives. */
     private abstract static class Recording<T> {
         private final String id;
         private final List<Setting> settings;
@@ -83,7 +83,7 @@ class PluginsTest {
         }
     }
 
-    /** A transport as the contract has it at least. */
+    /** A transport with only the mandatory methods. */
     private static final class Plain implements TransportProvider {
         @Override
         public String id() {
@@ -147,7 +147,7 @@ class PluginsTest {
     private final Expiry expiry = new Expiry("buckets");
     private final Net net = new Net("netty");
 
-    /** Plugins with which a server could start, but for storages of its own. */
+    /** Returns a minimal set of plugins with which a server could start. */
     static List<PluginProvider<?>> usual() {
         return List.of(
                 new Net("netty"), new Vote("single"), new Disk("mapdb"), new Expiry("buckets"), new Scheme("world"));
@@ -191,7 +191,7 @@ class PluginsTest {
     }
 
     @Test
-    void aTransportWithoutTlsShowsBeforeTheStart() {
+    void aTransportWithoutTlsIsDetectedBeforeStartup() {
         Config config = config("plugin.transport", "plain", "clientPort", "2181", "secureClientPort", "2281");
         assertEquals(
                 List.of("This transport has no TLS. Choose another by plugin.transport, or remove secureClientPort."),
@@ -427,7 +427,7 @@ class PluginsTest {
     }
 
     @Test
-    void aServiceThatCannotBeMadeIsNamed(@TempDir Path directory) throws Exception {
+    void aServiceThatCannotBeInstantiatedIsReported(@TempDir Path directory) throws Exception {
         Path jar = PluginJar.storage("a.rocks", "rocks")
                 .resource("META-INF/services/io.zookit.spi.storage.StorageProvider", "a.rocks.Gone\na.rocks.Provider\n")
                 .write(directory.resolve("rocks.jar"));

@@ -21,10 +21,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A plugin that fails or takes long is named, and one that only watches holds nothing up. */
+/** A failing or slow plugin is reported by name, and an optional one does not block the server. */
 @Timeout(60)
 class SlowPluginsTest {
-    /** Its package counts as the plugin's code. */
+    /** Its package is treated as the plugin's code. */
     private static final class Mine implements SessionExpiryProvider {
         @Override
         public String id() {
@@ -59,7 +59,7 @@ class SlowPluginsTest {
     }
 
     @Test
-    void theLastPluginThatWasCalledIsToBlameForAFailure() {
+    void aFailureIsAttributedToTheLastPluginCalled() {
         Optional<String> mine = Optional.of("session/mine in plugins/session-mine");
         assertEquals(mine, blamed("io.zookit.kernel.Mine", "io.zookit.pipeline.Owner"));
         assertEquals(mine, blamed("java.util.ArrayList", "org.acme.Library", "io.zookit.kernel.Mine"));
@@ -69,7 +69,7 @@ class SlowPluginsTest {
     }
 
     @Test
-    void aPluginThatKeepsTheStartWaitingIsNamed() throws InterruptedException {
+    void aPluginThatBlocksTheStartupIsReported() throws InterruptedException {
         CountDownLatch named = new CountDownLatch(1);
         StallWatchdog watch = LifecycleStalls.watchCurrentThread("start", blame, thread -> 0, Thread::new, 1, line -> {
             lines.add(line);

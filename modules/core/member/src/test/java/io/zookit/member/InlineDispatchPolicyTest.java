@@ -41,7 +41,10 @@ class InlineDispatchPolicyTest {
         assertEquals(1, home.size());
     }
 
-    /** After a start the first commit may stand before the end of the log, up to where the owner was told that it may apply. */
+    /**
+     * After startup, the first commit may precede the end of the log, up to which the state thread was already allowed
+     * to apply.
+     */
     @Test
     void negativeWorkCountDoesNotCancelPendingWork() {
         endConsensusCycle();

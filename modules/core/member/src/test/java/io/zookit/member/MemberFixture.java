@@ -244,7 +244,10 @@ public final class MemberFixture {
         return Requests.onRoot(code, clock.monotonicNanos());
     }
 
-    /** Submits a write of a client. Returns whether the rules for local sessions have decided it, so that it needs no transaction. */
+    /**
+     * Submits a write of a client. Returns whether the rules for local sessions have handled it, so that it needs no
+     * transaction.
+     */
     public boolean write(Client client, OpCode code, byte[] body) {
         Request request = sessions.filter(client.connection, Requests.request(code, 1, body));
         if (!(request instanceof WriteRequest<?> write)) {

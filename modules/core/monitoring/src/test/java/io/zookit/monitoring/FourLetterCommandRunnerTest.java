@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A reader that takes the long answer of a word slowly, or not at all. */
+/** A client that reads the long response to a four-letter command slowly, or not at all. */
 class FourLetterCommandRunnerTest {
     private static final int PIECES = 20;
     private static final int MINUTE_MILLIS = 60_000;
@@ -44,7 +44,7 @@ class FourLetterCommandRunnerTest {
         commandRunner.close();
     }
 
-    /** Every piece is longer than what a reader may leave unread. */
+    /** Every part of the response exceeds the limit on unread output. */
     private void sendCommand() {
         commandRunner.submit(connection, new FourLetterCommand() {
             @Override
@@ -78,7 +78,7 @@ class FourLetterCommandRunnerTest {
         assertFalse(commandRunner.isResponding(connection));
     }
 
-    /** The process may have as many threads as its container allows. */
+    /** The process may have reached its container's thread limit. */
     @Test
     void withoutAThreadTheConnectionIsClosed() {
         FourLetterCommandRunner limited = new FourLetterCommandRunner(

@@ -50,7 +50,7 @@ class LimitViolationsTest {
         assertEquals(2, messagesBuilt.get());
     }
 
-    /** The clock is read between two violations, where another thread may come in. */
+    /** Another thread may report a violation while the clock is read. */
     @Test
     void onlyOneOfConcurrentViolationsIsLogged() throws Exception {
         int threads = 4;

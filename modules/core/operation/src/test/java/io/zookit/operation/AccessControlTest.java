@@ -73,7 +73,7 @@ class AccessControlTest {
         assertEquals(List.of(first, second), access.complete(List.of(first, second, first), List.of()));
     }
 
-    /** Proves nothing itself; matches equal names. */
+    /** Matches equal names, and authenticates no client. */
     private static final class NameScheme implements AuthScheme {
         @Override
         public String scheme() {

@@ -37,7 +37,7 @@ class GetChangesOperationTest {
         apply(new Txn.Create(OpCode.CREATE, path, null, acl, false, 0, -1));
     }
 
-    /** A client that is known to be nothing in particular, and has no watches. */
+    /** A client without identities or watches. */
     private static final class Reader implements Caller {
         @Override
         public long sessionId() {
@@ -55,7 +55,7 @@ class GetChangesOperationTest {
         }
     }
 
-    /** What an answer holds. */
+    /** The content of a response. */
     private record Answer(long knownAfter, long upTo, List<String> changes) {}
 
     private Answer getChanges(String path, long since) {
@@ -99,7 +99,7 @@ class GetChangesOperationTest {
     }
 
     @Test
-    void manyChangesComeInParts() {
+    void manyChangesAreReturnedInParts() {
         create("/a", Acl.OPEN_UNSAFE);
         for (int i = 0; i < 6_000; i++) {
             apply(new Txn.SetData(OpCode.SET_DATA, "/a", new byte[0], i + 1));

@@ -40,7 +40,7 @@ class OperationsTest {
         return operation;
     }
 
-    /** Any bytes are a request or one typed error: nothing else escapes, and claimed lengths allocate nothing. */
+    /** Any input yields a request or a typed error, and declared lengths cause no allocation. */
     @Test
     void anyBodyIsDecodedOrRefused() {
         long seed = 0x5eed;

@@ -60,7 +60,7 @@ class SetWatchesOperationTest {
                 new JuteWriter(64));
     }
 
-    /** A persistent watch counts twice, and was the last one that fit. In the request there is another one after it. */
+    /** A persistent watch counts twice, and was the last that fit. In this request, another watch follows it. */
     @Test
     void watchesThatFitOnAPreviousConnectionFitAgain() {
         assertEquals(

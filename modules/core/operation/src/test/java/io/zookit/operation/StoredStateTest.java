@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Transactions that depend on how much there is already. */
+/** Transactions that depend on the amount of existing state. */
 class StoredStateTest {
     private static final long SESSION = 7;
     private static final int SEQUENTIAL = 2;
@@ -40,7 +40,7 @@ class StoredStateTest {
     }
 
     @Test
-    void theEndOfASessionListsItsEphemeralsAsLongAsThatIsShort() {
+    void closeSessionListsItsEphemeralsOnlyIfTheListIsShort() {
         String name = "/" + "n".repeat(1_000);
         List<String> paths = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
@@ -71,7 +71,7 @@ class StoredStateTest {
     }
 
     @Test
-    void sequentialNamesGoOnAfterTheGreatestNumber() {
+    void sequentialNamesContinueAfterTheGreatestNumber() {
         apply(create("/queue", false, 1));
         apply(create("/queue/first", false, Integer.MAX_VALUE - 1));
         List<String> made = new ArrayList<>();

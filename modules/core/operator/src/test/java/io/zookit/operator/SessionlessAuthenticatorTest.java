@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What an administrator has proved before a command is carried out. */
+/** Authentication of an administrator before a command runs. */
 class SessionlessAuthenticatorTest {
     private static final int PATIENCE_MILLIS = 60_000;
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -30,7 +30,7 @@ class SessionlessAuthenticatorTest {
     }
 
     @Test
-    void identitiesCountWhileTheyLast() {
+    void identitiesApplyUntilTheyExpire() {
         assertEquals(List.of(new Id("token", "alice")), proved(new AuthStep.Identities("alice")));
         assertEquals(List.of(), proved(new AuthStep.Identities(List.of("alice"), () -> false)));
     }
@@ -44,7 +44,7 @@ class SessionlessAuthenticatorTest {
         assertEquals(List.of(), proved(new AuthStep.Denied(null)));
     }
 
-    /** Always has the same answer. */
+    /** Always returns the same result. */
     private record Scheme(AuthStep answer) implements AuthScheme {
         @Override
         public String scheme() {

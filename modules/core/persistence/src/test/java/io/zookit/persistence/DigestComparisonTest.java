@@ -31,7 +31,7 @@ class DigestComparisonTest {
     }
 
     @Test
-    void anotherTreeBeginsAnew() {
+    void aNewTreeResetsTheComparison() {
         DigestComparison comparison = new DigestComparison(true);
         assertTrue(comparison.diverges(1, recorded(1), 2));
         comparison.restart(true, 0);

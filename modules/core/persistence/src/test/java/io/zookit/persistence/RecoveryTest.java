@@ -48,10 +48,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When an older snapshot may take the place of the newest one: never for less than was acknowledged. */
+/** An older snapshot may replace the newest one only if no acknowledged write is lost. */
 class RecoveryTest {
     private static final long OLDER = Zxid.of(4, 7);
-    /** As one has it that came from the leader of a new epoch: it stands for the whole epoch before. */
+    /** The zxid of a snapshot from the leader of a new epoch. It covers the whole previous epoch. */
     private static final long EPOCH_BEGINS = Zxid.of(5, 0);
 
     private static final StorageException DAMAGED = new CorruptStorageException("a bit has changed");
@@ -59,7 +59,7 @@ class RecoveryTest {
             new StorageException("the disk does not give it", new IOException("Input/output error"));
 
     private final NavigableSet<Long> log = new TreeSet<>();
-    /** How many the older snapshot has beside those of every tree. */
+    /** The number of znodes in the older snapshot, besides the reserved ones. */
     private int znodes;
 
     /** The content of the newest snapshot, if reading it does not fail. */
@@ -68,10 +68,10 @@ class RecoveryTest {
     private List<Long> stored = List.of(EPOCH_BEGINS, OLDER);
 
     /**
-     * Starts with both snapshots and a log.
+     * Recovers from both snapshots and a log.
      *
-     * @param newest what happens when the newest snapshot is read
-     * @return how far the state goes
+     * @param newest the failure of reading the newest snapshot
+     * @return the last recovered zxid
      */
     private long recovered(StorageException newest, long... logged) {
         log.clear();
@@ -107,7 +107,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aLargeStateIsWholeThoughTheStorageUsesItsBufferAgain() {
+    void aLargeStateIsIntactAlthoughTheStorageReusesItsBuffer() {
         znodes = RecoveryApplier.CHANGES_AT_ONCE + 20_000;
         LongStream.rangeClosed(1, znodes).forEach(counter -> log.add(OLDER + counter));
 

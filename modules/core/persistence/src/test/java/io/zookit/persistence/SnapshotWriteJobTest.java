@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What counts as a snapshot that has failed, and what does not. */
+/** Which errors fail a snapshot. */
 class SnapshotWriteJobTest {
     private static final long ZXID = 5;
 
@@ -50,7 +50,7 @@ class SnapshotWriteJobTest {
     private boolean purgeFailing;
     private boolean deletable;
 
-    /** Answers the named calls, and does nothing for all others. */
+    /** Implements the named methods, and ignores all other calls. */
     private <T> T of(Class<T> type, Map<String, Supplier<Object>> answers) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
@@ -96,7 +96,7 @@ class SnapshotWriteJobTest {
     }
 
     @Test
-    void aPurgeThatFailsIsNoFailureOfTheSnapshotBeforeIt() {
+    void aFailedPurgeDoesNotFailTheSnapshot() {
         run(writing(Map.of(
                 "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
                 "zxids", () -> List.of(ZXID),
@@ -202,7 +202,7 @@ class SnapshotWriteJobTest {
         return calls.contains("purgeBefore");
     }
 
-    /** The log brings back what a snapshot had that is damaged by the next start. */
+    /** The log must be able to replace a snapshot that is corrupt at the next startup. */
     @Test
     void logIsPurgedOnceTheRetainCountIsReached() {
         assertFalse(purgesLogWith(List.of(ZXID)));
@@ -211,9 +211,9 @@ class SnapshotWriteJobTest {
         assertTrue(purgesLogWith(List.of(ZXID, 4L, 3L, 2L)));
     }
 
-    /** It is the owner of the state that begins a snapshot. */
+    /** The state thread starts a snapshot, and must survive this failure. */
     @Test
-    void aSnapshotWithoutAThreadIsAFailureAndNoMore() {
+    void aFailedThreadStartFailsOnlyTheSnapshot() {
         SnapshotWriteJob writeJob = writing(Map.of());
         writeJob.start(of(JobRunner.class, Map.of("begin", () -> {
             throw new OutOfMemoryError("unable to create native thread, as a test wants it");

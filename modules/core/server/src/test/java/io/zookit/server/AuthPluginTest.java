@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a scheme of a plugin can do to the clients of a running server, and what it cannot. */
+/** The effects and limits of a plugin's scheme on the clients of a running server. */
 @Tag("slow")
 class AuthPluginTest {
     private static final Acl MINE = new Acl(Permissions.ALL, new Id("auth", ""));
@@ -150,7 +150,7 @@ class AuthPluginTest {
     }
 
     @Test
-    void aSchemeThatFailsDeniesItsOwnAndStopsNothing() {
+    void aFailingSchemeDeniesOnlyItsOwnClients() {
         Acl broken = new Acl(Permissions.ALL, new Id("broken", "x"));
         assertEquals(ErrorCode.INVALID_ACL.code(), create(client, "/no", broken).error());
         assertEquals(0, client.call(OpCode.WHO_AM_I, writer -> {}).error());
@@ -374,7 +374,7 @@ class AuthPluginTest {
         }
     }
 
-    /** Says who it is, and says so again when asked. */
+    /** The client sends its name, and repeats it after a challenge. */
     record TwoSteps(BooleanSupplier lasts) implements AuthScheme {
         @Override
         public String scheme() {
@@ -421,7 +421,7 @@ class AuthPluginTest {
         }
     }
 
-    /** Throws whatever the compiler lets it. */
+    /** A scheme that throws errors, or returns invalid results. */
     private static final class Broken implements AuthScheme {
         @Override
         public String scheme() {

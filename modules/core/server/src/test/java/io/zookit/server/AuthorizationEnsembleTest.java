@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What holds while some members lack an authorization plugin. */
+/** Authorization while some members lack the plugin. */
 class AuthorizationEnsembleTest {
     private static final int NO_AUTH = -102;
     private static final String KEY = "plugin.authorization";

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Everything is bounded, and nothing that is full stays so: with the smallest rings, saturated from all sides, all is answered. */
+/**
+ * All queues are bounded and eventually drain: with the smallest rings and saturated producers, every request gets a
+ * response.
+ */
 @Tag("slow")
 class BackPressureTest {
     private static final int CLIENTS = 8;
@@ -33,7 +36,7 @@ class BackPressureTest {
     }
 
     @Test
-    void largeRequestsFromEveryClientAreAllAnswered() throws Exception {
+    void largeRequestsFromEveryClientAllComplete() throws Exception {
         try (TestServer server = TestServer.start(directory, "globalOutstandingLimit", "64")) {
             saturate(server, 20_000);
         }

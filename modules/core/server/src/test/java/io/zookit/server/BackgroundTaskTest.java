@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BackgroundTaskTest {
     @Test
-    void aPartIsDoneWhenItWasWaitedForAlsoByAThreadThatWasInterrupted() {
+    void waitingCompletesTheTaskEvenIfTheThreadIsInterrupted() {
         AtomicReference<String> doneBy = new AtomicReference<>();
         Thread.currentThread().interrupt();
         BackgroundTask.run(

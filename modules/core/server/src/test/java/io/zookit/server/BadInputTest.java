@@ -74,7 +74,7 @@ class BadInputTest {
     }
 
     @Test
-    void anUnknownOperationIsAnsweredAndTheConnectionClosed() {
+    void anUnknownOperationGetsAnErrorAndClosesTheConnection() {
         try (RawClient client = RawClient.open(server.address())) {
             client.send(writer -> {
                 writer.writeInt(7);
@@ -164,7 +164,7 @@ class BadInputTest {
     }
 
     @Test
-    void aClientFromTheFutureIsClosedWithoutAnAnswer() {
+    void aClientWithANewerZxidIsClosedWithoutAResponse() {
         try (RawClient client = RawClient.connect(server.address())) {
             client.send(writer -> {
                 writer.writeInt(0);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plugin that does not come back to a running server: the log says which, where, and what waits for it. */
+/** If a plugin call blocks, the log names the plugin, the call and the waiting thread. */
 @Timeout(120)
 @Tag("slow")
 class BlockingPluginsTest {
@@ -41,7 +41,7 @@ class BlockingPluginsTest {
     private final CountDownLatch released = new CountDownLatch(1);
 
     @Test
-    void eachIsNamedWithTheThreadThatWaits() throws Exception {
+    void eachBlockedPluginIsLoggedWithItsThread() throws Exception {
         List<ZookitServer> servers = new ArrayList<>();
         List<RawClient> clients = new ArrayList<>();
         try (ServerLog log = new ServerLog()) {
@@ -68,7 +68,7 @@ class BlockingPluginsTest {
         }
     }
 
-    /** Has a client come, and ask for what makes the server call the method. */
+    /** Connects a client, and sends a request that makes the server call the method. */
     private static void triggerCall(RawClient client, String method) {
         if (method.equals("sync")) {
             // The session is the first transaction.
@@ -95,7 +95,7 @@ class BlockingPluginsTest {
         }
     }
 
-    /** One plugin is slow at a time: both have the package by which a failure is told to be theirs. */
+    /** Selects one slow plugin at a time, because a stall is attributed by package, and both share theirs. */
     private ZookitServer start(String method) {
         boolean storage = method.equals("sync");
         Config config = Config.builder()
@@ -180,7 +180,7 @@ class BlockingPluginsTest {
         }
     }
 
-    /** The storage in memory, with a log whose syncs take their time. */
+    /** An in-memory storage whose log syncs are slow. */
     private final class SlowStorages implements StorageProvider {
         private final StorageProvider given = ServiceLoader.load(StorageProvider.class).stream()
                 .map(ServiceLoader.Provider::get)

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays conversations that were captured between clients and Apache ZooKeeper 3.9.5 against this server, and compares every reply
- * and event. Times, session ids and passwords differ by nature; zxids are mapped, and the mapping has to stay the same.
+ * Replays sessions captured from Apache ZooKeeper 3.9.5 against this server, and compares every reply and event. Times,
+ * session ids and passwords inherently differ. Zxids are mapped, and the mapping must be consistent.
  */
 class CapturedSessionsTest {
     /**
-     * Not played: a client may not delete containers by the server's own operation here (it would be answered as unknown and the
-     * connection closed). The container stays, which a later list of children shows.
+     * Skipped, because Zookit treats this internal operation as unknown and closes the connection. The container
+     * remains, and appears in a later list of children.
      */
     private static final int SKIPPED_OPERATION = OpCode.DELETE_CONTAINER.code();
 
@@ -116,7 +116,7 @@ class CapturedSessionsTest {
         return ByteBuffer.wrap(frame).getInt(8);
     }
 
-    /** Puts our session in the place of the captured one. */
+    /** Replaces the captured session with the current one. */
     private static byte[] withSession(byte[] frame, long sessionId, byte[] password) {
         ByteBuffer patched = ByteBuffer.wrap(frame.clone());
         if (patched.getLong(20) != 0) {
@@ -161,7 +161,7 @@ class CapturedSessionsTest {
         return List.of(version, timeoutMillis, granted, passwordBytes, reader.remaining());
     }
 
-    /** A body as values to compare, without what differs by nature. */
+    /** Returns the comparable values of a body, without those that inherently differ. */
     private List<Object> body(int operation, int error, JuteReader body, boolean captured) {
         List<Object> values = new ArrayList<>();
         if (error == 0 && body.remaining() > 0) {
@@ -243,7 +243,7 @@ class CapturedSessionsTest {
         }
     }
 
-    /** A stat without its times; zxids of the captured one are mapped to ours, owners compared by whether there is one. */
+    /** Reads a stat without its times. Maps captured zxids, and compares only whether there is an ephemeral owner. */
     private void stat(JuteReader body, boolean captured, List<Object> values) {
         values.add(zxid(body.readLong(), captured));
         values.add(zxid(body.readLong(), captured));

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a server may begin without data. */
+/** The directories in which a server may start without data. */
 class DataDirectoriesTest {
     @TempDir
     Path volume;

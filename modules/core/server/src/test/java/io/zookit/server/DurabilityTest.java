@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was acknowledged is there after a restart, whichever way the state comes back. */
+/** Acknowledged writes survive a restart on every recovery path. */
 class DurabilityTest {
     @TempDir
     Path directory;
@@ -57,7 +57,7 @@ class DurabilityTest {
         }
     }
 
-    /** The key dataLogDir is lost: the server would look for its log beside the snapshots, and begin with an empty tree. */
+    /** Without dataLogDir, the server would search for its log beside the snapshots, and start with an empty tree. */
     @Test
     void aServerThatDoesNotFindItsLogDoesNotStart() {
         Path data = directory.resolve("data");
@@ -182,12 +182,12 @@ class DurabilityTest {
         makeUnreadable(newest);
         StorageException refusal = assertThrows(
                 StorageException.class, () -> start("snapCount", "100").close());
-        // There is nothing to restore: the disk has to give what is there.
+        // The remedy is to make the file readable, not to restore a backup.
         assertTrue(refusal.getMessage().contains(newest.toString()), refusal.getMessage());
         assertFalse(refusal.getMessage().contains("estore"), refusal.getMessage());
     }
 
-    /** Each call for the file fails, as on a disk with a broken part. */
+    /** Makes every access to the file fail, as on a faulty disk. */
     private static void makeUnreadable(Path file) throws IOException {
         Files.deleteIfExists(file);
         Files.createSymbolicLink(file, file.getFileName());
@@ -236,13 +236,13 @@ class DurabilityTest {
     }
 
     @Test
-    void dataThatWentOnInAnotherStorageIsNotServedAsItWas() throws IOException {
+    void dataThatIsNewerInAnotherStorageIsNotServedStale() throws IOException {
         Files.createDirectory(directory.resolve("mapdb-1"));
         writeUntilASnapshot("some");
         Path foreign = Files.createDirectories(directory.resolve("version-2"));
         // Earlier releases have written no record.
         Files.delete(directory.resolve(StorageOwnership.FILE));
-        // Damaged, or without a plugin that reads it, it is compared by the names of its files.
+        // If the log is corrupt, or no plugin can read it, its file names are compared.
         String content = "not what a log begins with";
         Files.writeString(foreign.resolve("log.5"), content, StandardCharsets.US_ASCII);
         start().close();
@@ -267,7 +267,7 @@ class DurabilityTest {
         };
     }
 
-    /** Snapshots are written beside the requests; a client that goes on asking waits for them. */
+    /** Snapshots are written in the background, so this pings until they exist. */
     private void awaitSnapshots(RawClient client, int count) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (count("snapshot\\.") < count) {
@@ -276,7 +276,7 @@ class DurabilityTest {
         }
     }
 
-    /** A listing, not a walk: that would look at each file, and some go at any time. */
+    /** Lists only the names. Files.walk would stat each file, and files may be deleted at any time. */
     private long count(String prefix) throws IOException {
         try (Stream<Path> files = Files.list(StoredData.folder(directory, "mapdb"))) {
             return files.filter(file -> file.getFileName().toString().matches(prefix + "[0-9a-f]{16}"))

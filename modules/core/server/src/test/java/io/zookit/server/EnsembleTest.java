@@ -53,7 +53,7 @@ class EnsembleTest {
     }
 
     @Test
-    void aFollowerAnswersInOrderAndWithEachRequestsOwnError() {
+    void aFollowerRespondsInOrderWithEachRequestsOwnError() {
         try (TestEnsemble ensemble = TestEnsemble.start(directory, 3, "plugin.storage", "memory");
                 RawClient client = RawClient.open(ensemble.address(ensemble.follower()))) {
             client.create("/there", "0", 0);

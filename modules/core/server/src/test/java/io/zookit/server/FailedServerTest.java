@@ -26,14 +26,14 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that cannot go on ends as a whole, also when its plugins fail once more while they are closed. */
+/** A server with a fatal error stops completely, even if its plugins fail again while they are closed. */
 class FailedServerTest {
     @TempDir
     Path directory;
 
-    /** Fails every write once this is set, and the end as well. */
+    /** Once set, every write and the close fail with this. */
     private final AtomicReference<Throwable> broken = new AtomicReference<>();
-    /** Fails the start. */
+    /** If set, the startup fails with this. */
     private final AtomicReference<RuntimeException> opening = new AtomicReference<>();
 
     @Test
@@ -55,9 +55,9 @@ class FailedServerTest {
         assertSame(broken.get(), thrown.getCause());
     }
 
-    /** The trace of a failure may be of a library that many plugins have. */
+    /** A stack trace may show only a library that many plugins bundle. */
     @Test
-    void aPluginThatFailsDuringAStartIsNamed() throws Exception {
+    void aPluginThatFailsDuringStartupIsReported() throws Exception {
         opening.set(new IllegalStateException("the pool is closed"));
         try (ServerLog log = new ServerLog()) {
             assertSame(
@@ -81,7 +81,7 @@ class FailedServerTest {
         assertThrows(
                 ConnectException.class,
                 () -> new Socket("127.0.0.1", server.clientAddress().getPort()).close());
-        // The lock of the data is free again.
+        // The lock on the data has been released.
         try (ZookitServer next = start("plugin.storage", "mapdb");
                 RawClient client = RawClient.open(next.clientAddress())) {
             assertEquals(0, client.exists("/", false).error());
@@ -102,7 +102,7 @@ class FailedServerTest {
                         PluginSource.instances(new Breaking(), new BreakingExpiry(broken))));
     }
 
-    /** Has never worked when the server first looks for sessions that have ended. */
+    /** Fails at the server's first check for expired sessions. */
     private record BreakingExpiry(AtomicReference<Throwable> broken) implements SessionExpiryProvider {
         @Override
         public String id() {

@@ -22,17 +22,17 @@ class InProcessTransportTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 2181);
     private static final PeerFacts PEER = new PeerFacts(ADDRESS, ADDRESS, List.of());
 
-    /** What has happened, in order. */
+    /** The events so far, in order. */
     private final List<String> seen = new ArrayList<>();
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    /** Takes whole lines only. */
+    /** Consumes only complete lines. */
     private final Lines server = new Lines("server");
 
     private final Lines client = new Lines("client");
     private final InProcessTransport door = new InProcessTransport(new Steps());
 
-    /** A transport whose thread is this test. */
+    /** A transport that runs on the test's thread. */
     private final class Steps implements Transport {
         @Override
         public InetSocketAddress start(InetSocketAddress address, int backlog, ConnectionHandler handler) {
@@ -50,7 +50,7 @@ class InProcessTransportTest {
         }
     }
 
-    /** The server, which has a connection at most. */
+    /** The server side, with at most one connection. */
     private final class Pipeline implements ConnectionHandler {
         private Connection connection;
 

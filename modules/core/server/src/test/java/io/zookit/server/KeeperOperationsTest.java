@@ -133,7 +133,7 @@ class KeeperOperationsTest {
     }
 
     @Test
-    void conditionsAndConditionalWritesWorkAlone() {
+    void conditionsAndConditionalWritesWorkOutsideAMulti() {
         start();
         assertEquals(-110, client.call(501, "/a", -1).error());
         assertEquals(0, client.call(501, "/a", 7).error());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What happens to clients who want more than they may have. */
+/** Clients that exceed their limits. */
 class LimitsTest {
     private static final int EXCEEDED = ErrorCode.QUOTA_EXCEEDED.code();
     private static final int REFUSED = ErrorCode.API_ERROR.code();
@@ -110,14 +110,14 @@ class LimitsTest {
         }
     }
 
-    /** The server hears of a closed connection some time after it was closed. */
+    /** Retries, because the server notices a closed connection only after a delay. */
     private static void comeBack(TestServer server) {
         for (int i = 0; i < 1_000; i++) {
             try (RawClient again = RawClient.connect(server.address())) {
                 again.handshake(0, 10_000, 0, new byte[16]);
                 return;
             } catch (UncheckedIOException stillClosed) {
-                // Refused as long as the other counts.
+                // Refused while the other connection still counts toward the limit.
             }
         }
         throw new AssertionError("no room after a connection was closed");
@@ -321,7 +321,7 @@ class LimitsTest {
     }
 
     @Test
-    void aSessionThatOwnsAsManyEphemeralsAsItMayExchangesThemInOneStep() {
+    void aSessionAtItsEphemeralLimitCanSwapOneInAMulti() {
         try (TestServer server = TestServer.start(directory, "limits.ephemeralsPerSession", "2");
                 RawClient client = RawClient.open(server.address())) {
             assertEquals(0, client.create("/a", "", EPHEMERAL).error());
@@ -334,7 +334,7 @@ class LimitsTest {
     }
 
     @Test
-    void clientsWithoutARequiredSchemeAreTurnedAwayUntilTheyAuthenticate() {
+    void clientsWithoutARequiredSchemeAreRejectedUntilTheyAuthenticate() {
         try (TestServer server =
                 TestServer.start(directory, "enforce.auth.enabled", "true", "enforce.auth.schemes", "digest")) {
             try (RawClient stranger = RawClient.open(server.address())) {

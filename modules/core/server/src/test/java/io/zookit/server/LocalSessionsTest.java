@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sessions that one server of three knows, as their clients see them. */
+/** Local sessions in an ensemble of three, as their clients see them. */
 @Tag("slow")
 class LocalSessionsTest {
     private static final int PERSISTENT = 0;
@@ -43,7 +43,7 @@ class LocalSessionsTest {
                 "localSessionsUpgradingEnabled",
                 Boolean.toString(upgrading));
         try (RawClient first = RawClient.open(ensemble.address(0))) {
-            // The first zxid of an epoch is no neighbour of the last one before it.
+            // The first zxid of an epoch is not adjacent to the previous zxid, so this write comes first.
             assertEquals(0, first.create("/first", "", PERSISTENT).error());
             close(first);
         }
@@ -133,7 +133,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void requestsBeforeTheEndAreAnsweredInTheirOrder() {
+    void requestsBeforeCloseSessionCompleteInOrder() {
         try (TestEnsemble ensemble = start(false)) {
             for (int place = 0; place < 3; place++) {
                 try (RawClient client = RawClient.open(ensemble.address(place))) {
@@ -342,7 +342,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void aSilentSessionIsEndedByItsServerAlone() {
+    void aSilentSessionIsExpiredLocally() {
         try (TestEnsemble ensemble = start(true);
                 RawClient looking = RawClient.open(ensemble.address(0))) {
             long before = zxid(looking);
@@ -430,7 +430,7 @@ class LocalSessionsTest {
     }
 
     @Test
-    void aServerAloneHasNoLocalSessions() {
+    void aStandaloneServerHasNoLocalSessions() {
         try (TestServer server = TestServer.start(directory, "localSessionsEnabled", "true");
                 RawClient client = RawClient.open(server.address())) {
             assertEquals(0, client.create("/e", "", EPHEMERAL).error());

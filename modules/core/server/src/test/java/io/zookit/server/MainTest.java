@@ -18,7 +18,7 @@ import javax.security.auth.login.LoginException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is printed when a server or a question to one ends with a failure. */
+/** The output when the server or a command to a server fails. */
 class MainTest {
     @Test
     void expectedFailureIsPrintedWithoutAStackTrace() {
@@ -29,7 +29,7 @@ class MainTest {
                 Main.text(new ServerFailedException(new IOException("disk"))));
     }
 
-    /** A service manager starts the server again after exit code 1 alone. */
+    /** A service manager restarts the server only after exit code 1. */
     @Test
     void transientFailureIsNotAConfigurationError() {
         assertEquals(1, Main.exitCode(new TransportException("2181 is in use", new BindException("in use"))));
@@ -50,7 +50,7 @@ class MainTest {
     }
 
     @Test
-    void aServerWhoseNameIsNotKnownEndsBeforeItReadsItsData(@TempDir Path directory) {
+    void aServerWithAnUnresolvedNameExitsBeforeLoadingItsData(@TempDir Path directory) {
         for (String key : List.of("clientPortAddress", "secureClientPortAddress")) {
             Config config = Config.builder()
                     .dataDir(directory)

@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
-/** A client that sends and reads frames by hand, so that a test sees exactly what travels. Reads give up after ten seconds. */
+/** A client that writes and reads raw frames, so that a test sees the exact bytes. Reads time out after ten seconds. */
 final class RawClient implements AutoCloseable {
     static final int PATIENCE_MILLIS = 10_000;
 
@@ -43,7 +43,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** A connection that has said nothing yet. */
+    /** Opens a connection, and sends nothing. */
     static RawClient connect(InetSocketAddress server) {
         try {
             return new RawClient(server);
@@ -59,7 +59,7 @@ final class RawClient implements AutoCloseable {
         return client;
     }
 
-    /** Sends a connect request and reads the answer. */
+    /** Sends a connect request, and reads the response. */
     ConnectResponse handshake(long lastZxidSeen, int timeoutMillis, long sessionId, byte[] password) {
         return handshake(0, lastZxidSeen, timeoutMillis, sessionId, password);
     }
@@ -104,7 +104,7 @@ final class RawClient implements AutoCloseable {
         return xid;
     }
 
-    /** Sends a request and reads its reply; events on the way are dropped. */
+    /** Sends a request and reads its reply, skipping any events. */
     Frame call(OpCode operation, Consumer<JuteWriter> body) {
         int xid = request(operation, body);
         Frame frame;
@@ -197,7 +197,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Everything until the server closes. */
+    /** Reads until the server closes the connection. */
     String readText() {
         try {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -208,7 +208,7 @@ final class RawClient implements AutoCloseable {
         }
     }
 
-    /** A four-letter word as bytes. */
+    /** Returns the bytes of a four-letter command. */
     static byte[] word(String word) {
         return ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII)).array();
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What clients see of an ensemble's members, and how they change them. */
+/** How clients read and change an ensemble's membership. */
 @Timeout(180)
 @Tag("slow")
 class ReconfigurationTest {
@@ -167,7 +167,7 @@ class ReconfigurationTest {
                 ErrorCode.NEW_CONFIG_NO_QUORUM,
                 reconfigure(root, null, null, lines.get(0) + ",server.8=127.0.0.1:3:4", -1));
         assertError(ErrorCode.BAD_ARGUMENTS, reconfigure(root, null, null, "server.1=nonsense", -1));
-        // What was refused is as good as never asked for.
+        // The rejected requests have not changed the version.
         long version = Long.parseLong(before.substring(before.lastIndexOf('=') + 1), 16);
         assertEquals(0, reconfigure(root, null, "3", null, version).error());
         assertEquals(-1, watcher.read().xid(), "the watch fires");
@@ -189,7 +189,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void withoutReconfigurationTheMembersAreShownAllTheSame() throws Exception {
+    void theMembershipIsShownEvenWithoutReconfiguration() throws Exception {
         startThree("false", "participant");
         RawClient root = superuser(1);
         assertError(ErrorCode.RECONFIG_DISABLED, reconfigure(root, null, "3", null, -1));

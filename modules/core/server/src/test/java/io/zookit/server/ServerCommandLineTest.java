@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the words of the server's command line mean. */
+/** Parsing the server's command line. */
 class ServerCommandLineTest {
     @Test
     void positionalArgumentsArePassedToTheConfiguration() {

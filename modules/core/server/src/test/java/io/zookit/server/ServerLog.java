@@ -10,7 +10,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** What servers of this process write into their log, from here on. */
+/** Captures the log of the servers in this process, from its creation on. */
 final class ServerLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger logger = (Logger) LoggerFactory.getLogger(ZookitServer.class);
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
@@ -25,7 +25,7 @@ final class ServerLog extends AppenderBase<ILoggingEvent> implements AutoCloseab
         lines.add(event.getFormattedMessage());
     }
 
-    /** Waits for a line with all these parts, and takes it away. The others stay, in their order. */
+    /** Waits for a line that contains all these parts, and removes it. The other lines keep their order. */
     String await(String... parts) throws InterruptedException {
         List<String> others = new ArrayList<>();
         String line = lines.take();

@@ -29,9 +29,9 @@ class ServerMachineTest {
         assertEquals(0, DirectorySize.of(directory.resolve("nowhere")));
     }
 
-    /** A number that fails would end the thread that looks, just when it says most. */
+    /** An exception would end the monitoring thread just when the descriptors are exhausted. */
     @Test
-    void filesThatCannotBeCountedAreAllInUse() {
+    void aFailedDescriptorCountReportsTheLimit() {
         assertEquals(7, ServerMachine.openFiles(() -> 7, () -> 1024));
         assertEquals(
                 1024,

@@ -122,7 +122,7 @@ class SessionTest {
     }
 
     @Test
-    void passwordsDifferAndCannotBeWorkedOutFromTheId() {
+    void passwordsDifferAndCannotBeDerivedFromTheId() {
         try (RawClient one = RawClient.open(server.address());
                 RawClient two = RawClient.open(server.address())) {
             assertNotEquals(one.session().sessionId(), two.session().sessionId());

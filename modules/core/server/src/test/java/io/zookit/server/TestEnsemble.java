@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Servers of one ensemble in this process, with short ticks. Places count from 0, and the server at place N is server N + 1. */
+/** An ensemble in this process, with short ticks. A place is a zero-based index: server N + 1 has place N. */
 final class TestEnsemble implements AutoCloseable {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -120,7 +120,7 @@ final class TestEnsemble implements AutoCloseable {
         return server.address();
     }
 
-    /** What a server says to a four-letter word. */
+    /** Returns a server's response to a four-letter command. */
     String sendCommand(int place, String word) {
         try (RawClient client = RawClient.connect(address(place))) {
             client.sendBytes(RawClient.word(word));
@@ -128,7 +128,7 @@ final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** Waits until a server's answer contains a text. */
+    /** Waits until a server's response contains a text. */
     void awaitAnswer(int place, String word, String text) {
         long end = System.nanoTime() + PATIENCE_NANOS;
         String answer = sendCommand(place, word);
@@ -141,7 +141,7 @@ final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** The place of the leader. */
+    /** Returns the index of the leader. */
     int leader() {
         for (int place = 0; place < servers.size(); place++) {
             if (servers.get(place) != null && sendCommand(place, "srvr").contains("Mode: leader")) {
@@ -151,7 +151,7 @@ final class TestEnsemble implements AutoCloseable {
         throw new AssertionError("no member leads");
     }
 
-    /** The place of some server that runs and does not lead. */
+    /** Returns the index of a running server that is not the leader. */
     int follower() {
         int leader = leader();
         for (int place = 0; place < servers.size(); place++) {

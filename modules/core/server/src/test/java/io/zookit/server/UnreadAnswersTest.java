@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that ask for more than they read, with a bound for unread answers that few of them reach. */
+/** Clients that request more than they read, with a limit on unread responses that a few responses reach. */
 @Tag("slow")
 class UnreadAnswersTest {
     private static final int LONG = 900_000;
@@ -28,7 +28,7 @@ class UnreadAnswersTest {
     }
 
     @Test
-    void manyLongReadsAtOnceAreAllAnswered() {
+    void manyConcurrentLongReadsAllComplete() {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
             create(client, "/long", LONG);
@@ -110,7 +110,7 @@ class UnreadAnswersTest {
     }
 
     @Test
-    void aMultiReadWithAnAnswerBeyondTheBoundIsRefused() {
+    void aMultiReadWithAResponseAboveTheLimitIsRefused() {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
             create(client, "/long", LONG);

@@ -52,7 +52,7 @@ class WordsTest {
         }
     }
 
-    /** Long data goes to the client as it lies in the tree, and counts all the same. */
+    /** Large values are sent without a copy, and must be counted too. */
     @Test
     void readsOfAnySizeCountTowardTheirNamespace() throws IOException {
         int length = 100_000;
@@ -108,7 +108,7 @@ class WordsTest {
         }
     }
 
-    /** The eight bytes of the mask may come later than the word. */
+    /** The eight bytes of the mask may arrive after the command. */
     @Test
     void theTraceMaskIsKept() throws IOException {
         try (TestServer server = TestServer.start(directory);
@@ -125,7 +125,7 @@ class WordsTest {
         }
     }
 
-    /** A long answer leaves in pieces: a client beside it is served meanwhile, and a reader who does not read holds up no other client. */
+    /** A long response is sent in parts, so other clients are served even if its reader stalls. */
     @Test
     void longResponseDoesNotBlockOtherClients() throws IOException {
         int paths = 20_000;
@@ -139,7 +139,7 @@ class WordsTest {
             reader.setReceiveBufferSize(4 << 10);
             reader.connect(server.address());
             reader.getOutputStream().write("wchp".getBytes(StandardCharsets.US_ASCII));
-            // Not before: a client that says nothing meanwhile may lose its session on a machine that is busy.
+            // Opened only now, because an idle session may expire on a busy machine.
             try (RawClient other = RawClient.open(server.address())) {
                 for (int i = 0; i < 100; i++) {
                     assertEquals(0, other.create("/beside-" + i, "", 0).error());
@@ -152,7 +152,7 @@ class WordsTest {
     }
 
     @Test
-    void aReaderThatGoesAwayInTheMiddleOfAnAnswerIsForgotten() throws IOException {
+    void aReaderThatDisconnectsDuringAResponseIsReleased() throws IOException {
         try (TestServer server = TestServer.start(directory);
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 2_000; i++) {
@@ -189,7 +189,7 @@ class WordsTest {
         }
     }
 
-    /** Tools that look for the files of a server go by this answer, and add no folder to it. */
+    /** Tools use these paths to find the server's files, without appending a subdirectory. */
     @Test
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {

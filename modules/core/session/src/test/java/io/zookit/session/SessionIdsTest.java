@@ -23,7 +23,7 @@ class SessionIdsTest {
     }
 
     @Test
-    void idsAreKnownByTheirServer() {
+    void anIdIdentifiesItsServer() {
         SessionIds ids = new SessionIds(200, 1_000);
         assertTrue(ids.isOurs(ids.next()));
         assertTrue(new SessionIds(200, 2_000).isOurs(ids.next()), "also after a restart");
@@ -32,7 +32,7 @@ class SessionIdsTest {
     }
 
     @Test
-    void noSessionIsCalledZeroOrAsAContainer() {
+    void noSessionIdIsZeroOrTheContainerMarker() {
         assertEquals(1, new SessionIds(0, 0).next());
         assertEquals(Long.MIN_VALUE + 1, new SessionIds(128, 0).next());
         SessionIds beforeZero = new SessionIds(255, (1L << 40) - 1);
@@ -44,7 +44,7 @@ class SessionIdsTest {
     }
 
     @Test
-    void serversAndStartsDoNotRepeatIds() {
+    void idsAreUniqueAcrossServersAndRestarts() {
         Set<Long> seen = new HashSet<>();
         for (int server = 1; server <= 5; server++) {
             for (long start : new long[] {1_000, 1_001}) {

@@ -34,7 +34,7 @@ class SessionPasswordsTest {
     }
 
     @Test
-    void keyedPasswordsAreTheBeginningOfTheMessageCode() {
+    void keyedPasswordsAreAPrefixOfTheHmac() {
         SessionPasswords passwords = SessionPasswords.keyed(SECRET);
         assertArrayEquals(hex("9c04646743fc731ef9d8ca2fe47fe6a1"), passwords.password(0x0100_0017_4bb4_0000L));
     }
@@ -68,7 +68,7 @@ class SessionPasswordsTest {
     }
 
     @Test
-    void thePasswordOfASessionFitsOnlyIt() {
+    void aPasswordMatchesOnlyItsSession() {
         for (SessionPasswords passwords : BOTH) {
             byte[] password = passwords.password(42);
             assertEquals(SessionPasswords.LENGTH, password.length);
@@ -83,7 +83,7 @@ class SessionPasswordsTest {
     }
 
     @Test
-    void aPasswordOfAnotherLengthDoesNotFit() {
+    void aPasswordOfAnotherLengthDoesNotMatch() {
         for (SessionPasswords passwords : BOTH) {
             assertFalse(passwords.matches(42, new byte[0]));
             assertFalse(passwords.matches(42, new byte[16]));
@@ -100,7 +100,7 @@ class SessionPasswordsTest {
     }
 
     @Test
-    void theSecretDecidesAndIsCopied() {
+    void theSecretDeterminesThePasswordAndIsCopied() {
         byte[] secret = SECRET.clone();
         SessionPasswords passwords = SessionPasswords.keyed(secret);
         byte[] before = passwords.password(42);

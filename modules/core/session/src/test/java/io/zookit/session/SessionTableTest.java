@@ -32,7 +32,7 @@ class SessionTableTest {
     }
 
     @Test
-    void aReplayedBeginningBeginsAnew() {
+    void aReplayedCreateSessionReplacesTheSession() {
         Session<String> session = table.add(7, 4_000);
         session.onAttached("c", 0, false, 0);
         session.on(SessionEvent.CLOSE_REQUESTED);
@@ -72,7 +72,7 @@ class SessionTableTest {
     }
 
     @Test
-    void allSessionsGoTogether() {
+    void clearRemovesAllSessions() {
         table.add(7, 4_000);
         table.add(8, 4_000);
         table.clear();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class SessionTimeoutsTest {
     @Test
-    void theTimeoutIsTheNearestThatIsGranted() {
+    void theTimeoutIsClampedToItsBounds() {
         assertEquals(6_000, SessionTimeouts.negotiate(0, 6_000, 60_000));
         assertEquals(6_000, SessionTimeouts.negotiate(Integer.MIN_VALUE, 6_000, 60_000));
         assertEquals(6_000, SessionTimeouts.negotiate(6_000, 6_000, 60_000));

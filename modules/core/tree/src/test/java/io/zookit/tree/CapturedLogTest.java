@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** A log written by Apache ZooKeeper 3.9.5 holds the digest after each transaction; ours must be the same. */
 class CapturedLogTest {
-    /** Creations whose flag says one kind of znode and whose type says another: the recorded digest goes by the flag, the tree by the type. */
+    /**
+     * Creates whose ephemeral flag contradicts their type. The recorded digest follows the flag, and the tree follows
+     * the type.
+     */
     private static final Set<Long> DIGEST_OF_ANOTHER_TREE = Set.of(0x19L, 0x1aL);
 
     private static final long LAST_ZXID = 0x29;

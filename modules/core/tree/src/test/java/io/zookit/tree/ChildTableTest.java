@@ -95,7 +95,7 @@ class ChildTableTest {
     }
 
     @Test
-    void givesItsPagesBackAsItIsEmptied() {
+    void releasesItsPagesAsItIsEmptied() {
         List<Znode> children = new ArrayList<>();
         for (int i = 0; i < 20_000; i++) {
             Znode child = node("child-" + i);
@@ -114,7 +114,7 @@ class ChildTableTest {
     }
 
     @Test
-    void catchesUpWithShrinkingThatWasPutOff() {
+    void completesDeferredShrinking() {
         List<Znode> children = new ArrayList<>();
         for (int i = 0; i < 5000; i++) {
             Znode child = node("child-" + i);

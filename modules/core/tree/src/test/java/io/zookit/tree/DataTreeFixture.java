@@ -9,7 +9,7 @@ import io.zookit.model.TxnHeader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A tree, what was heard of it, and short words for transactions. */
+/** A tree, its recorded notifications, and factory methods for transactions. */
 abstract class DataTreeFixture {
     static final long SESSION = 0x1_0000_0042L;
     static final List<Acl> OPEN = Acl.OPEN_UNSAFE;

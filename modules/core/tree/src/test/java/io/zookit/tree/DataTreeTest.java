@@ -53,7 +53,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void aNewZnodeHasTheFactsOfItsTransaction() {
+    void aNewZnodeHasTheStatOfItsTransaction() {
         Outcome outcome = apply(5, create("/a", 1));
         assertEquals(new Outcome(OpCode.CREATE, ErrorCode.OK, "/a", stat("/a"), List.of()), outcome);
         assertEquals(new Stat(5, 5, 1005, 1005, 0, 0, 0, 0, 2, 0, 5), stat("/a"));
@@ -131,7 +131,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void pathsThatAreNotLegalAreNotThere() {
+    void invalidPathsAreNotFound() {
         apply(1, create("/a", 1));
         apply(2, create("/a/b", 1));
         for (String path : List.of("", "a", "a/b", "//", "/a/", "/a//b", "//a", "//b", "/a/b/", "/a/b//", "/b/b")) {
@@ -146,7 +146,7 @@ class DataTreeTest extends DataTreeFixture {
         apply(2, create("/a/x", Integer.MAX_VALUE));
         assertEquals(Integer.MAX_VALUE, tree.find("/a").cversion());
         assertEquals(2 * Integer.MAX_VALUE - 1, stat("/a").cversion());
-        // The counter only moves forward, so it stays at its end; the child is there all the same.
+        // The counter never decreases, so it stays at its maximum. The child is still created.
         apply(3, create("/a/y", Integer.MIN_VALUE));
         assertEquals(Integer.MAX_VALUE, tree.find("/a").cversion());
         assertEquals(2, stat("/a").pzxid());
@@ -190,7 +190,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void withoutExtendedTypesATtlOwnerIsAStrangeSession() {
+    void withoutExtendedTypesATtlOwnerIsTreatedAsASessionId() {
         DataTree plain = new DataTree(new TreeOptions(true, false));
         Txn ttl = new Txn.Create(OpCode.CREATE_TTL, "/t", null, OPEN, false, 777, 1);
         plain.apply(new TxnHeader(1, 1, 1, 1), ttl, TreeListener.NONE);
@@ -264,7 +264,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void namesMayBeOfAnyLanguage() {
+    void namesMayBeNonAscii() {
         apply(1, create("/é漢字", 1));
         apply(2, create("/é漢字/ß", 1));
         assertNotNull(tree.find("/é漢字/ß"));
@@ -305,7 +305,7 @@ class DataTreeTest extends DataTreeFixture {
     }
 
     @Test
-    void aDirectoryKnowsTheEncodedLengthOfItsChildrensNames() {
+    void aDirectoryTracksTheEncodedLengthOfItsChildrensNames() {
         apply(1, create("/d", 1));
         apply(2, create("/d/" + "n".repeat(1_000), 1));
         apply(3, create("/d/\u20ac", 2));

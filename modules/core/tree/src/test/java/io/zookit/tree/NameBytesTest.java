@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NameBytesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "node-0000000001", "é", "\u0080\u07ff\u0800\ud7ff\uf900\uffef", "a漢b字é"})
-    void areTheUtf8OfTheName(String name) {
+    void namesAreEncodedAsUtf8(String name) {
         String path = "/x/" + name + "/y";
         int to = 3 + name.length();
         byte[] expected = name.getBytes(StandardCharsets.UTF_8);
@@ -33,7 +33,7 @@ class NameBytesTest {
     }
 
     @Test
-    void ofOtherNamesAreNotEqual() {
+    void differentNamesAreNotEqual() {
         String[] names = {"a", "b", "ab", "é", "è", "éa", "漢", "字", "漢字", "Ã©"};
         for (String one : names) {
             byte[] bytes = one.getBytes(StandardCharsets.UTF_8);
@@ -45,7 +45,7 @@ class NameBytesTest {
     }
 
     @Test
-    void cutShortAreNotEqualAndNotReadPastTheirEnd() {
+    void truncatedNamesAreNotEqualAndNotReadPastTheirEnd() {
         byte[] bytes = "漢".getBytes(StandardCharsets.UTF_8);
         assertFalse(NameBytes.equal(bytes, 0, 2, "漢", 0, 1));
         assertFalse(NameBytes.equal(bytes, 0, 1, "é", 0, 1));
@@ -54,7 +54,7 @@ class NameBytesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 127, 128, 129, 16_383, 16_384, 100_000})
-    void ofAnyLengthShareOneArrayWithTheData(int length) {
+    void namesOfAnyLengthShareOneArrayWithTheData(int length) {
         String path = "/" + "n".repeat(length);
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
         ZnodeObject node =
@@ -73,7 +73,7 @@ class NameBytesTest {
 
     @ParameterizedTest
     @CsvSource({"100,true", "99,true", "69,true", "68,false", "101,false"})
-    void stayInTheirArrayWhenNewDataFitsAndLeavesLittleUnused(int length, boolean stays) {
+    void theArrayIsReusedIfNewDataFitsWithLittleWaste(int length, boolean stays) {
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
         ZnodeObject node =
                 new ZnodeObject(stat, "/a", new byte[100], false, false, new AclTable().use(Acl.OPEN_UNSAFE));
@@ -89,7 +89,7 @@ class NameBytesTest {
     }
 
     @Test
-    void areAloneInTheirArrayWhenTheDataIsLong() {
+    void longDataIsStoredSeparatelyFromTheName() {
         byte[] data = new byte[1024];
         PersistedStat stat = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
         ZnodeObject node = new ZnodeObject(stat, "/a/b", data, false, false, new AclTable().use(Acl.OPEN_UNSAFE));

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Leaves in cells: their moves, their conversion to objects, and their way through snapshot blocks. */
+/** Leaves in cells: their moves, their conversion to objects, and their storage in snapshot blocks. */
 @Tag("slow")
 class PackedLeafTest extends DataTreeFixture {
     private static final PersistedStat LEAF = new PersistedStat(3, 4, 5, 6, 7, 0, 0, 0, 3);

@@ -58,7 +58,7 @@ class PendingTreeTest {
     }
 
     @Test
-    void predictsAZnodeThroughItsWholeLife() {
+    void predictsAZnodeFromCreationToDeletion() {
         pending.add(header(1), create("/a", 1, false));
         PendingZnode created = pending.find("/a");
         assertEquals(1, created.dataLength());
@@ -149,7 +149,7 @@ class PendingTreeTest {
     }
 
     @Test
-    void rollbackToAMarkOfTheFutureFails() {
+    void rollbackToALaterMarkFails() {
         assertThrows(IllegalStateException.class, () -> pending.rollback(pending.mark() + 1));
     }
 

@@ -64,7 +64,7 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
-    void anOversizedTextIsCutAtTheFirstWriteAndKeepsItsNumbers() {
+    void anOversizedTextIsTruncatedAtTheFirstWriteAndKeepsItsNumbers() {
         create("/a", "");
         quotaOnA();
         StringBuilder text = new StringBuilder("count=1,bytes=0");
@@ -108,7 +108,7 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
-    void theDigestKnowsNothingOfQuotas() {
+    void theDigestExcludesQuotas() {
         DataTree plain = new DataTree(tree.options());
         create("/a", "");
         quotaOnA();
@@ -121,13 +121,13 @@ class QuotasTest extends DataTreeFixture {
                 new TxnHeader(SESSION, 3, 5, 1005),
                 new Txn.Create(OpCode.CREATE, "/a/b", bytes("x"), OPEN, false, 0, -1),
                 TreeListener.NONE);
-        // The parent of the quota's znodes counts, with what it knows of its children.
+        // The digest includes the parent of the quota's znodes, with its child counters.
         assertNotEquals(0, tree.digest());
         assertEquals(plain.digest(), tree.digest());
     }
 
     @Test
-    void withoutItsLimitsAQuotaIsOver() {
+    void deletingItsLimitsRemovesAQuota() {
         create("/a", "");
         quotaOnA();
         apply(++zxid, delete(A + "/zookeeper_limits"));
@@ -139,7 +139,7 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
-    void theDeepestQuotaCounts() {
+    void theDeepestQuotaApplies() {
         create("/a", "");
         create("/a/b", "");
         quotaOnA();
@@ -152,7 +152,7 @@ class QuotasTest extends DataTreeFixture {
     }
 
     @Test
-    void quotasOfTheRootOrWithoutStatsOrWithNonsenseDoNoHarm() {
+    void rootIncompleteAndMalformedQuotasAreTolerated() {
         create("/zookeeper/quota/zookeeper_limits", "count=1,bytes=1");
         create("/zookeeper/quota/zookeeper_stats", "count=7,bytes=7");
         create("/a", "");

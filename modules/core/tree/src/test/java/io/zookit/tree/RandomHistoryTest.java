@@ -90,7 +90,10 @@ class RandomHistoryTest {
         return new Proposal(header, txn);
     }
 
-    /** Parts are added one by one, as each must see those before; now and then the last one fails, or another look comes between, and all are undone. */
+    /**
+     * Adds the operations one by one, because each must see the earlier ones. Sometimes rolls all of them back, as
+     * after a failure or a repeated validation.
+     */
     private Txn multi(
             Random random, Transactions transactions, PendingTree pending, TreeModel proposed, TxnHeader header) {
         int mark = pending.mark();

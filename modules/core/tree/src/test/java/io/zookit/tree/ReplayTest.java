@@ -20,7 +20,7 @@ class ReplayTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {11, 12, 13, 14, 15, 16})
-    void fromEveryEarlierTransactionOnEveryTreeOfTheHistory(long seed) {
+    void replayFromAnyEarlierTransactionYieldsTheSameTree(long seed) {
         List<Entry> history = history(new Random(seed));
         DataTree whole = treeAfter(history, history.size());
         TreeModel expected = TreeModel.of(whole);
@@ -43,7 +43,7 @@ class ReplayTest {
         }
     }
 
-    /** A history a leader could have made: of each change only what succeeds is kept, as its checks would have it. */
+    /** Returns a history that a leader could have proposed: only changes that pass validation. */
     private static List<Entry> history(Random random) {
         DataTree tree = new DataTree(new TreeOptions(true, true));
         PendingTree pending = new PendingTree(tree);

@@ -62,7 +62,7 @@ class SnapshotWalkTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {21, 22, 23, 24, 25, 26})
-    void amongRandomChangesCapturesTheTreeAsItWasAtTheStart(long seed) {
+    void capturesTheInitialTreeDuringRandomChanges(long seed) {
         Random random = new Random(seed);
         DataTree changing = new DataTree(new TreeOptions(true, true, seed));
         Transactions transactions = new Transactions(random, 0, changing::find);
@@ -185,7 +185,7 @@ class SnapshotWalkTest {
     }
 
     @Test
-    void aStepLooksAtNoMoreThanItMayAndOnePage() {
+    void aStepVisitsAtMostItsBudgetPlusOnePage() {
         create("/d");
         for (int i = 0; i < 5000; i++) {
             create("/d/" + i);

@@ -25,7 +25,7 @@ final class Transactions {
     /**
      * A source of transactions.
      *
-     * @param view what a leader would look at
+     * @param view the state against which a leader would validate them
      */
     Transactions(Random random, long zxid, Function<String, PendingZnode> view) {
         this.random = random;
@@ -64,7 +64,7 @@ final class Transactions {
         return data;
     }
 
-    /** One change that fits the view; no leader's view shows a child below an ephemeral, ours may. */
+    /** Returns a change that is valid in the view. Unlike on a leader, an ephemeral znode may have children. */
     Txn next() {
         return switch (random.nextInt(20)) {
             case 0, 1, 2 -> delete();

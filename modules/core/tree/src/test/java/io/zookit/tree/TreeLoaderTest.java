@@ -121,7 +121,7 @@ class TreeLoaderTest {
     }
 
     @Test
-    void theOpenListIsKnownByItselfAlsoAfterALoad() {
+    void theOpenAclKeepsItsIdentityAfterALoad() {
         TreeLoader loader = tree.startLoad();
         loader.node("/", null, List.of(new Acl(Permissions.ALL, Id.ANYONE)), STAT);
         loader.finish(1);

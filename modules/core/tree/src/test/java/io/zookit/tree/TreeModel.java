@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/** The rules of the tree told once more, as simply as can be: a sorted map from path to facts, scanned for everything. */
+/** A minimal reference model of the tree: a sorted map from path to znode state, which every query scans. */
 final class TreeModel {
     final Map<String, Node> nodes = new TreeMap<>();
 
@@ -206,7 +206,7 @@ final class TreeModel {
         }
     }
 
-    /** What a real tree holds, told in the same way. */
+    /** Returns the model of a real tree. */
     static TreeModel of(DataTree tree) {
         TreeModel model = new TreeModel();
         List<String> left = new ArrayList<>(List.of("/"));

@@ -31,7 +31,7 @@ class TreeReplacementTest {
     private static final List<Acl> OWN = List.of(new Acl(Permissions.ALL, new Id("digest", "a:b")));
     private static final int IN_FLIGHT_MAX = 3;
 
-    /** A tree with transactions on their way to it. */
+    /** A tree with pending transactions. */
     private static final class Server {
         final DataTree tree = new DataTree(new TreeOptions(true, true));
         final PendingTree pending = new PendingTree(tree);
@@ -57,7 +57,7 @@ class TreeReplacementTest {
             assertEquals(tree.digest(), pending.digest());
         }
 
-        /** Does what is asked for, if it can be done. */
+        /** Applies a change if it is valid. */
         void change(long session, Txn txn) {
             propose(session, txn);
             applyAll();
@@ -72,7 +72,7 @@ class TreeReplacementTest {
             return replacement.changes();
         }
 
-        /** What is to be the same, by path. */
+        /** Returns the state that must be equal, by path. */
         Map<String, String> lasting() {
             Map<String, String> all = new TreeMap<>();
             collect(ZnodePath.ROOT, all);
@@ -99,7 +99,7 @@ class TreeReplacementTest {
         return new Txn.Create(type, path, new byte[] {1, 2}, Acl.OPEN_UNSAFE, ephemeral, ttl, -1);
     }
 
-    /** Some changes, decided by chance: a few names only, so that two such trees have much in common. */
+    /** Applies random changes with few names, so that two such trees overlap. */
     private static Server random(Random chance) {
         Server server = new Server();
         List<OpCode> kinds = List.of(OpCode.CREATE, OpCode.CREATE, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL);
@@ -128,7 +128,7 @@ class TreeReplacementTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void oneTreeBecomesTheOther(long seed) {
+    void theReplacedTreeEqualsItsSource(long seed) {
         Random chance = new Random(seed);
         Server wanted = random(chance);
         Server server = random(chance);
@@ -195,7 +195,7 @@ class TreeReplacementTest {
         }
     }
 
-    /** Those that stay with their sessions are not counted where they do not come back. */
+    /** Ephemeral znodes are not restored, so they must not be counted. */
     @Test
     void quotaUsageIsRecounted() {
         Server wanted = new Server();

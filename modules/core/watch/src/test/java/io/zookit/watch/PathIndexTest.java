@@ -54,7 +54,7 @@ class PathIndexTest {
     }
 
     @Test
-    void onlyTheVeryPathIsFound() {
+    void onlyTheExactPathIsFound() {
         PathIndex<String> index = new PathIndex<>(1);
         WatchedPath<String> added = index.findOrAdd("/a/b");
         assertEquals(added, index.find("/a/b"));

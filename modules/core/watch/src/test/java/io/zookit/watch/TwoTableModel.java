@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The two watch tables as the client protocol describes them, without any care for speed: what {@link WatchTable} must equal. */
+/** An unoptimized reference model for {@link WatchTable}: the two watch tables of the client protocol. */
 final class TwoTableModel {
     enum Mode {
         STANDARD,
@@ -80,7 +80,7 @@ final class TwoTableModel {
         tidy();
     }
 
-    /** Who hears of a data event at a path; one-shot watches are used up. */
+    /** Returns the watchers of a data event at a path, and removes the one-shot watches. */
     Set<String> triggerData(String path) {
         Set<String> notified = new HashSet<>(data.getOrDefault(path, Map.of()).keySet());
         useUp(data, path);
@@ -94,7 +94,7 @@ final class TwoTableModel {
         return notified;
     }
 
-    /** Who hears of a child event at a path; one-shot watches are used up. */
+    /** Returns the watchers of a child event at a path, and removes the one-shot watches. */
     Set<String> triggerChild(String path) {
         Set<String> notified = new HashSet<>(child.getOrDefault(path, Map.of()).keySet());
         useUp(child, path);

@@ -103,7 +103,7 @@ class WatchTableModelTest {
         assertEquals(pairs.stream().map(pair -> pair.split(" ")[1]).distinct().count(), table.watcherCount(), at);
     }
 
-    /** What one change told whom, the part of the znode and the part of its parent. */
+    /** The events of one change by watcher, for the znode and for its parent. */
     private static final class Fired implements WatchConsumer<String> {
         private final List<String> node = new ArrayList<>();
         private final List<String> parent = new ArrayList<>();

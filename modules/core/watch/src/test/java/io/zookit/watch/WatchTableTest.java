@@ -51,7 +51,7 @@ class WatchTableTest {
         assertEmpty();
     }
 
-    /** Reason: a limit is asked for before a watch is set. */
+    /** The limit is checked before a watch is set. */
     @Test
     void watchCountIncreaseIsPredictedCorrectly() {
         for (WatchCatchUp first : WatchCatchUp.values()) {
@@ -139,7 +139,7 @@ class WatchTableTest {
     }
 
     @Test
-    void severalModesAtOnePathAreOneEventAndOnlyTheOneShotModeGoes() {
+    void severalModesAtOnePathFireOnceAndOnlyTheOneShotModeIsRemoved() {
         table.addData("/a", "w");
         table.addPersistent("/a", "w", false);
         table.addPersistent("/a", "w", true);
@@ -196,7 +196,7 @@ class WatchTableTest {
     }
 
     @Test
-    void anExactPathIsMeantWhenARecursiveWatchIsRemoved() {
+    void removingARecursiveWatchNeedsItsExactPath() {
         table.addPersistent("/a", "w", true);
         assertFalse(table.remove("/a/b", "w", WatcherType.PERSISTENT_RECURSIVE));
         assertTrue(table.remove("/a", "w", WatcherType.PERSISTENT_RECURSIVE));
@@ -204,7 +204,7 @@ class WatchTableTest {
     }
 
     @Test
-    void aWatcherThatLeavesTakesItsWatchesAlong() {
+    void removingAWatcherRemovesItsWatches() {
         for (String watcher : List.of("v", "w")) {
             table.addData("/a", watcher);
             table.addChild("/b", watcher);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client's side of a login, with the server's in the same thread. */
+/** The client side of a SASL login, with the server side in the same thread. */
 class SaslLoginsTest {
     @TempDir
     Path directory = Path.of("");

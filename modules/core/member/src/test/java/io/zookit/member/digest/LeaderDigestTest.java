@@ -9,7 +9,7 @@ import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
 import org.junit.jupiter.api.Test;
 
-/** What a learner applies is compared with the digest its leader has recorded. */
+/** A learner compares its tree with the digest that the leader has logged. */
 class LeaderDigestTest {
     private final MemberFixture fixture = new MemberFixture();
 
@@ -21,7 +21,7 @@ class LeaderDigestTest {
     }
 
     @Test
-    void aTreeThatIsNotTheLeadersIsCounted() {
+    void aDigestMismatchIsCounted() {
         long digest = fixture.state.tree().digest();
         applied(1, digest);
         assertEquals(0L, metric("digest_mismatches_count"));

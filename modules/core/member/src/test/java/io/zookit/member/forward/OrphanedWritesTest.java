@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Writes of a learner's clients that go before the leader has decided them. */
+/** Writes whose clients disconnect from a learner before the leader has committed them. */
 class OrphanedWritesTest {
     /** More than may be in flight. */
     private static final int HELD_BYTES = 1 << 15;
@@ -63,7 +63,7 @@ class OrphanedWritesTest {
         assertTrue(fixture.proposals.hasCredit());
     }
 
-    /** The end of a connection is seen while its last requests are still in the ring. */
+    /** The disconnect is noticed while the connection's last requests are still in the ring. */
     @Test
     void writesArrivingAfterDisconnectAlsoReleaseCapacity() {
         Client client = fixture.open();
@@ -85,9 +85,9 @@ class OrphanedWritesTest {
         assertEquals(writes, fixture.audited.size());
     }
 
-    /** Some client libraries begin to count anew with each connection. */
+    /** Some client libraries restart their xids on each connection. */
     @Test
-    void theyAreNotTakenForTheFirstWriteOfTheNextConnection() {
+    void anOrphanedWriteIsNotMistakenForOneOfTheNextConnection() {
         Client first = leavesBehind(1, "/a");
         Client next = fixture.resume(first.sessionId());
         assertEquals(first.sessionId(), next.sessionId());
@@ -99,7 +99,7 @@ class OrphanedWritesTest {
         assertEquals(0, next.connection.waitingCount());
     }
 
-    /** The end of a connection may be seen after its client has come back. */
+    /** A disconnect may be noticed after the client has reconnected. */
     @Test
     void writesOfTheOldConnectionCompleteBeforeThoseOfTheNewOne() {
         Client first = fixture.open();

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What clients see of the members, and when. */
+/** When clients see a membership change. */
 class ConfigNodeUpdaterTest {
     private static final String FIRST = "server.1=a:1:2:participant\nversion=0";
     private static final String NEXT = "server.1=a:1:2:participant\nserver.2=b:1:2:participant\nversion=1";
@@ -33,7 +33,7 @@ class ConfigNodeUpdaterTest {
         return new String(znode.content(), znode.dataOffset(), znode.dataLength(), StandardCharsets.UTF_8);
     }
 
-    /** The leader's transaction that changes the members is on its way to the log. */
+    /** Queues the leader's reconfiguration transaction for the log. */
     private void logNext() {
         JuteWriter record = new JuteWriter(64);
         byte[] data = NEXT.getBytes(StandardCharsets.UTF_8);
@@ -42,7 +42,7 @@ class ConfigNodeUpdaterTest {
         fixture.forwarder.logged(1, record.toByteArray());
     }
 
-    /** A client that watches, and writes the events down. */
+    /** A client that records its watch events. */
     private final class Watcher implements Caller {
         @Override
         public long sessionId() {
@@ -67,7 +67,7 @@ class ConfigNodeUpdaterTest {
     }
 
     @Test
-    void membersThatATransactionBringsAreSeenWithItsEvent() {
+    void aLoggedMembershipBecomesVisibleWithItsEvent() {
         configNode.changed(FIRST);
         fixture.state.watches().addData(ZnodePath.CONFIG, new Watcher());
         logNext();
@@ -82,7 +82,7 @@ class ConfigNodeUpdaterTest {
     }
 
     @Test
-    void membersOfATransactionThatIsAppliedStayAsTheyAre() {
+    void theMembershipOfAnAppliedTransactionIsUnchanged() {
         logNext();
         fixture.apply.applyUpTo(1);
         configNode.changed(NEXT);

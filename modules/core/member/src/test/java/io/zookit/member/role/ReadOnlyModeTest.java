@@ -27,7 +27,7 @@ class ReadOnlyModeTest {
     }
 
     @Test
-    void theModeBeginsWhenThereWasNoLeaderForLongEnough() {
+    void readOnlyModeStartsAfterATimeWithoutALeader() {
         mode.startTimer(BEGIN);
         assertEquals(BEGIN + AFTER, mode.nextDeadlineMillis(BEGIN));
         mode.run(BEGIN + AFTER - 1);

@@ -33,7 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What is left when a role ends. */
+/** The state of connections and requests after a role ends. */
 class RoleTransitionsTest {
 
     private static final int HELD_BYTES = 1 << 15;
@@ -107,7 +107,7 @@ class RoleTransitionsTest {
         fixture.write(client, OpCode.CREATE, body);
     }
 
-    /** What had gone to the log is still to be committed, or cut off. */
+    /** Ends the role while the logged transactions may still be committed or truncated. */
     private void endRole() {
         transitions.end(0, fixture.proposals.lastZxid(), () -> {});
     }
@@ -141,7 +141,7 @@ class RoleTransitionsTest {
     }
 
     @Test
-    void aWriteThatIsInTheLogIsAnsweredInTheNextRole() {
+    void aLoggedWriteCompletesInTheNextRole() {
         Client client = open();
         write(client, 0);
         endRole();
@@ -151,7 +151,7 @@ class RoleTransitionsTest {
         assertTrue(client.connection.queue().isEmpty());
     }
 
-    /** The old leader has given it no place in the history, or not made that known: no server will ever carry it out. */
+    /** The old leader has not proposed the write, or the proposal was lost, so no server will execute it. */
     @Test
     void unloggedWriteIsResubmitted() {
         Client client = open();
@@ -163,7 +163,7 @@ class RoleTransitionsTest {
         assertEquals(0, client.connection.waitingCount());
     }
 
-    /** The next leader has it from the one before, and this server hears of it from the next. */
+    /** The next leader has the old leader's proposal, and sends it to this server. */
     @Test
     void writeCommittedByTheNextLeaderIsNotResubmitted() {
         Client client = open();
@@ -184,11 +184,11 @@ class RoleTransitionsTest {
     }
 
     /**
-     * The leader has never ceased to lead: it takes the sessions for those of the link that was lost, and may still carry out what it was asked for over
-     * it.
+     * A leader that has kept its role associates the sessions with the lost link, and may still execute the requests
+     * that it received over that link.
      */
     @Test
-    void clientsComeBackByThemselvesWhenTheLeaderIsTheSameAsBefore() {
+    void clientsMustReconnectIfTheLeaderIsUnchanged() {
         Client writing = open();
         Client idle = open();
         long zxid = fixture.proposals.lastZxid();
@@ -201,9 +201,9 @@ class RoleTransitionsTest {
         assertTrue(idle.connection.isAbandoned());
     }
 
-    /** The transport keeps the first connection for a while, because its other end does not answer. */
+    /** The transport keeps the first connection for a while, because its peer does not respond. */
     @Test
-    void aWriteOfAClientThatHasComeBackIsForgottenOnce() {
+    void aWriteOfAReconnectedClientIsReleasedOnce() {
         Client first = open();
         long zxid = fixture.proposals.lastZxid();
         transitions.end(zxid, zxid, () -> {});
@@ -314,7 +314,7 @@ class RoleTransitionsTest {
         assertFalse(retention.waitsForLeader(fixture.newClient().connection), "its requests are taken up, and dropped");
     }
 
-    /** A snapshot of the leader's replaces it: no event tells of what happened in between. */
+    /** A snapshot from the leader replaces the state, so no events report the changes in between. */
     @Test
     void clientIsDisconnectedWhenTheStateIsReplaced() {
         Client idle = open();
@@ -333,7 +333,7 @@ class RoleTransitionsTest {
         assertTrue(idle.connection.isAbandoned());
     }
 
-    /** Clients are to be let go, and words answered, however long the log waits for a disk or a leader. */
+    /** Disconnects and four-letter commands must proceed, however long the log waits for a disk or a leader. */
     @Test
     void queuedLogRecordsHoldNoCreditWithoutARole() {
         Client client = open();

@@ -27,7 +27,7 @@ class LeaderSessionsTest {
         return Objects.requireNonNull(fixture.state.findSession(sessionId), "the session is there");
     }
 
-    /** Learners have not been asked for signs of life while the leader stood still. */
+    /** The leader has not requested the learners' session activity during its pause. */
     @Test
     void aSessionAtALearnerOutlivesAPauseOfTheLeader() {
         Client client = fixture.open();
@@ -40,7 +40,7 @@ class LeaderSessionsTest {
         assertTrue(session(sessionId).isClosing());
     }
 
-    /** Its older requests would otherwise be carried out after newer ones, once the later connection is gone too. */
+    /** Otherwise its older requests would execute after newer ones, once the later connection has closed too. */
     @Test
     void connectionWhoseSessionMovedSubmitsNoMoreRequests() {
         Client first = fixture.open();

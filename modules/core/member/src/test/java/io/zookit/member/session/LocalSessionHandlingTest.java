@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class LocalSessionHandlingTest {
     private static final long LEARNER = 9;
-    /** Of server 2, which this server is not. */
+    /** A session id of another server, server 2. */
     private static final long ELSEWHERE = 0x0200_0000_0000_0001L;
 
     private final MemberFixture fixture = new MemberFixture(SessionScope.LOCAL_UNTIL_EPHEMERAL);
@@ -46,7 +46,7 @@ class LocalSessionHandlingTest {
         fixture.role.become(Role.FOLLOWING, 1);
     }
 
-    /** The leader's answer to what was forwarded. */
+    /** Delivers the leader's transaction for a forwarded request. */
     private void arrives(int counter, long sessionId, int cxid, Txn txn) {
         JuteWriter record = new JuteWriter(64);
         long zxid = Zxid.of(1, counter);
@@ -117,7 +117,7 @@ class LocalSessionHandlingTest {
     }
 
     @Test
-    void aWriteGoesOnItsWay() {
+    void aWriteIsForwarded() {
         follow();
         Client client = fixture.open();
         assertFalse(fixture.write(client, OpCode.CREATE, create("/a", false)));
@@ -126,7 +126,7 @@ class LocalSessionHandlingTest {
     }
 
     @Test
-    void aLearnerHasTheLeaderOpenTheSessionBeforeItsFirstEphemeral() {
+    void aLearnerUpgradesTheSessionBeforeItsFirstEphemeral() {
         follow();
         Client client = fixture.open();
         var session = client.connection.session();

@@ -69,7 +69,7 @@ class SessionMovesTest {
 
     /** Clients such as kazoo number their requests from 1 on each connection. */
     @Test
-    void aWriteAtTheNewMemberIsNotTakenForAPendingOneWithTheSameXid() {
+    void aWriteAtTheNewMemberIsNotMistakenForAPendingOneWithTheSameXid() {
         Client client = attachedAtFollower();
         fixture.write(client, OpCode.CREATE, Requests.create("/a", false));
         InFlight pending = client.connection.waiting().element();
@@ -84,7 +84,7 @@ class SessionMovesTest {
     }
 
     @Test
-    void withoutFencingAWriteAtAnotherMemberIsNotTakenForAPendingOne() {
+    void withoutFencingAWriteAtAnotherMemberIsNotMistakenForAPendingOne() {
         become(Role.FOLLOWING, false);
         Client client = fixture.resume(SESSION);
         fixture.sessions.revalidated(SESSION, true);
@@ -102,7 +102,7 @@ class SessionMovesTest {
 
     /** An Apache ZooKeeper observer master matches each response with its oldest request only. */
     @Test
-    void revalidationsAreAnsweredInOrderAcrossSessions() {
+    void revalidationsCompleteInOrderAcrossSessions() {
         become(Role.LEADING, true);
         fixture.leader.revalidate(LEARNER, SESSION, TIMEOUT_MILLIS);
         fixture.leader.revalidate(LEARNER, SESSION + 1, TIMEOUT_MILLIS);
@@ -214,7 +214,7 @@ class SessionMovesTest {
         assertEquals(List.of("revalidated 0x200000000000001 true"), fixture.consensus.drainCalls());
     }
 
-    /** A replaced leader does not know the sessions of later epochs. It cannot commit, so it cannot report one as expired. */
+    /** A replaced leader lacks the sessions of later epochs. It cannot commit, so it cannot report one as expired. */
     @Test
     void anUnknownSessionIsRefusedOnlyAfterACommit() {
         become(Role.LEADING, true);

@@ -61,7 +61,7 @@ class AdminCommandsTest {
         return answer.facts();
     }
 
-    /** The fields that Apache ZooKeeper 3.9.5 answers with, in its order. */
+    /** The fields that Apache ZooKeeper 3.9.5 returns, in its order. */
     @ParameterizedTest
     @CsvSource({
         "configuration, client_port data_dir data_log_dir tick_time max_client_cnxns min_session_timeout max_session_timeout"
@@ -87,7 +87,7 @@ class AdminCommandsTest {
         "observer_connection_stat_reset, ''",
         "connection_stat_reset, ''"
     })
-    void theFieldsAreThoseThatScriptsKnow(String name, String fields) {
+    void theFieldsAreThoseThatScriptsExpect(String name, String fields) {
         assertEquals(fields, String.join(" ", facts(name).keySet()));
     }
 
@@ -214,7 +214,7 @@ class AdminCommandsTest {
     }
 
     @Test
-    void resetsAreDone() {
+    void resetsTakeEffect() {
         facts("srst");
         facts("crst");
         assertEquals("server connections", facts.resets.strip());

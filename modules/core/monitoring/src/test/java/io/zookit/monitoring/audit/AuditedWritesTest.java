@@ -41,7 +41,7 @@ class AuditedWritesTest {
 
     private record Several(List<RequestBody> requests) implements RequestBody {}
 
-    /** Its names are shown but for that of the superuser. */
+    /** A client whose user names are shown, except for the superuser's. */
     private record Client(List<Id> identities) implements Caller {
         Client() {
             this(List.of(new Id("name", "alice"), new Id("super", "root"), new Id("name", "bob"), new Id("x", " ")));

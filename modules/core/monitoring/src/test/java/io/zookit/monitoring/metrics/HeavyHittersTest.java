@@ -27,7 +27,7 @@ class HeavyHittersTest {
     }
 
     @Test
-    void aKeyThatIsOneOfManyIsNotPutForward() {
+    void rareKeysAreNotOverestimated() {
         HeavyHitters<Integer> hitters = new HeavyHitters<>(COUNTERS);
         for (int key = 0; key < 10_000; key++) {
             hitters.add(key, 1);
@@ -35,7 +35,7 @@ class HeavyHittersTest {
         assertTrue(hitters.hits().stream().allMatch(hit -> hit.sum() == 1), () -> "" + hitters.hits());
     }
 
-    /** What the algorithm promises, for keys of which some are much more frequent than others, in an order by chance. */
+    /** Checks the algorithm's guarantees for skewed key frequencies, in random order. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void everyHeavyKeyIsReportedAndNoneIsOverestimated(long seed) {

@@ -68,7 +68,7 @@ class MetricCatalogTest {
     }
 
     @Test
-    void aSummaryHasTheLinesAndTheQuantilesThatMonitoringKnows() {
+    void aSummaryHasTheStandardLinesAndQuantiles() {
         Summary latency = Summary.ofNanos();
         List.of(1_500_000L, 3_000_000L).forEach(latency::add);
         measurements.put("readlatency", latency);
@@ -183,7 +183,7 @@ class MetricCatalogTest {
         assertTrue(median.apply(Samples.SPAN_MILLIS + 2).startsWith("[fsynctime{quantile=0.5} 5.0"));
     }
 
-    /** The key is the same before and after the reset, and its summary is another one. */
+    /** The key is the same after the reset, but has a new summary. */
     @Test
     void resetClearsTheQuantilesOfAKey() {
         NamespaceCounters reads = new NamespaceCounters("read_per_namespace");

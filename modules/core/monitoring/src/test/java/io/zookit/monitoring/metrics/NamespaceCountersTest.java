@@ -20,7 +20,7 @@ class NamespaceCountersTest {
     }
 
     @Test
-    void bytesCountForTheFirstNameOfAPath() {
+    void bytesAreCountedByTopLevelZnode() {
         namespaces.add("/app", 1);
         namespaces.add("/app/lock", 2);
         namespaces.add("/application/lock", 4);
@@ -32,7 +32,7 @@ class NamespaceCountersTest {
 
     /** Clients choose the names, and each may be as long as a request. */
     @Test
-    void aLongNameIsNotKeptWhole() {
+    void aLongNameIsTruncated() {
         String longest = "x".repeat(1 << 20);
         namespaces.add("/" + longest, 1);
         namespaces.add("/" + longest + "/lock", 2);

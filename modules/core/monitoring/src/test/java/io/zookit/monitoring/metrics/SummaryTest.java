@@ -44,7 +44,7 @@ class SummaryTest {
     }
 
     @Test
-    void leastAndGreatestAreWholeMillisecondsAndTheMeanIsNot() {
+    void minAndMaxAreWholeMillisecondsAndTheMeanIsNot() {
         latencies.add(NANOS_PER_MILLI / 2);
         latencies.add(3 * NANOS_PER_MILLI);
         assertEquals(List.of(0L, 3L, 2L, 3L), facts(latencies));

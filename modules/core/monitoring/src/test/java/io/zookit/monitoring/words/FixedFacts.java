@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A server that always says the same, but for what a test sets. */
+/** A server that reports constant values, unless a test changes them. */
 public final class FixedFacts implements ServerFacts {
     public List<ConnectionFacts> connections = List.of();
     public Map<String, Number> metrics = Map.of();

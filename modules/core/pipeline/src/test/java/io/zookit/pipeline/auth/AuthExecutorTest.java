@@ -14,9 +14,9 @@ class AuthExecutorTest {
         throw new OutOfMemoryError("unable to create native thread (simulated)");
     }
 
-    /** Credentials come on the threads of the transport, which serve other clients too. */
+    /** Credentials arrive on transport threads, which also serve other clients. */
     @Test
-    void withoutAThreadCredentialsAreTurnedAwayAndLaterOnesAreNot() throws Exception {
+    void withoutAThreadCredentialsAreRejectedButLaterOnesAreNot() throws Exception {
         AtomicBoolean hasThreads = new AtomicBoolean();
         AuthExecutor authExecutor =
                 new AuthExecutor("digest", work -> hasThreads.get() ? new Thread(work) : noThread());

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a failing plugin does to requests and to the log. */
+/** The effect of a failing plugin on requests and on the log. */
 class AuthLogTest {
     private final ManualClock clock = new ManualClock(0);
     private final List<String> lines = new ArrayList<>();
@@ -66,7 +66,7 @@ class AuthLogTest {
         assertEquals(List.of("unknown user x\\u000aINFO forged\\u001b[2J", "y".repeat(1_000) + "..."), lines);
     }
 
-    /** Fails in each of its ways. */
+    /** A scheme whose methods throw exceptions and errors. */
     private static final class Broken implements AuthScheme {
         @Override
         public String scheme() {

@@ -15,7 +15,7 @@ class ConnectionDropSamplerTest {
     private int throwsSoFar;
     private long nowMillis = -5_000;
 
-    /** Dice that show what the test has put there. */
+    /** A random generator that returns the value that the test has set. */
     private final class Loaded implements RandomGenerator {
         @Override
         public long nextLong() {
@@ -36,7 +36,7 @@ class ConnectionDropSamplerTest {
         return dropSampler;
     }
 
-    /** The chance in hundredths, which is how many of a hundred even throws are refused. */
+    /** Returns the drop probability in percent, measured with 100 evenly spaced random values. */
     private int percent(ConnectionDropSampler dropSampler, long tokens) {
         int refused = 0;
         for (int i = 0; i < 100; i++) {
@@ -55,7 +55,7 @@ class ConnectionDropSamplerTest {
     }
 
     @Test
-    void theChanceRisesByOneStepInEachFreezeThatEndsWithoutTokens() {
+    void probabilityRisesOneStepAfterEachFreezeWithoutTokens() {
         ConnectionDropSampler dropSampler = dice(0.25, 0.1, 0);
         nowMillis += FREEZE;
         assertEquals(0, percent(dropSampler, 0), "the freeze is not over yet");

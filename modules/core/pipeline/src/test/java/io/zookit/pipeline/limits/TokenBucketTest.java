@@ -73,7 +73,7 @@ class TokenBucketTest {
         TokenBucket bucket = new TokenBucket(new ConnectionRate(10, 100, 1, 1, 1, chance), new Random(20_261_122));
         int[] taken = new int[10];
         for (int millis = 0; millis < 2_000_000; millis += 10) {
-            // Ten clients, each always at the same distance from the moment at which tokens come.
+            // Ten clients, each at a fixed offset from the refill time.
             taken[millis / 10 % 10] += bucket.take(false, millis) ? 1 : 0;
         }
         int most = Arrays.stream(taken).max().orElseThrow();

@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What waits for credits may be over when its turn comes. */
+/** A connection or session may end while its request waits for credits. */
 class SessionLifecycleTest {
     private final StandaloneFixture fixture = new StandaloneFixture();
 
@@ -33,7 +33,7 @@ class SessionLifecycleTest {
     }
 
     @Test
-    void aConnectionThatHasEndedBeforeItsRequestIsTakenGetsNoSession() {
+    void aConnectionClosedBeforeItsRequestIsProcessedGetsNoSession() {
         Client first = fixture.open();
         fixture.commit();
         long sessionId = first.sessionId();
@@ -81,9 +81,9 @@ class SessionLifecycleTest {
         assertEquals(last, fixture.proposals.lastZxid());
     }
 
-    /** What {@code extendedTypesEnabled=true} has let clients make is there after a start without it. */
+    /** TTL znodes from a run with {@code extendedTypesEnabled=true} remain after a restart without it. */
     @Test
-    void ttlZnodesAreNotTakenForThoseOfASessionThatIsOver() {
+    void ttlZnodesAreNotMistakenForEphemeralsOfAnExpiredSession() {
         fixture.commit(new Txn.Create(OpCode.CREATE_TTL, "/ttl", null, Acl.OPEN_UNSAFE, false, 60_000, 1));
         assertEquals(1, fixture.state.tree().ephemeralsBySession().size());
         long last = fixture.proposals.lastZxid();
@@ -92,9 +92,9 @@ class SessionLifecycleTest {
         assertEquals(last, fixture.proposals.lastZxid());
     }
 
-    /** Locks of clients that are gone do not stay as long as others always have more to write. */
+    /** Otherwise a sustained write load would keep the locks of dead clients from being released. */
     @Test
-    void requestsLeaveCreditsToTheEndsOfSessions() {
+    void creditsAreReservedForSessionExpiry() {
         Client silent = fixture.open();
         Client busy = fixture.open();
         fixture.commit();
@@ -105,7 +105,7 @@ class SessionLifecycleTest {
         assertTrue(session(silent.sessionId()).isClosing());
     }
 
-    /** What a client has sent to a full server may hold its signs of life. */
+    /** The unread input on an overloaded server may contain the client's heartbeats. */
     @Test
     void aClientThatThisServerDoesNotReadKeepsItsSession() {
         Client client = fixture.open();

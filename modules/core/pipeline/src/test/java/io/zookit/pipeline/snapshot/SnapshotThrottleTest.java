@@ -34,7 +34,7 @@ class SnapshotThrottleTest {
     }
 
     @Test
-    void anIdleServerWalksOn() {
+    void anIdleServerContinuesWithoutPauses() {
         throttle.endCycle(1_000, 1);
         throttle.endCycle(1_100, 1);
         throttle.walked(1_100, 300_000, false);

@@ -157,7 +157,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void aLearnerGetsAStoredSnapshotWhileThereIsRoom() {
+    void aLearnerGetsAStoredSnapshotWhileThereIsFreeSpace() {
         requestForLearner(100);
 
         assertEquals(1, completed);
@@ -201,7 +201,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void aLearnerThatDoesNotReadMakesWayForTheNext() {
+    void aLearnerThatDoesNotReadYieldsToTheNext() {
         freeSpace(0);
         Snapshots snapshots = requestForLearner(50_000);
         snapshots.request(5, streams::add);

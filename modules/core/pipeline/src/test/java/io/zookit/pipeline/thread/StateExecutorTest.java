@@ -30,7 +30,7 @@ class StateExecutorTest {
     }
 
     @Test
-    void workAnnouncedDuringARoundGetsARoundOfItsOwnAndNeverASecondOwner() {
+    void workAnnouncedDuringACycleGetsItsOwnCycleWithoutOverlap() {
         List<StateExecutor> self = new ArrayList<>();
         AtomicInteger rounds = new AtomicInteger();
         AtomicBoolean inside = new AtomicBoolean();
@@ -96,7 +96,7 @@ class StateExecutorTest {
     }
 
     @Test
-    void onlyTheThreadThatIsInARoundIsTheOwner() {
+    void onlyTheThreadInACycleIsTheStateThread() {
         List<StateExecutor> self = new ArrayList<>();
         List<Boolean> answers = new CopyOnWriteArrayList<>();
         StateExecutor executor = new StateExecutor(

@@ -22,7 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** The promise of {@link Storage#close}. */
+/** The guarantee of {@link Storage#close}. */
 class GuardedStorageTest {
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final Semaphore entered = new Semaphore(0);

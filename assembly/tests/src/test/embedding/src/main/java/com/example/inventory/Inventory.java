@@ -42,7 +42,7 @@ public class Inventory {
     }
 
     @Test
-    void aProgramHasAServer(@TempDir Path data) {
+    void aProgramEmbedsAServer(@TempDir Path data) {
         Config config = Config.builder()
                 .dataDir(data)
                 .set("clientPortAddress", "127.0.0.1")

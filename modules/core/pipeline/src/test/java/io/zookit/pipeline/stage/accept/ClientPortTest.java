@@ -25,7 +25,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
-/** Which ports are opened when, by what the configuration and later the members say. */
+/** Which ports are opened, according to the configuration and later the membership. */
 class ClientPortTest {
     private static final Optional<InetSocketAddress> PLAIN = Optional.of(at(2181));
     private static final Optional<InetSocketAddress> SECURE = Optional.of(at(2281));
@@ -55,7 +55,7 @@ class ClientPortTest {
     }
 
     @Test
-    void aPortForTlsAloneIsWhereClientsConnect() {
+    void aTlsOnlyPortIsTheClientAddress() {
         start(Optional.empty(), SECURE);
         assertEquals(List.of("secure 2281"), List.copyOf(transport.calls));
         assertEquals(SECURE.get(), port.bound());
@@ -110,9 +110,9 @@ class ClientPortTest {
         assertEquals(1, workers.jobs.size());
     }
 
-    /** The address may come to this machine later than the members say so. */
+    /** The address may be assigned to this machine after the membership has changed. */
     @Test
-    void anotherHostWithTheSamePortIsTriedAgainEverMoreRarely() {
+    void anotherHostWithTheSamePortIsRetriedWithBackoff() {
         Stepped workers = new Stepped();
         Movable absent = new Movable();
         ClientPort moving = new ClientPort(absent, workers);
@@ -157,7 +157,7 @@ class ClientPortTest {
         assertEquals(PLAIN.get(), staying.bound());
     }
 
-    /** It is the consensus that says where clients are to connect, and it must not end by that. */
+    /** The consensus triggers the move, and must not fail because of it. */
     @Test
     void withoutAThreadThePortMovesWhenTheMembersChangeAgain() {
         Stepped workers = new Stepped();
@@ -171,7 +171,7 @@ class ClientPortTest {
         assertEquals(1, workers.jobs.size());
     }
 
-    /** Has each job done by the test. */
+    /** Lets the test run each job. */
     private static final class Stepped implements Workers {
         private final List<Job> jobs = new ArrayList<>();
         private boolean hasThreads = true;
@@ -204,7 +204,7 @@ class ClientPortTest {
         public void pause() {}
     }
 
-    /** Goes where it is told once other ports are free. */
+    /** Moves to a new address once the test marks it as free. */
     private static final class Movable extends Opened {
         private final List<String> moves = new ArrayList<>();
         private boolean free;
@@ -219,7 +219,7 @@ class ClientPortTest {
         }
     }
 
-    /** Opens nothing, and remembers what it was asked for. */
+    /** Records the requests, and opens nothing. */
     private static class Opened implements Transport, ConnectionHandler {
         private final Queue<String> calls = new ConcurrentLinkedQueue<>();
 

@@ -210,7 +210,7 @@ class AuthenticateStageTest {
 
     /** A denial would end the session of a client whose credentials may be right. */
     @Test
-    void aClientThatOnlyQueuesLosesItsConnectionAlone() throws InterruptedException {
+    void aQueuedLoginThatTimesOutLosesOnlyItsConnection() throws InterruptedException {
         for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
             send(client(), "deaf", "x");
         }
@@ -238,7 +238,7 @@ class AuthenticateStageTest {
     }
 
     @Test
-    void anExchangeGoesOnWithTheNextPacketOfItsScheme() throws InterruptedException {
+    void anExchangeContinuesWithTheNextPacketOfItsScheme() throws InterruptedException {
         ClientConnection client = client();
         send(client, "sum", "a");
         AuthVerdict first = verdict();
@@ -258,7 +258,7 @@ class AuthenticateStageTest {
         assertArrayEquals("d?".getBytes(StandardCharsets.UTF_8), verdict().token(), "another scheme came between");
     }
 
-    /** Wants two packets. */
+    /** Requires two packets. */
     private static final class Sum implements AuthExchange {
         private String first = "";
 
@@ -277,7 +277,7 @@ class AuthenticateStageTest {
         }
     }
 
-    /** A scheme that is nothing but its exchanges. */
+    /** A scheme that only creates exchanges. */
     private record Steps(String scheme, Supplier<AuthExchange> exchanges) implements AuthScheme {
         @Override
         public AuthExchange begin(PeerFacts peer) {

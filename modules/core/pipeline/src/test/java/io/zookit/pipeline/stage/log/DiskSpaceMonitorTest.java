@@ -21,7 +21,7 @@ class DiskSpaceMonitorTest {
     private final SteppedWorker worker = new SteppedWorker();
     private final List<Throwable> failures = new ArrayList<>();
 
-    /** Runs a job only when the test says so. */
+    /** Runs a job only when the test requests it. */
     private static final class SteppedWorker implements JobRunner, JobRunner.Worker {
         private Job job = () -> OVER;
         private int woken;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 class LogQueueTest {
     private static final int SLOTS = 4;
-    /** So long that each is a sync of its own. */
+    /** Large enough that each record gets its own sync. */
     private static final byte[] LONG_RECORD = new byte[4 << 20];
 
     private final LogWaitStrategy wait = new LogWaitStrategy();
@@ -59,7 +59,7 @@ class LogQueueTest {
     }
 
     @Test
-    void theOwnerDoesNotWaitForASlot() {
+    void theStateThreadDoesNotWaitForASlot() {
         ring.addGatingSequences(new Sequence());
         for (int zxid = 1; zxid <= SLOTS; zxid++) {
             queue.add(zxid, new byte[1]);
@@ -85,7 +85,7 @@ class LogQueueTest {
 
     @Test
     @Timeout(60)
-    void theLogThreadMissesNoRoundOfTheConsensusAndEndsWhenItIsHalted() throws InterruptedException {
+    void theLogThreadMissesNoConsensusCycleAndEndsWhenHalted() throws InterruptedException {
         BlockingQueue<Long> synced = new LinkedBlockingQueue<>();
         LogStage stage = new LogStage(
                 new EmptyLog(),

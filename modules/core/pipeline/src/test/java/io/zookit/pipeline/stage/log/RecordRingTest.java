@@ -61,12 +61,12 @@ class RecordRingTest {
     }
 
     @Test
-    void aRecordLargerThanTheRingHasNoRoom() {
+    void aRecordLargerThanTheRingDoesNotFit() {
         assertEquals(-1, ring.allocate(1 << 20));
     }
 
     @Test
-    void aRingWithoutBytesHasNoRoom() {
+    void anEmptyRingHasNoCapacity() {
         RecordRing none = new RecordRing(0);
         assertEquals(-1, none.allocate(1));
         assertEquals(0, none.bytes().length);

@@ -112,7 +112,7 @@ class AdmissionControlTest {
     }
 
     @Test
-    void aRequestThatWaitedTooLongIsNotCarriedOutButEndsAndPingsAre() {
+    void aRequestThatWaitedTooLongIsRefusedExceptForCloseSessionAndPing() {
         AdmissionControl admission = admission(10);
         assertFalse(isRefused(admission, OpCode.CREATE, 10 * MILLI, AdmissionControlTest::create));
         assertTrue(isRefused(admission, OpCode.CREATE, 10 * MILLI + 1, AdmissionControlTest::create));
@@ -154,7 +154,7 @@ class AdmissionControlTest {
         assertEquals(2, violations.count(Limit.FREE_SPACE));
     }
 
-    /** A client looks for another server only when its connection is closed, and a local session would not survive that. */
+    /** A client tries another server only when its connection is closed, and a local session would not survive that. */
     @Test
     void lowDiskSpaceRedirectsClientsWhoseSessionCanMove() {
         storage.usableBytes(FLOOR - 1);
@@ -175,7 +175,7 @@ class AdmissionControlTest {
         return (ReadRequest<?>) Objects.requireNonNull(admission.admit(connection, request, 0));
     }
 
-    /** Whether a request is carried out, and not dropped with its connection. */
+    /** Returns whether a request is executed, and not dropped with its connection. */
     private boolean isAdmitted(AdmissionControl admission, OpCode code, long nowNanos) {
         return admission.admit(connection, request(code, AdmissionControlTest::create), nowNanos) != null;
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RequestRouterTest {
     private final StandaloneFixture fixture = new StandaloneFixture();
 
-    /** It was still on its way within the server when its client left, and then the role ended. */
+    /** The write was still queued when its client disconnected, and then the role ended. */
     @ParameterizedTest
     @EnumSource(Role.class)
     void aWriteOfAnEarlierRoleIsLost(Role next) {

@@ -66,7 +66,7 @@ class ContainerReaperTest {
         propose.propose(propose.nextHeader(7, 0), txn);
     }
 
-    /** Applies everything proposed; the paths that the sweep has removed. */
+    /** Applies all proposals, and returns the paths that the sweep has deleted. */
     private List<String> applyAll() {
         List<String> removed = new ArrayList<>();
         InFlight next;
@@ -86,7 +86,7 @@ class ContainerReaperTest {
         reaper.run(clock.monotonicMillis());
     }
 
-    /** Lets time pass as the timer would: turn after turn, each when it is due. */
+    /** Advances the time, and runs each sweep when it is due. */
     private List<String> sweepFor(long millis) {
         List<String> removed = new ArrayList<>();
         long end = clock.monotonicMillis() + millis;
@@ -223,7 +223,7 @@ class ContainerReaperTest {
         assertEquals(-100_000 + INTERVAL, reaper.nextDeadlineMillis(clock.monotonicMillis()));
     }
 
-    /** No consensus hears what is proposed; the test applies it. */
+    /** Ignores proposals, because the test applies them. */
     private static final class DeafConsensus implements Consensus {
         @Override
         public void start(Replica replica, long lastZxid) {}

@@ -16,14 +16,14 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a client hears that has not proved who it is. */
+/** The responses to a client whose authentication fails. */
 class DeniedLoginTest {
     private static final int NUMBER = 7;
 
     private final ByteBuffer answer = ByteBuffer.allocate(64);
     private final SilentConnection silent = new SilentConnection();
 
-    /** Keeps what is sent. */
+    /** Records the output. */
     private final class RecordingConnection implements Connection {
         @Override
         public PeerFacts peer() {
@@ -63,13 +63,13 @@ class DeniedLoginTest {
     }
 
     @Test
-    void aFailedLoginBySasl() {
+    void aFailedSaslLogin() {
         assertEquals(ErrorCode.AUTH_FAILED.code(), deny(NUMBER, true, false));
         assertEquals(-1, answer.getInt(), "no token");
     }
 
     @Test
-    void aFailedLoginBySaslWhereOneIsNeeded() {
+    void aFailedSaslLoginWhenSaslIsRequired() {
         assertEquals(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code(), deny(NUMBER, true, true));
         assertEquals(-1, answer.getInt(), "no token");
     }
@@ -80,9 +80,9 @@ class DeniedLoginTest {
         assertEquals(0, answer.remaining());
     }
 
-    /** Clients may number an auth packet as they like. */
+    /** Clients may use any xid for an auth packet. */
     @Test
-    void anAuthPacketWithANumberOfItsOwn() {
+    void anAuthPacketWithACustomXid() {
         assertEquals(ErrorCode.AUTH_FAILED.code(), deny(NUMBER, false, true));
         assertEquals(0, answer.remaining(), "no body");
     }

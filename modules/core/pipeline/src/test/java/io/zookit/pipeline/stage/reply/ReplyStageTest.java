@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What each connection gets, and what is kept to write it with. */
+/** The output of each connection, and the memory for writing it. */
 class ReplyStageTest {
     private static final int CROWD = 5 * ReplyStage.TOUCHED_MAX;
     private static final int REPLY_XID = 7;
@@ -30,7 +30,7 @@ class ReplyStageTest {
     private final List<RecordingConnection> recorders = new ArrayList<>();
     private final List<ClientConnection> crowd = new ArrayList<>();
 
-    /** Keeps what is sent, and takes it at once. */
+    /** Accepts all output at once, and records it. */
     private static final class RecordingConnection implements Connection {
         private final SilentConnection silent = new SilentConnection();
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
@@ -77,7 +77,7 @@ class ReplyStageTest {
         return crowd.stream().filter(connection -> connection.output() != null).count();
     }
 
-    /** As the client protocol has it. */
+    /** Encodes an event as the client protocol specifies. */
     private static byte[] event(WatchEventType type, String path, long zxid) {
         JuteWriter expected = new JuteWriter(64);
         int frame = expected.beginFrame();
@@ -100,7 +100,7 @@ class ReplyStageTest {
     }
 
     @Test
-    void anEventForACrowdTakesNoMoreMemoryThanOneForAFew() {
+    void theMemoryOfAnEventDoesNotGrowWithItsWatchers() {
         gather(CROWD);
         notifyWatchers(WatchEventType.NODE_DATA_CHANGED, "/config", 5);
         assertTrue(writersInUse() <= ReplyStage.TOUCHED_MAX, () -> writersInUse() + " writers are in use");
