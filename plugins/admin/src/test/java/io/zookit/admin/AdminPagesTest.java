@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AdminPagesTest {
-    /** A server that repeats what it is asked. */
+    /** A server that echoes its requests. */
     static final WatchedServer SERVER = new WatchedServer() {
         @Override
         public List<Metric> metrics() {
@@ -109,7 +109,7 @@ class AdminPagesTest {
 
     @ParameterizedTest
     @CsvSource({"POST, /shown, 201", "GET, /shown/a/b, 201", "GET, /shownot, 404", "POST, /, 405"})
-    void otherPluginsAnswerForTheirPathAndAllBelowIt(String method, String path, int status) throws IOException {
+    void otherPluginsServeTheirPathAndAllBelowIt(String method, String path, int status) throws IOException {
         HttpAnswer answer = pages.answer(request(method, path, Map.of("a", "b"), Map.of()));
         assertEquals(status, answer.status());
         if (status == 201) {
@@ -120,16 +120,16 @@ class AdminPagesTest {
         }
     }
 
-    /** Where the commands are is for the configuration to say. */
+    /** The base path of the commands is configurable. */
     @Test
-    void theCommandsGoBeforeThePagesOfOthers() {
+    void theCommandsTakePrecedenceOverOtherPages() {
         AdminPages same = new AdminPages(SERVER, COMMANDS, GUARD, "/shown", () -> true);
         assertEquals(
                 200,
                 same.answer(request("GET", "/shown/ruok", Map.of(), Map.of())).status());
     }
 
-    /** Also not those of other plugins. */
+    /** This includes the pages of other plugins. */
     @Test
     void aPageOfAnotherSiteGetsNothing() {
         Map<String, String> other = Map.of("host", "console.example");
@@ -159,7 +159,7 @@ class AdminPagesTest {
     }
 
     @Test
-    void anAnswerEndsWithTheNameOfTheCommandAndTheError() {
+    void aResponseEndsWithTheCommandNameAndTheError() {
         assertEquals(
                 "200 {\n  \"asked\" : \"{x=1}\",\n  \"command\" : \"server_stats\",\n  \"error\" : null\n}",
                 get("/a\"<&/srvr", Map.of("x", "1")));
@@ -172,19 +172,19 @@ class AdminPagesTest {
     }
 
     @Test
-    void thePagesOfHealthAreThereToo() {
+    void theHealthPagesAreServed() {
         assertEquals("503 {\n  \"ready\" : false,\n  \"reason\" : \"there is no leader\"\n}", get("/readyz", Map.of()));
         assertEquals("200 {\n  \"alive\" : true,\n  \"reason\" : \"running\"\n}", get("/livez", Map.of()));
     }
 
     @Test
-    void nothingIsPosted() {
+    void postIsRejected() {
         assertEquals(
                 405,
                 pages.answer(request("POST", "/a\"<&/ruok", Map.of(), Map.of())).status());
     }
 
-    /** Whether a page of another site is behind a request, as browsers tell it. */
+    /** Browser headers show whether a request comes from another site. */
     @ParameterizedTest
     @CsvSource({
         "localhost:8080, none, navigate, 200",
@@ -201,7 +201,7 @@ class AdminPagesTest {
                 pages.answer(request("GET", "/a\"<&/ruok", Map.of(), headers)).status());
     }
 
-    /** The port is open to this machine alone, and a proxy on it has a name that readers elsewhere know. */
+    /** The port is local, and remote users reach it through a local proxy with another name. */
     @ParameterizedTest
     @CsvSource({
         "zoo.example.org, same-origin, 200",
@@ -231,7 +231,7 @@ class AdminPagesTest {
     }
 
     @Test
-    void aPortForOtherMachinesHasAnyName() {
+    void aPublicPortAcceptsAnyHostName() {
         AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> false);
         Map<String, String> headers = Map.of("host", "zoo.example.org:8080");
         assertEquals(

@@ -122,7 +122,7 @@ class StateCommandsTest {
         return out.toByteArray();
     }
 
-    /** As Apache's server answers, word by word. */
+    /** The responses are exactly those of Apache ZooKeeper. */
     @ParameterizedTest
     @CsvSource(
             nullValues = "-",

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Asks the console as the browser of a reader does: from an address, with the cookie that it was given. */
+/** Sends requests to the console like a browser: from an address, and with the cookie that it has received. */
 final class Browser {
     static final String HERE = "127.0.0.1";
     static final String ELSEWHERE = "192.0.2.7";
@@ -20,7 +20,7 @@ final class Browser {
 
     private final PluginPages pages;
     private final PeerFacts client;
-    /** What it sends with each request. */
+    /** The headers of each request. */
     final Map<String, String> headers = new LinkedHashMap<>(Map.of("host", "localhost:8080"));
 
     Browser(PluginPages pages, String address) {
@@ -28,19 +28,19 @@ final class Browser {
         this.client = new PeerFacts(new InetSocketAddress(address, 50_000), PORT, List.of());
     }
 
-    /** What came. */
+    /** A response. */
     record Page(int status, Map<String, String> headers, String text) {}
 
     /**
-     * Asks.
+     * Sends a GET request.
      *
-     * @param query names and values in turn
+     * @param query alternating names and values
      */
     Page get(String path, String... query) {
         return send("GET", path, "", headers, query);
     }
 
-    /** Has something done, from the console's own page. */
+    /** Sends a POST request, as the console's own page does. */
     Page post(String path, String body, String... query) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.put("origin", "http://" + headers.get("host"));

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A server with a console, and with a plugin that stands for the port: it has the pages that others show. */
+/** A server with a console, and with a plugin that replaces the HTTP port and collects the pages of other plugins. */
 final class ConsoleServer implements AutoCloseable {
     /** The digest id of {@code ann} with the password {@code secret}. */
     static final String ANN = "ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=";
@@ -93,7 +93,7 @@ final class ConsoleServer implements AutoCloseable {
         return new Browser(pages(), Browser.HERE);
     }
 
-    /** One somewhere else, whose reader has logged in. */
+    /** A remote browser whose user has logged in. */
     Browser ann() {
         Browser browser = new Browser(pages(), Browser.ELSEWHERE);
         browser.post("/console/api/login", "ann:secret");

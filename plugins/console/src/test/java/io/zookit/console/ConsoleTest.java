@@ -125,7 +125,7 @@ class ConsoleTest {
         assertPage(403, "the ACL of /a", guest.get(API + "children", "path", "/a", "from", "1"));
     }
 
-    /** A port that is open to others shows them no znode before they have said who they are, whatever the ACLs allow everyone. */
+    /** A public port shows no znode before a login, even if the ACLs permit everyone. */
     @Test
     void remoteVisitorMustLogIn() {
         Browser other = new Browser(server.pages(), Browser.ELSEWHERE);
@@ -172,7 +172,7 @@ class ConsoleTest {
     }
 
     @Test
-    void aChangeIsForTheVersionThatWasSeen() {
+    void aChangeIsConditionalOnTheDisplayedVersion() {
         create("/a", "one");
         assertPage(200, "\"version\":1", ann.post(API + "set", "two", "path", "/a", "version", "0"));
         assertPage(409, "modified by another client", ann.post(API + "set", "three", "path", "/a", "version", "0"));
@@ -231,7 +231,7 @@ class ConsoleTest {
         return text.substring(text.indexOf("\"list\":"), text.indexOf(",\"total\":2,"));
     }
 
-    /** A number of names that stays the same says nothing: jobs come and go. */
+    /** The number of children may stay the same while they change, as in a job queue. */
     @Test
     void listIdentifierChangesWhenTheChildrenChange() {
         for (String path : List.of("/list", "/list/a", "/list/b")) {

@@ -26,7 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Logins in time and number. */
+/** The limits on the duration and the number of logins. */
 class LoginTest {
     private static final String VISITOR = "/console/api/visitor";
     private static final String LOGIN = "/console/api/login";
@@ -35,7 +35,7 @@ class LoginTest {
     private final ManagementPlugin console =
             PluginUnderTest.create(new ConsoleProvider(), Map.of("users", ConsoleServer.ANN), clock);
 
-    /** A server that takes no clients yet. */
+    /** A server that does not accept clients yet. */
     private static final class Starting implements WatchedServer {
         @Override
         public List<Metric> metrics() {
@@ -89,9 +89,9 @@ class LoginTest {
         assertTrue(!isKnown(ann));
     }
 
-    /** No request has to come for that. */
+    /** This must happen without a further request. */
     @Test
-    void credentialsAreForgottenInTime() throws InterruptedException {
+    void credentialsAreDiscardedAfterTheTimeout() throws InterruptedException {
         CountDownLatch later = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
         Users users = new Users(List.of(ConsoleServer.ANN), "SHA1", new RequiredSchemes(List.of()));
@@ -146,7 +146,7 @@ class LoginTest {
         assertEquals(200, guesser.post(LOGIN, "ann:secret").status());
     }
 
-    /** Most proxies ask by the server's own address, and hand on what the browser says of its page. */
+    /** Most proxies use the server's own address as the host, and forward the browser's origin headers. */
     @Test
     void aUserLogsInThroughAProxyWhoseNameIsConfigured() {
         Map<String, String> headers = new LinkedHashMap<>(Map.of(

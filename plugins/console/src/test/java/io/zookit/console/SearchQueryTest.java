@@ -22,11 +22,11 @@ class SearchQueryTest {
         "/a/*, /a/b/c, true",
         "*, /, true"
     })
-    void aTextIsPartOfANameAndAPatternAllOfIt(String text, String path, boolean called) {
+    void aTextMatchesASubstringAndAPatternTheWholeName(String text, String path, boolean called) {
         assertEquals(called, new SearchQuery(text).isCalled(path));
     }
 
-    /** It would take longer than the sun shines to try every way in which the stars can be meant. */
+    /** Backtracking over the wildcards would take exponential time. */
     @Test
     void noPatternTakesLong() {
         assertFalse(new SearchQuery("*a".repeat(50) + "*b").isCalled("/" + "a".repeat(5_000)));

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A visitor whose server lets go of everyone at the first request. */
+/** A visitor whose server disconnects every client at its first request. */
 class WebSessionTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.0.0.1", 1);
     private static final PeerFacts CLIENT = new PeerFacts(ADDRESS, ADDRESS, List.of());

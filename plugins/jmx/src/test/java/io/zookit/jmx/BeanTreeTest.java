@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class BeanTreeTest {
     private static final String ROOT = "org.apache.ZooKeeperService:name0=StandaloneServer_port2181";
 
-    /** A server alone with a client at each of its ports. */
+    /** A standalone server with a client on each port. */
     private static final WatchedServer SERVER = new WatchedServer() {
         @Override
         public List<Metric> metrics() {
@@ -66,7 +66,7 @@ class BeanTreeTest {
     }
 
     @Test
-    void eachClientHasABeanWhicheverPortItCameTo() throws Exception {
+    void eachClientHasABeanOnEitherPort() throws Exception {
         String plain = ROOT + ",name1=Connections,name2=10.0.0.1,name3=0x10";
         String secure = ROOT + ",name1=Connections,name2=\"2001:db8:0:0:0:0:0:1\",name3=0x11";
         Map<String, Bean> beans = beans(2);

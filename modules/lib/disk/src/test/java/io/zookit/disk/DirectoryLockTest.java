@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** A directory has one holder, whatever else its process and other processes try. */
+/** A directory has one lock holder, within a process and across processes. */
 class DirectoryLockTest {
     private static final String REFUSED = "refused";
     private static final String HELD = "held";
@@ -56,7 +56,7 @@ class DirectoryLockTest {
     }
 
     @Test
-    void anotherSpellingOrALinkLeadsToTheSameHolder() throws Exception {
+    void anotherSpellingOrALinkSharesTheLock() throws Exception {
         Path data = Files.createDirectories(directory.resolve("data"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), data);
         try (DirectoryLock lock = DirectoryLock.acquire(new RealDisk(false), data)) {
@@ -69,9 +69,9 @@ class DirectoryLockTest {
         }
     }
 
-    /** Reason: each plugin brings its own copy of these classes. */
+    /** Each plugin bundles its own copy of these classes. */
     @Test
-    void theClassesOfAnotherPluginLeadToTheSameHolder() throws Exception {
+    void theClassesOfAnotherPluginShareTheLock() throws Exception {
         Path data = directory.resolve("data");
         try (URLClassLoader plugin = new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader());
                 DirectoryLock lock = DirectoryLock.acquire(new RealDisk(false), data)) {
@@ -83,7 +83,7 @@ class DirectoryLockTest {
         assertEquals(HELD, attempt(Attempt.class, data));
     }
 
-    /** Reason: the runtime forgets locks that nothing refers to. */
+    /** The JVM releases a lock that is no longer referenced. */
     @Test
     void aLockSurvivesTheGarbageCollector() throws Exception {
         Path data = directory.resolve("data");
@@ -138,7 +138,7 @@ class DirectoryLockTest {
                 .toArray(URL[]::new);
     }
 
-    /** Tries to lock a directory, and says how that went. */
+    /** Tries to lock a directory, and prints the result. */
     public static final class Attempt {
         private Attempt() {}
 

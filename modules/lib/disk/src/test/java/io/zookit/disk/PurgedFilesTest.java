@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files of the log go with the snapshots that are deleted. */
+/** Which log files are purged with the deleted snapshots. */
 class PurgedFilesTest {
     private static final int KEPT = 3;
     private static final int STEP = 10;
@@ -58,7 +58,7 @@ class PurgedFilesTest {
 
     private final Snapshots snapshots = new Snapshots();
 
-    /** A snapshot after every tenth transaction, and a file of the log between two of them. */
+    /** Writes a snapshot after every tenth transaction, and one log file between two snapshots. */
     private void write(int count) throws IOException {
         for (long zxid = STEP; zxid <= (long) count * STEP; zxid += STEP) {
             snapshots.there.add(zxid);
@@ -68,7 +68,7 @@ class PurgedFilesTest {
         }
     }
 
-    /** Purges, and tells with which transactions the files begin that are left of the log. */
+    /** Purges, and returns the first zxid of each remaining log file. */
     private List<Long> purge() throws IOException {
         NavigableMap<Long, Path> log = new TreeMap<>();
         for (long first : logFiles()) {
@@ -95,7 +95,7 @@ class PurgedFilesTest {
         assertEquals(List.of(50L, 40L, 30L), snapshots.zxids());
     }
 
-    /** The only snapshot may be damaged one day, and then the next start needs all of the log. */
+    /** If the only snapshot becomes corrupt, the next startup needs the whole log. */
     @Test
     void wholeLogIsKeptBelowTheSnapshotRetainCount() throws IOException {
         write(2);

@@ -34,12 +34,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The stream after a SNAP packet, there and back. */
+/** Writing and reading the stream after a SNAP packet. */
 class SnapshotStreamTest {
     private static final PersistedStat STAT = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
     private static final List<Acl> MINE = List.of(new Acl(31, new Id("digest", "me:hash")), new Acl(1, Id.ANYONE));
 
-    /** Everything as text, so that it can be compared. */
+    /** Records the content as text for comparison. */
     static final class Written implements SnapshotSink {
         final List<String> lines = new ArrayList<>();
 
@@ -130,7 +130,7 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void theMembersAreReadOutOfIt() throws IOException {
+    void theMembershipIsReadFromTheStream() throws IOException {
         String members = "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:observer\nversion=100000007";
         assertEquals(Membership.parse(members), membersBehind(members));
         assertNull(membersBehind(""), "members that were never changed");
@@ -169,7 +169,7 @@ class SnapshotStreamTest {
     @Test
     void znodeWithAMissingAclIsAccessibleToNoClient() throws IOException {
         byte[] bytes = sample();
-        // The number of the only list, where it is defined: after the two sessions and the count of lists.
+        // The offset of the only ACL's id: after the two sessions and the ACL count.
         int numberAt = 4 + 2 * 12 + 4;
         ByteBuffer.wrap(bytes).putLong(numberAt, 77);
         List<String> lines = read(bytes).lines;
@@ -177,17 +177,16 @@ class SnapshotStreamTest {
         assertTrue(lines.get(5).startsWith("/b "));
     }
 
-    /** However the bytes arrive, each part is taken once and whole. */
+    /** Each part is consumed once and completely, however the bytes are fragmented. */
     @Test
-    void aStreamIsTakenPieceByPiece() throws IOException {
+    void aStreamIsConsumedIncrementally() throws IOException {
         byte[] whole = sample();
         List<String> expected = read(whole).lines;
         for (int piece : new int[] {1, 7, 100, 40_000}) {
             Written written = new Written();
             SnapshotDecoder intake = decoder();
             int begin = 0;
-            // One byte at a time up to where the large znode begins, whose beginning would be read again for each of
-            // its bytes.
+            // Single bytes only up to the large znode, whose start would be parsed again for each byte.
             for (int end = piece; end < whole.length && (piece > 7 || end < 1_000); end += piece) {
                 ByteBuffer arrived = ByteBuffer.wrap(whole, begin, end - begin);
                 assertFalse(intake.readTransfer(arrived, written), "the last word has not come");

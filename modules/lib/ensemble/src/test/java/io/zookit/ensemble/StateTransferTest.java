@@ -109,7 +109,7 @@ class StateTransferTest {
         transfer.snapshotTaken();
     }
 
-    /** A server leads once enough others have its data, and one of them may have had none. */
+    /** A server starts to lead once a quorum has its data, and one of the learners may still be empty. */
     @Test
     void aLearnerThatWaitsWhenTheLeaderBeginsToLeadGetsItsSnapshot() {
         transfer.roleChanged(Role.LEADING);
@@ -117,7 +117,7 @@ class StateTransferTest {
         assertEquals(1, sent.size());
     }
 
-    /** Recovery passes over such a snapshot, and it stays the newest one for long where little is written. */
+    /** Recovery skips such a snapshot, and with few writes it remains the newest one for a long time. */
     @Test
     void corruptSnapshotTriggersANewSnapshot() {
         failure = new CorruptStorageException("a bit has changed");
@@ -168,7 +168,7 @@ class StateTransferTest {
         assertEquals(2, sent.size());
     }
 
-    /** A few large transactions are as much as very many small ones. */
+    /** A few large transactions take as much memory as many small ones. */
     @Test
     void coreIsNotifiedWhenALearnerExceedsItsBufferLimit() throws IOException {
         byte[] record = new byte[1 << 20];
@@ -202,7 +202,7 @@ class StateTransferTest {
     }
 
     @Test
-    void noLearnerWaitsForAServerThatLeadsNoMore() {
+    void noLearnerWaitsForAFormerLeader() {
         transfer.roleChanged(Role.LOOKING);
         snapshotIsTaken();
         assertEquals(List.of(), sent);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The loop of a member never waits for a log without room: it has links to watch. */
+/** A member's event loop never blocks on a full log, because it must keep serving its links. */
 class StorageBridgeTest {
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("bridge"), Path.of("bridge"));

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the storage says about the past. */
+/** Reading the history from a storage. */
 class StoredHistoryTest {
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("history"), Path.of("history"));
@@ -117,7 +117,7 @@ class StoredHistoryTest {
     }
 
     @Test
-    void epochsOfAnotherFormStopTheStart() {
+    void malformedEpochsFailTheStartup() {
         storage.values().put("currentEpoch", new byte[3]);
         assertThrows(CorruptStorageException.class, this::read);
     }
@@ -132,7 +132,7 @@ class StoredHistoryTest {
     }
 
     @Test
-    void aSynchronisationThatWasNotCompletedIsKnownAfterwards() {
+    void anIncompleteSynchronizationIsRecorded() {
         for (Unsynced unsynced : List.of(Unsynced.YES, Unsynced.PART)) {
             history.saveUnsynced(unsynced);
             assertEquals(new StoredState(0, 0, History.EMPTY, EmptyVote.ALWAYS, unsynced), read());
@@ -141,7 +141,7 @@ class StoredHistoryTest {
         assertEquals(StoredState.empty(), read());
     }
 
-    /** A learner that was told the first transaction of the new epoch would be without the end of the one before. */
+    /** A learner that is sent the first transaction of the new epoch would lack the end of the previous one. */
     @Test
     void purgedTransactionsCountAsAGapAtAnEpochBoundary() {
         log(1, 1, 9);
@@ -190,7 +190,7 @@ class StoredHistoryTest {
     }
 
     @Test
-    void dataMayBeInASnapshotAlone() {
+    void dataMayBeOnlyInASnapshot() {
         snapshot(Zxid.of(1, 1));
         assertFalse(history.hasWrittenZnodes());
         try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(1, 2))) {
@@ -212,7 +212,7 @@ class StoredHistoryTest {
     }
 
     @Test
-    void aNoteOfAnotherFormStopsTheStart() {
+    void aMalformedMarkerFailsTheStartup() {
         storage.values().put("committed", "100000007".getBytes(US_ASCII));
         assertThrows(CorruptStorageException.class, this::read);
     }
@@ -330,11 +330,11 @@ class StoredHistoryTest {
     }
 
     /**
-     * After a loss of power the files may be there again that gave way to a leader's snapshot. Were the history to begin after that snapshot, this
-     * server could lead no server that has nothing: what it would have to send first is older than what its log holds.
+     * A power failure can bring back files that a leader's snapshot has replaced. If the history started after that
+     * snapshot, this server could not lead an empty one, because the snapshot to send would be older than its log.
      */
     @Test
-    void anOlderLogBeforeALeadersSnapshotTakesNothingFromTheHistory(@TempDir Path directory) {
+    void anOlderLogBeforeALeadersSnapshotDoesNotShortenTheHistory(@TempDir Path directory) {
         try (Storage disk = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), directory, directory)) {
             disk.open();
             disk.log().append(Zxid.of(2, 1), new byte[32]);
@@ -360,7 +360,7 @@ class StoredHistoryTest {
     }
 
     @Test
-    void aSnapshotWithoutALogIsAWholeHistory() {
+    void aSnapshotWithoutALogIsACompleteHistory() {
         snapshot(Zxid.of(3, 0));
         assertEquals(History.startingAt(Zxid.of(3, 0)), read().history());
         log(3, 1, 2);
@@ -376,7 +376,10 @@ class StoredHistoryTest {
         assertEquals(History.startingAt(Zxid.of(2, 5)), read().history());
     }
 
-    /** Reason: a killed server of another maker leaves one, and all that was acknowledged may stand in the log alone. */
+    /**
+     * A killed server of another implementation leaves such a snapshot, and only the log may have the acknowledged
+     * writes.
+     */
     @Test
     void aDamagedSnapshotDoesNotReplaceTheLog(@TempDir Path directory) throws IOException {
         MapdbStorageProvider storages = new MapdbStorageProvider();

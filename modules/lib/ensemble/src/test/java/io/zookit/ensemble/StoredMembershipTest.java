@@ -77,7 +77,7 @@ class StoredMembershipTest {
         assertNull(recovered.undecided());
     }
 
-    /** Found by the simulator: the log had been shortened by the next start, and the server went by the members before. */
+    /** Otherwise the server would use the previous membership once the log has been purged. */
     @Test
     void membershipInASnapshotSurvivesLogPurge() {
         stored.recover(CONFIGURED, Zxid.of(1, 3));
@@ -92,7 +92,7 @@ class StoredMembershipTest {
     }
 
     @Test
-    void ofTwoReconfigurationsInTheLogTheFirstIsDecided() {
+    void theFirstOfTwoLoggedReconfigurationsIsCommitted() {
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 1));
@@ -100,7 +100,7 @@ class StoredMembershipTest {
         assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
-    /** Reason: what stays of the log behind the newest snapshot may be many times as long as what a start replays. */
+    /** The log before the newest snapshot may be many times longer than the part that a startup replays. */
     @Test
     void logBeforeSnapshotIsScannedOnce() {
         snapshot(Zxid.of(1, 3));
@@ -108,7 +108,7 @@ class StoredMembershipTest {
         assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
-        // With the members that were stored then, so that the log alone could tell of the first change.
+        // Passes the membership that was stored then, so that only the log shows the first change.
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
         assertEquals(CONFIGURED, recovered.counts());
         assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());

@@ -125,7 +125,7 @@ class HttpPortTest {
     }
 
     @Test
-    void overloadGets503AndProbesAreStillAnswered() throws Exception {
+    void overloadGets503AndProbesAreStillServed() throws Exception {
         List<Socket> running = connect(HandlerPools.THREADS, get("/?block"));
         started.acquire(HandlerPools.THREADS);
         List<Socket> burst = connect(HandlerPools.QUEUED_MAX + 30, get("/"));

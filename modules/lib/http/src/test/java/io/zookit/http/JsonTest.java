@@ -40,7 +40,7 @@ class JsonTest {
     }
 
     @Test
-    void aNumberThatJsonDoesNotHaveIsText() {
+    void aNonFiniteNumberIsAString() {
         assertEquals("[ \"NaN\", 1.5 ]", Json.text(List.of(Double.NaN, 1.5)));
     }
 }

@@ -8,7 +8,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** A logger that keeps what an operator would read, each line with its level before it. */
+/** A logger that records each line, prefixed with its level. */
 final class LinesLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
 

@@ -45,7 +45,7 @@ class PluginPortTest {
     }
 
     private void awaitTries(int count) {
-        // Each try asks for the threads of the port first.
+        // Each attempt first requests the port's threads.
         while (context.threadRequests("http") < count) {
             Thread.onSpinWait();
         }
@@ -69,7 +69,7 @@ class PluginPortTest {
             assertNull(port.address());
             taken.close();
             assertEquals(number, awaitAddress(port).getPort());
-            // The first one is the thread that tries.
+            // The first thread makes the attempts.
             context.threads().get(0).join();
             assertEquals(2, log.lines().size(), log.lines()::toString);
             String failure = log.lines().get(0);

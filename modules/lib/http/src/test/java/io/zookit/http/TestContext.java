@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
-/** What a server gives a plugin with a port, and what the plugin has done with it. */
+/** The context of a plugin with a port. It records how the plugin uses it. */
 final class TestContext implements PluginContext {
     private final TlsSettings tls;
     private final Map<String, String> given = new HashMap<>();
@@ -40,7 +40,7 @@ final class TestContext implements PluginContext {
         return measured;
     }
 
-    /** How often the plugin has asked for threads of a role. */
+    /** Returns how often the plugin has requested threads of a role. */
     int threadRequests(String role) {
         return threadRequests.getOrDefault(role, new AtomicInteger()).get();
     }

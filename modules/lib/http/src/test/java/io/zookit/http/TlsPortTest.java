@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Ports of plugins as their clients come to them: plain, by TLS, with certificates and without. */
+/** Plugin ports with plaintext and TLS clients, with and without certificates. */
 @Tag("slow")
 class TlsPortTest {
     private static final TlsSettings TLS = new TlsSettings(
@@ -115,7 +115,7 @@ class TlsPortTest {
     }
 
     @Test
-    void aPortForBothTakesPlainRequestsAndTls() throws Exception {
+    void aUnifiedPortAcceptsPlaintextAndTls() throws Exception {
         PluginPort port = open(Encryption.CHOICE);
         assertTrue(plain(port).endsWith("0 certificates"));
         assertTrue(byTls(port).endsWith("0 certificates"));
@@ -134,11 +134,11 @@ class TlsPortTest {
     }
 
     @Test
-    void aClientShowsACertificateWhereItHasTo() throws Exception {
+    void aClientPresentsACertificateWhenRequired() throws Exception {
         given.put("ssl.needClientAuth", "true");
         PluginPort port = open(Encryption.ALWAYS);
         assertThrows(IOException.class, () -> byTls(port));
-        // The client hears of it before it is counted.
+        // The client sees the failure before the server counts it.
         while (measured.get("unsuccessful_handshake").getAsDouble() < 1) {
             Thread.onSpinWait();
         }

@@ -25,7 +25,7 @@ class RelayHandshakeTest extends RelayFixture {
     }
 
     @Test
-    void aRelayIsNoClient() {
+    void aRelayIsRejectedAsAClient() {
         byte[] firstFrameOfARelay = connectFrame;
         newRelay();
         assertEquals(0, relay.sessionId());

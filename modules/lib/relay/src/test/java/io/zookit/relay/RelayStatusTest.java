@@ -155,7 +155,7 @@ class RelayStatusTest extends RelayFixture {
     }
 
     @Test
-    void aLateSignOfLifeFromAClosedMemberDoesNotEndTheSearch() {
+    void lateActivityOfAClosedMemberDoesNotEndTheSearch() {
         tickAt(SILENCE);
         relay.memberClosed(now);
         relay.memberReceiving(now);

@@ -171,7 +171,7 @@ class SessionRelayTest extends RelayFixture {
     }
 
     @Test
-    void aLongFrameThatIsArrivingIsASignOfLife() {
+    void aPartiallyReceivedFrameCountsAsActivity() {
         relay.memberReceiving(SILENCE - 1);
         tickAt(SILENCE);
         assertEquals(List.of(1), attempts);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sections of a JAAS file, and both sides of DIGEST-MD5 by what they say. */
+/** The sections of a JAAS file, and both sides of DIGEST-MD5 as they configure it. */
 class SaslTest {
     private static final String FILE = """
             QuorumServer {
@@ -189,9 +189,9 @@ class SaslTest {
         }
     }
 
-    /** By this the server ends in a way after which it is started again. */
+    /** This cause selects an exit code after which the server is restarted. */
     @Test
-    void aKerberosServerThatIsNotReachedIsAmongTheCauses() throws Exception {
+    void anUnreachableKdcIsInTheCauseChain() throws Exception {
         LoginException unreachable = new LoginException();
         unreachable.initCause(new PortUnreachableException());
         for (LoginException refused : List.of(new LoginException("Cannot locate KDC"), unreachable)) {
@@ -249,7 +249,10 @@ class SaslTest {
         assertTrue(refused.getMessage().contains(reason), refused.getMessage());
     }
 
-    /** As the images of Bitnami write it: clients and members in one file, and lines of users without a break before the end. */
+    /**
+     * Bitnami's images put the sections for clients and members in one file, and end the last user's line with the
+     * semicolon.
+     */
     @Test
     void oneFileMayHaveAllSections() throws Exception {
         String file = Files.writeString(directory.resolve("zoo_jaas.conf"), """

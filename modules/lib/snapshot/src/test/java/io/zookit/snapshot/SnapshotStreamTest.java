@@ -30,7 +30,7 @@ class SnapshotStreamTest {
     private static final int DIGEST_BYTES = 2 * Long.BYTES + Integer.BYTES + SEAL_BYTES;
     private static final int LAST_ZXID_BYTES = Long.BYTES + SEAL_BYTES;
 
-    /** Writes down what it gets. */
+    /** Records what it receives. */
     private static final class RecordingSink implements SnapshotSink {
         private final List<String> lines = new ArrayList<>();
 
@@ -110,7 +110,7 @@ class SnapshotStreamTest {
         assertThrows(IOException.class, () -> read(longer, SnapshotReader.UNNAMED));
     }
 
-    /** Reason: a tree is compared with its digest, and 0 in its place would be the digest of another one. */
+    /** The tree is compared with its digest, so a default of 0 would cause a mismatch. */
     @Test
     void withoutADigestThereIsNoneToCompareWith() throws IOException {
         for (long zxid : new long[] {0, ZXID}) {
@@ -118,7 +118,7 @@ class SnapshotStreamTest {
         }
     }
 
-    /** Reason: memory grows with what has come of a long value, not with the length that it claims. */
+    /** Memory grows with the received part of a long value, not with its declared length. */
     @Test
     void largeDataRoundTrips() throws IOException {
         String text = "x".repeat(3 << 20) + "y";
@@ -127,9 +127,12 @@ class SnapshotStreamTest {
         assertTrue(read(bytes, ZXID).get(0).startsWith("/ " + text + " "));
     }
 
-    /** Reason: foreign snapshots may lack a list that came into use while they were written; until the log is replayed, it is a secret. */
+    /**
+     * Another server's snapshot may lack an ACL that was first used while it was written. Access is denied until the
+     * log is replayed.
+     */
     @Test
-    void aZnodeWhoseListIsMissingIsOpenToNoClient() throws IOException {
+    void aZnodeWithAMissingAclDeniesAllClients() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotEncoder encoder = new SnapshotEncoder(out);
         encoder.head(List.of(), new SnapshotAclTable());
@@ -155,7 +158,7 @@ class SnapshotStreamTest {
         assertThrows(IOException.class, () -> stream.writeTo(failsOnce));
     }
 
-    /** Reason: a server with {@code digest.enabled=false} leaves out the digest and its seal, and nothing else. */
+    /** With {@code digest.enabled=false}, a server omits only the digest and its checksum. */
     @Test
     void lastZxidIsReadWithoutADigest() throws IOException {
         byte[] whole = written();

@@ -601,7 +601,7 @@ class StatusCollectorTest {
     }
 
     @Test
-    void aLeaderWithoutTheMembershipIsNotTakenForTheEnsemble() throws InterruptedException {
+    void aLeaderWithoutTheMembershipIsNotMistakenForTheEnsemble() throws InterruptedException {
         zookit("zk1:2181", restricted(1, "leader").set(Field.ALARMS, ""));
         EnsembleStatus status =
                 collector.collect(Endpoint.parseAll("zk1"), (server, id) -> WriteCheck.Result.TIMED_OUT);

@@ -39,9 +39,9 @@ class CertificateNamesTest {
         assertFor(true, names(KeyFiles.builder().subject("CN=10.0.0.7")), "10.0.0.7");
     }
 
-    /** A comma or an equals sign within a value is no end of it, and begins no other one. */
+    /** A comma or an equals sign within a value does not end it, or start another one. */
     @Test
-    void aCommonNameIsReadAsAWhole() throws Exception {
+    void aCommonNameMayContainSeparators() throws Exception {
         CertificateNames longer = names(KeyFiles.builder().subject("CN=zk1.example.org\\,x,O=Example"));
         assertFor(false, longer, "zk1.example.org", "x");
         assertEquals("zk1.example.org,x", longer.toString());

@@ -27,7 +27,7 @@ class ConnectionFailuresTest {
         assertFalse(failures.report(PEER, "one"));
     }
 
-    /** With too many open files the same port fails ten times a second, between connections that it takes. */
+    /** With too many open files, accept fails ten times a second, between successful connections. */
     @Test
     void acceptFailureIsLoggedOnceAMinute() {
         int logged = 0;
@@ -39,7 +39,7 @@ class ConnectionFailuresTest {
     }
 
     @Test
-    void reasonsWithoutEndAreOnlyCounted() {
+    void excessDistinctReasonsAreOnlyCounted() {
         assertEquals(
                 8,
                 IntStream.range(0, 1000)

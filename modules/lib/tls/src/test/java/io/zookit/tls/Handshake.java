@@ -19,7 +19,7 @@ final class Handshake {
 
     private Handshake() {}
 
-    /** A client that trusts an authority, and may have a certificate of its own. */
+    /** A client that trusts a CA, and may have its own certificate. */
     static SSLEngine client(X509Bundle trusted, @Nullable X509Bundle own) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         KeyManager[] keys = own == null ? null : own.toKeyManagerFactory().getKeyManagers();
@@ -30,10 +30,10 @@ final class Handshake {
     }
 
     /**
-     * Carries what the two say.
+     * Exchanges the handshake messages.
      *
-     * @return the certificates the server has of the client
-     * @throws SSLException what the server fails with
+     * @return the client certificates that the server has received
+     * @throws SSLException if the server fails
      */
     static List<X509Certificate> run(SSLEngine client, SSLEngine server) throws SSLException {
         ByteBuffer toServer = ByteBuffer.allocate(1 << 16);

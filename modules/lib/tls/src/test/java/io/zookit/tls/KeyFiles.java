@@ -26,9 +26,9 @@ import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 
-/** Certificates made for a test, in files as people have them. */
+/** Test certificates in the common file formats. */
 final class KeyFiles {
-    /** Where a client comes from. */
+    /** A client's address. */
     static final InetSocketAddress ANYWHERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
     static final char[] PASSWORD = "changeit".toCharArray();
@@ -55,7 +55,7 @@ final class KeyFiles {
         return new CertificateBuilder().ecp256();
     }
 
-    /** A key in the form before PKCS#8, as issuers of certificates write it. */
+    /** Returns a key in the traditional format that preceded PKCS#8, which certificate issuers still write. */
     static String oldKey(X509Bundle bundle, String label) throws IOException {
         byte[] key = PrivateKeyInfo.getInstance(bundle.getKeyPair().getPrivate().getEncoded())
                 .parsePrivateKey()

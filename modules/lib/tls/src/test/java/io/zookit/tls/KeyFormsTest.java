@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of keys in every form people have, each tried by a handshake; and what is said of those that cannot be used. */
+/** Tests key files in all common formats with a handshake, and the errors for unusable ones. */
 @Tag("slow")
 class KeyFormsTest {
     private static final InetSocketAddress PEER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 40_000);
@@ -88,7 +88,7 @@ class KeyFormsTest {
     }
 
     @Test
-    void theFilesOfASecretAsTheyAre() throws Exception {
+    void theFilesOfASecretLoadUnchanged() throws Exception {
         KeyFiles.secret(directory.resolve("tls"), server, authority);
         String secret = directory.resolve("tls").toString();
         assertServes("keyStore.location", secret, "trustStore.location", secret);
@@ -96,7 +96,7 @@ class KeyFormsTest {
     }
 
     @Test
-    void keysInTheFormsBeforePkcs8() throws Exception {
+    void traditionalKeyFormatsLoad() throws Exception {
         assertServes(
                 "keyStore.location",
                 file("ec.pem", server.getCertificatePathPEM(), KeyFiles.oldKey(server, "EC PRIVATE KEY")));
@@ -212,9 +212,9 @@ class KeyFormsTest {
         assertTrue(ofKey.contains("the private key of " + chain + " is corrupt (no base64: "), ofKey);
     }
 
-    /** A file that was cut off, or put together from parts without a line break, must not lose a certificate in silence. */
+    /** A truncated file, or one concatenated without a line break, must not silently lose a certificate. */
     @Test
-    void aCertificateWithoutItsFirstOrLastLineIsARefusal() throws Exception {
+    void aCertificateWithoutItsFirstOrLastLineIsRejected() throws Exception {
         String keys = file("server.pem", server.getPrivateKeyPEM(), server.getCertificatePathPEM());
         String whole = KeyFiles.authority("another").getCertificatePEM();
         String first = whole.lines().findFirst().orElseThrow();
@@ -253,7 +253,7 @@ class KeyFormsTest {
                 message);
     }
 
-    /** As {@code openssl x509 -trustout} writes it: the certificate, and after it what it is trusted for. */
+    /** {@code openssl x509 -trustout} writes the certificate, followed by its trust settings. */
     @Test
     void caCertificateWithOpensslCommentsIsAccepted() throws Exception {
         ByteArrayOutputStream content = new ByteArrayOutputStream();

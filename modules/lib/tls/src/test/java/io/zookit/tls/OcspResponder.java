@@ -35,13 +35,13 @@ import org.bouncycastle.cert.ocsp.RevokedStatus;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** An authority that says by OCSP, on the loopback address, which of its certificates were revoked. */
+/** A CA with an OCSP responder on the loopback address. */
 final class OcspResponder implements AutoCloseable {
     private static final String INFORMATION_ACCESS = "1.3.6.1.5.5.7.1.1";
 
     private final X509Bundle authority;
     private final ServerSocket port;
-    /** Before any connection: a certificate is good for those that were made before. */
+    /** Precedes all connections, because a certificate remains valid for those made before its revocation. */
     private final Date since = Date.from(Instant.now().minus(Duration.ofHours(1)));
 
     private final Set<BigInteger> revoked = ConcurrentHashMap.newKeySet();
@@ -74,7 +74,7 @@ final class OcspResponder implements AutoCloseable {
             try (Socket client = port.accept()) {
                 answer(client.getInputStream(), client.getOutputStream());
             } catch (IOException gone) {
-                // The client, which says so itself, or the port.
+                // The client has failed and reports that itself, or the port was closed.
             }
         }
     }
@@ -107,7 +107,7 @@ final class OcspResponder implements AutoCloseable {
         return line.toString().strip();
     }
 
-    /** Short questions come so. */
+    /** Decodes a short request, which is sent in the path. */
     private static byte[] inPath(String first) {
         String path = first.split(" ", -1)[1].replaceFirst("^/+", "");
         return Base64.getDecoder().decode(URLDecoder.decode(path, StandardCharsets.US_ASCII));

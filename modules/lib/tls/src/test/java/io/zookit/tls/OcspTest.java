@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certificates that an authority has taken back, and says so when it is asked. */
+/** Certificates whose revocation the CA reports through OCSP. */
 class OcspTest {
     @TempDir
     Path directory = Path.of("");

@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** What an operator writes whose keys are in no files. */
+/** An operator's supplier of a TLS context, for keys that are not in files. */
 public final class OperatorContext implements Supplier<SSLContext> {
     static final X509Bundle AUTHORITY = authority();
     static final String HOST = "zk1";
 
-    /** For the loader. */
+    /** Called by reflection. */
     public OperatorContext() {}
 
     private static X509Bundle authority() {

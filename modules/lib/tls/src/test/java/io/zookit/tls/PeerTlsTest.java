@@ -58,7 +58,7 @@ class PeerTlsTest {
         return KeyFiles.builder().subject("CN=" + host).addSanDnsName(host).buildIssuedBy(authority);
     }
 
-    /** What a member says to another one that has dialed it, and either side's failure. */
+    /** Returns the message that a member sends to a peer that has connected to it, or the failures of both sides. */
     private static String exchange(PeerTls dialer, String dialed, PeerTls listener, String... members)
             throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -97,7 +97,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void membersKnowEachOtherByTheHostsOfTheServerLines() throws Exception {
+    void membersVerifyEachOtherAgainstTheServerLines() throws Exception {
         PeerTls one = member(named("zk1"));
         PeerTls two = member(named("zk2"));
         assertEquals("welcome", exchange(one, "zk2", two, "zk1", "zk2"));
@@ -167,9 +167,9 @@ class PeerTlsTest {
         assertTrue(reason.contains("a?ERROR b?[2J") && reason.length() < 2100, reason);
     }
 
-    /** It decides on authorities, and not on names. */
+    /** A supplied context verifies the CA, but not the host names. */
     @Test
-    void membersWithAContextOfAClassAreKnownByTheirNamesToo() throws Exception {
+    void hostNamesAreVerifiedWithASuppliedContext() throws Exception {
         Map<String, String> given = Map.of(SuppliedContext.SETTING, OperatorContext.class.getName());
         PeerTls member =
                 PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), given), ServerClock.system(), address -> "");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is let in by which settings, and what happens when the files change. */
+/** Which clients each setting admits, and how changed files are reloaded. */
 @Tag("slow")
 class ServerTlsTest {
     private static final InetSocketAddress PEER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 40_000);
@@ -146,7 +146,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aRevokedCertificateIsRefusedByTheAuthoritysList() throws Exception {
+    void aCertificateInTheCrlIsRefused() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(authority);
         X509Bundle good = KeyFiles.builder()
@@ -192,7 +192,7 @@ class ServerTlsTest {
         assertThrows(SettingException.class, () -> open("context.supplier.class", "com.example.Supplier"));
     }
 
-    /** As Kubernetes does it: the new files stand beside the old ones, and one link goes from there to here. */
+    /** Like Kubernetes, writes the new files beside the old ones, and switches one symbolic link. */
     @Test
     void filesAreReloadedWhenTheirSymbolicLinkChanges() throws Exception {
         ServerTls tls = open("clientAuth", "none");
@@ -224,7 +224,7 @@ class ServerTlsTest {
         for (String damaged : List.of("tls.crt", "tls.key", "ca.crt")) {
             Path file = files.resolve(damaged);
             String whole = Files.readString(file);
-            // The end of a text in its midst.
+            // Inserts Base64 padding, which must only appear at the end.
             Files.writeString(file, whole.replaceFirst("-----\n", "-----\nAA==\n"));
             for (int attempt = 0; attempt < 3; attempt++) {
                 tls.refresh();
@@ -253,7 +253,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aClientPresentsItsSeparateKeyStoreAndKnowsWhenThatHasExpired() throws Exception {
+    void aClientPresentsItsSeparateKeyStoreAndDetectsItsExpiry() throws Exception {
         Path own = directory.resolve("own");
         Map<String, String> given = Map.of(
                 "ssl.keyStore.location", directory.resolve("tls").toString(),

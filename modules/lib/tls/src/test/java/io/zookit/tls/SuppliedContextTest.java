@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A class that makes the context, in the place of files. */
+/** A class that supplies the TLS context instead of files. */
 class SuppliedContextTest {
     private static ServerTls server(String className) {
         return ServerTls.open(

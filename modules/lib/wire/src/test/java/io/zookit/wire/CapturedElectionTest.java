@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Apache ZooKeeper 3.9.5 servers sent each other on their election ports decodes, and encodes to the same bytes. */
+/** Election messages captured from Apache ZooKeeper 3.9.5 decode, and encode to the same bytes. */
 class CapturedElectionTest {
     @ParameterizedTest
     @ValueSource(
@@ -87,7 +87,7 @@ class CapturedElectionTest {
     }
 
     @Test
-    void aGreetingOfAnotherKindIsRefused() {
+    void anInvalidGreetingIsRefused() {
         for (long first : new long[] {-1, -65534, Long.MIN_VALUE}) {
             byte[] bytes = ByteBuffer.allocate(8).putLong(first).array();
             assertThrows(WireFormatException.class, () -> ElectionGreeting.read(JuteReader.of(bytes)));
@@ -102,7 +102,7 @@ class CapturedElectionTest {
         }
     }
 
-    /** The length of the payload says how old the sender is. */
+    /** The payload length identifies the sender's version. */
     @Test
     void votesOfEveryVersionAreRead() {
         ElectionNotification oldest = read(ByteBuffer.allocate(28)
@@ -133,7 +133,7 @@ class CapturedElectionTest {
     }
 
     @Test
-    void votesOfNoVersionAreRefused() {
+    void malformedVotesAreRefused() {
         for (int length = 0; length < 200; length++) {
             byte[] bytes = new byte[length];
             Arrays.fill(bytes, (byte) 0xee);

@@ -41,7 +41,7 @@ class CapturedLogTest {
         assertEquals(12, types.size(), types.toString());
     }
 
-    /** Its rejected parts may carry what they once were; we write the code alone. */
+    /** Its rejected operations may keep their original content, whereas Zookit writes only the error code. */
     private static boolean isRejectedMulti(Txn txn) {
         return txn instanceof Txn.Multi multi && multi.isRejected();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Apache ZooKeeper 3.9.5 servers sent each other on their quorum ports decodes, and encodes to the same bytes. */
+/** Quorum messages captured from Apache ZooKeeper 3.9.5 decode, and encode to the same bytes. */
 class CapturedQuorumTest {
     private static final int DATA_BYTES_MAX = 1 << 20;
     private static final byte[] SNAPSHOT_END = "\0\0\0\nBenWasHere".getBytes(StandardCharsets.ISO_8859_1);
@@ -74,9 +74,9 @@ class CapturedQuorumTest {
         assertEquals(new QuorumMessage.UpToDate(), leader.get(3));
     }
 
-    /** A stream has no frames: however it is cut, the same messages come out, and nothing is taken before it is whole. */
+    /** The stream has no frames. Any split yields the same messages, and none is consumed before it is complete. */
     @Test
-    void aStreamMayBeCutAnywhere() throws IOException {
+    void aStreamMayBeSplitAnywhere() throws IOException {
         byte[] captured = captured("follower-requests-sync-sessionmoved-revalidate.c2s.bin");
         ByteBuffer bytes = ByteBuffer.wrap(captured);
         JuteWriter writer = new JuteWriter(4096);
@@ -193,7 +193,7 @@ class CapturedQuorumTest {
         }
     }
 
-    /** Any bytes give messages, a call for more, or one kind of exception. */
+    /** Any input yields messages, a request for more bytes, or one type of exception. */
     @Test
     void anyBytesAreReadOrRefused() {
         long seed = 20_260_801;

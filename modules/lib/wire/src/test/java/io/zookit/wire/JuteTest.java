@@ -57,7 +57,7 @@ class JuteTest {
         assertEquals(0, reader.remaining());
     }
 
-    /** A writer that shares long buffers has written the same bytes, whatever is inserted and given up on the way. */
+    /** A writer that shares long buffers produces the same bytes, whatever is inserted or discarded. */
     @Test
     void sharedBuffersKeepTheirPositionInTheOutput() {
         JuteWriter sharing = new JuteWriter(1, 4);
@@ -143,13 +143,13 @@ class JuteTest {
     }
 
     @Test
-    void halfACharacterBecomesAReplacement() {
+    void aLoneSurrogateIsReplaced() {
         writer.writeString("a\ud83d" + "b\ude00");
         assertEquals("a\ufffdb\ufffd", JuteReader.of(writer.toByteArray()).readString());
     }
 
     @Test
-    void aStatHasItsFactsInTheOrderOfTheProtocol() {
+    void aStatHasItsFieldsInProtocolOrder() {
         Stat stat = new Stat(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
         writer.writeStat(stat);
         assertEquals(
@@ -159,9 +159,9 @@ class JuteTest {
         assertEquals(stat, written().readStat());
     }
 
-    /** A reader knows the list that most znodes have by its bytes: one that differs in any of them may be that of a secret. */
+    /** The reader recognizes the open ACL by its bytes. An ACL that differs in any byte may restrict access. */
     @Test
-    void aListThatIsAlmostTheOpenOneIsAnother() {
+    void anAclThatDiffersInOneByteIsNotTheOpenAcl() {
         writer.writeAcls(Acl.OPEN_UNSAFE);
         byte[] open = writer.toByteArray();
         assertSame(Acl.OPEN_UNSAFE, JuteReader.of(open).readAcls());
@@ -181,7 +181,7 @@ class JuteTest {
     }
 
     @Test
-    void theAnswerToAConnectRequestHasAsManyFieldsAsTheRequest() {
+    void aConnectResponseHasAsManyFieldsAsTheRequest() {
         ConnectResponse response = new ConnectResponse(1, 2, new byte[] {3}, true);
         response.write(writer, 4, true);
         String same = "00000004" + "00000001" + "0000000000000002" + "0000000103";
@@ -192,7 +192,7 @@ class JuteTest {
     }
 
     @Test
-    void aFrameKnowsItsLengthAndEventsGoInBeforeIt() {
+    void aFrameHasItsLengthAndEventsAreInsertedBeforeIt() {
         writer.writeByte(9);
         int frame = writer.beginFrame();
         ReplyHeader.write(writer, 7, 8, ErrorCode.NO_NODE);
@@ -220,9 +220,9 @@ class JuteTest {
         assertThrows(WireFormatException.class, () -> written().readAcls());
     }
 
-    /** Apache's servers take a list of paths for one as soon as there are bytes. */
+    /** Apache ZooKeeper parses any body as a list of paths. */
     @Test
-    void theEndOfASessionWithoutAListHasNoBodyAndNoDigest() {
+    void closeSessionWithoutAListHasNoBodyAndNoDigest() {
         TxnHeader header = new TxnHeader(1, 2, 3, 4);
         TxnCodec.write(writer, header, new Txn.CloseSession(null), 5L);
         assertEquals(32, writer.size());
@@ -233,9 +233,9 @@ class JuteTest {
         assertEquals(new Txn.CloseSession(List.of()), TxnCodec.read(written()).txn());
     }
 
-    /** So an Apache server writes it with closeSessionTxn.enabled=false. */
+    /** Apache ZooKeeper writes this with closeSessionTxn.enabled=false. */
     @Test
-    void theEndOfASessionMayHaveADigestAndNoList() {
+    void closeSessionMayHaveADigestAndNoList() {
         TxnHeader header = new TxnHeader(1, 2, 3, 4);
         TxnCodec.write(writer, header, new Txn.CloseSession(null), null);
         writer.writeInt(2);

@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * What Apache ZooKeeper 3.9.5 servers sent each other is played to the core, in the place of one of them: as a learner it answers as
- * the learner did, as a leader it sends the bytes that the leader sent.
+ * Replays traffic captured from Apache ZooKeeper 3.9.5, with the core in place of one server. As a learner or as the
+ * leader, it must send the same messages as that server.
  */
 class CapturedExchangeTest {
     private static final byte[] SNAPSHOT_END = "\0\0\0\nBenWasHere".getBytes(StandardCharsets.ISO_8859_1);
@@ -38,7 +38,7 @@ class CapturedExchangeTest {
     // ---- as a learner
 
     @Test
-    void aFollowerTakesADiff() throws IOException {
+    void aFollowerAppliesADiff() throws IOException {
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
         Played played = asLearner("follower-diff-15txns", 2, new StoredState(1, 1, history), false);
         assertEquals(Zxid.of(2, 15), played.node.committedZxid());
@@ -46,7 +46,7 @@ class CapturedExchangeTest {
     }
 
     @Test
-    void aFollowerTakesAnEmptyDiffThenBroadcastAndReconfigurations() throws IOException {
+    void aFollowerAppliesAnEmptyDiffThenBroadcastAndReconfigurations() throws IOException {
         Played played = asLearner("follower-emptydiff-then-broadcast-and-reconfig", 2, StoredState.empty(), true);
         assertEquals(Zxid.of(1, 7), played.node.committedZxid());
         assertEquals(Zxid.of(1, 6), played.node.membership().version());
@@ -61,13 +61,13 @@ class CapturedExchangeTest {
     }
 
     @Test
-    void anEmptyFollowerTakesASnapshot() throws IOException {
+    void anEmptyFollowerInstallsASnapshot() throws IOException {
         Played played = asLearner("follower-snap", 1, StoredState.empty(), false);
         assertEquals(Zxid.of(2, 15), played.node.committedZxid());
     }
 
     @Test
-    void aFollowerForwardsAndIsAnswered() throws IOException {
+    void aFollowerForwardsRequestsAndGetsResponses() throws IOException {
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
         Played played =
                 asLearner("follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
@@ -124,7 +124,7 @@ class CapturedExchangeTest {
         return played;
     }
 
-    /** The configuration version is what the server knew from its files; it is not compared. */
+    /** Omits the configuration version, which the server has read from its files. */
     private static List<QuorumMessage> handshake(List<QuorumMessage> messages) {
         List<QuorumMessage> handshake = new ArrayList<>();
         for (QuorumMessage message : messages) {
@@ -186,7 +186,7 @@ class CapturedExchangeTest {
     }
 
     @Test
-    void aLeaderSendsTheSameLogAndTheSameNewsToAnObserver() throws IOException {
+    void aLeaderSendsTheSameLogAndInformsToAnObserver() throws IOException {
         Played played = leadingSecondEpoch();
         List<QuorumMessage> learner = messages(captured("observer-diff-inform-revalidate.c2s.bin"));
         played.node.learnerLinkUp(77);
@@ -228,7 +228,7 @@ class CapturedExchangeTest {
         return played;
     }
 
-    /** Server 3 with the history that the captured leader had of the first epoch, at the beginning of the second. */
+    /** Returns server 3 at the start of the second epoch, with the captured leader's history of the first. */
     private static Played leadingSecondEpoch() throws IOException {
         Played played = new Played(false);
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
@@ -250,7 +250,9 @@ class CapturedExchangeTest {
         return played;
     }
 
-    /** Lets the leader propose, and its first follower acknowledge, what a capture holds of the second epoch. */
+    /**
+     * Makes the leader propose the captured transactions of the second epoch, and its first follower acknowledge them.
+     */
     private static void proposeCaptured(Played played, String file) throws IOException {
         for (QuorumMessage message : messages(captured(file))) {
             if (message instanceof QuorumMessage.Inform inform) {
@@ -313,7 +315,7 @@ class CapturedExchangeTest {
         }
     }
 
-    /** A node whose storage is done at once, and everything it sent. */
+    /** A node whose storage completes at once, and which records its messages. */
     private static final class Played extends QuietEffects {
         final List<QuorumMessage> sent = new ArrayList<>();
         final List<QuorumMessage> sentTo = new ArrayList<>();

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The votes that Apache ZooKeeper 3.9.5 servers sent each other lead the core to their decisions, and to the bytes they answered. */
+/** Given votes captured from Apache ZooKeeper 3.9.5, the core makes the same decisions and sends the same bytes. */
 class CapturedVotesTest {
     @Test
     void aFirstElectionEndsTheSameWay() throws IOException {
@@ -87,9 +87,9 @@ class CapturedVotesTest {
         assertArrayEquals(bytes(dialed("observer-joins-running-4to3-leader")), bytes(four.sent(3)));
     }
 
-    /** A settled follower names the epoch that is established, with zxid and round of the election. */
+    /** A settled follower reports the established epoch, with the zxid and the round of the election. */
     @Test
-    void aSettledFollowerAnswersTheSame() throws IOException {
+    void aSettledFollowerSendsTheSameResponse() throws IOException {
         List<ElectionNotification> observerVotes = dialed("observer-joins-running-4to1-follower");
         List<ElectionNotification> answer = answered("observer-joins-running-4to1-follower");
         Voter one = new Voter(1, answer.get(0), StoredState.empty());
@@ -99,9 +99,9 @@ class CapturedVotesTest {
         assertArrayEquals(bytes(answer), bytes(one.sent(4)));
     }
 
-    /** One that may be asked for SASL, and need not, waits for the first bytes. */
+    /** A peer for which SASL is optional waits for the first bytes. */
     @Test
-    void aSettledFollowerShowsItselfOnANewLink() throws IOException {
+    void aSettledFollowerSendsItsVoteOnANewLink() throws IOException {
         List<ElectionNotification> answer = answered("observer-joins-running-4to1-follower");
         Voter one = new Voter(1, answer.get(0), StoredState.empty());
         one.becomeFollowerOf(3);
@@ -146,7 +146,7 @@ class CapturedVotesTest {
         }
     }
 
-    /** A node that remembers its votes; its storage is done at once. */
+    /** A node whose storage completes at once, and which records its votes. */
     private static final class Voter extends QuietEffects {
         private final Map<Long, List<ElectionNotification>> sent = new HashMap<>();
         private final Membership membership;

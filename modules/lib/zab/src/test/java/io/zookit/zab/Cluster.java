@@ -31,8 +31,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A few nodes in one thread: queues in the place of sockets and disks, all of them drained in an order that a seed decides. It checks
- * what must hold after every step. The simulator is the place for cruelty; this is a first look.
+ * Runs a few nodes in one thread, with queues instead of sockets and disks. A seed determines the order in which the
+ * queues are drained, and the invariants are checked after every step. The simulator tests harsher faults.
  */
 final class Cluster {
     /** The type of a channel request to which the leader responds with the same body. */
@@ -57,7 +57,7 @@ final class Cluster {
     /** The servers whose quorum links deliver nothing, while their election links work. */
     final Set<Long> congested = new HashSet<>();
 
-    /** Every transaction that any server was told to be committed: the one history. */
+    /** Every transaction that any server has committed. */
     final TreeMap<Long, String> history = new TreeMap<>();
 
     Cluster(long seed, Membership membership, ZabSettings template) {
@@ -73,7 +73,7 @@ final class Cluster {
         return Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2");
     }
 
-    /** What crosses between two parties, in order, until it is cut. */
+    /** An ordered channel between two parties, which can be cut. */
     static final class Pipe {
         final ArrayDeque<Runnable> queue = new ArrayDeque<>();
         boolean cut;
@@ -134,7 +134,7 @@ final class Cluster {
             ZabSettings settings = template.withServerId(id)
                     .withHeartbeatTimeout(
                             heartbeatTimeouts.getOrDefault(id, template.timing().heartbeat()));
-            // The operator says only once that all begin with nothing.
+            // The operator confirms an empty start only once.
             EmptyVote emptyVote = initialized && current == 0 && last == 0 ? EmptyVote.ALWAYS : EmptyVote.AMONG_EMPTY;
             StoredState stored = new StoredState(
                     accepted,
@@ -396,7 +396,7 @@ final class Cluster {
                 String known = history.putIfAbsent(entry.getKey(), text);
                 check(known == null || known.equals(text), id + " has another " + Zxid.text(entry.getKey()));
             }
-            // Nothing of the one history is missing here.
+            // This server has every committed transaction up to the zxid.
             for (long known : history.headMap(zxid, true).keySet()) {
                 check(
                         inMemory.containsKey(known) || known <= snapshotZxid,
@@ -497,7 +497,7 @@ final class Cluster {
         }
     }
 
-    /** One event of one server, or one piece of work of one disk. */
+    /** Runs one event of a server, or one operation of a disk. */
     boolean step() {
         List<ArrayDeque<Runnable>> ready = new ArrayList<>();
         for (Server server : servers.values()) {
@@ -521,7 +521,7 @@ final class Cluster {
         }
     }
 
-    /** Lets time pass, with everything that happens in it. */
+    /** Advances the time, and runs all events that become due. */
     void run(long millis) {
         long end = now + millis;
         while (now < end) {

@@ -138,7 +138,7 @@ class ClusterTest {
     }
 
     @Test
-    void aServerAloneLeadsItself() {
+    void aSingleServerElectsItself() {
         Cluster cluster = started(4, Membership.parse("server.7=a:1:2"));
         cluster.leader().propose("one");
         cluster.leader().node.respond(ZabEffects.LOCAL, new QuorumMessage.Sync());
@@ -148,7 +148,7 @@ class ClusterTest {
     }
 
     @Test
-    void fullEpochsEndAndTheNextBegins() {
+    void anExhaustedEpochIsFollowedByTheNext() {
         ZabSettings short_ = SETTINGS.withBounds(1 << 20, 10);
         Cluster cluster = new Cluster(5, Cluster.threeVoters(), short_);
         cluster.servers.values().forEach(Cluster.Server::start);

@@ -42,7 +42,7 @@ class FollowerInputTest {
     }
 
     @Test
-    void aSnapshotExcusesOldTransactionsOnlyUntilTheFirstNewOne() {
+    void oldTransactionsAreToleratedAfterASnapshotUntilTheFirstNewOne() {
         NodeHistory installed = accepted.then("from -1 SNAP 1/9", "installed 1/9");
         installed.assertIgnores("from -1 PROPOSAL 1/8");
         installed.then("from -1 PROPOSAL 1/10").assertEffect("from -1 PROPOSAL 1/8", "close -1: the leader sends");

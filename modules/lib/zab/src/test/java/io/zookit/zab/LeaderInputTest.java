@@ -88,7 +88,7 @@ class LeaderInputTest {
     }
 
     @Test
-    void anOlderAcknowledgementTakesNothingBack() {
+    void anOlderAcknowledgementIsIgnored() {
         serving.then("propose 2/1", "propose 2/2", "from 5 ACK 2/2", "from 5 ACK 2/1")
                 .assertEffect("appended 2/2", "commit 2/2");
     }

@@ -8,7 +8,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.Unsynced;
 
-/** Effects that a test does not care for. */
+/** Ignores the effects that a test does not check. */
 public class QuietEffects implements ZabEffects, StorageEffects {
     public QuietEffects() {}
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every transcript below {@code src/test/transcripts} has the effects it shows. After a change of behaviour that is meant, run once
- * with {@code ZOOKIT_REWRITE_TRANSCRIPTS=1} in the environment and read what has changed.
+ * Checks the effects in every transcript below {@code src/test/transcripts}. After an intended change of behavior, run
+ * once with {@code ZOOKIT_REWRITE_TRANSCRIPTS=1} in the environment, and review the diff.
  */
 class TranscriptTest {
     private static final Path FOLDER = Path.of("src/test/transcripts");

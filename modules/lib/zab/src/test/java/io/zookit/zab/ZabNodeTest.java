@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The contract between a node and its driver. */
 class ZabNodeTest {
     @Test
-    void takesPartInNothingBeforeItsStart() {
+    void ignoresEventsBeforeItIsStarted() {
         NodeHistory created = new NodeHistory("server 1 of 1 2 3");
         created.assertIgnores("time 5000", "up 2", "vote 4 LOOKING - - round 1 epoch -");
         created.assertEffect("learner 5", "close 5");

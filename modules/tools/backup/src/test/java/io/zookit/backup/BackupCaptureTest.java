@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups beside clients that write at every moment, in the order that a seed decides. */
+/** Backups during concurrent writes, in an order that a seed determines. */
 @Tag("slow")
 class BackupCaptureTest {
     private static final int STEPS_MAX = 2_000_000;
@@ -38,7 +38,7 @@ class BackupCaptureTest {
         assertTrue(later.size() > 20, "writes came between: " + later);
     }
 
-    /** Reason: a backup with a gap would be none, and only the znode above it shows that there is something. */
+    /** An incomplete backup is useless, and only the parent shows that the znode exists. */
     @Test
     void znodeWithoutEventsIsNotSilentlyOmitted() throws Exception {
         int refused = 0;
@@ -55,9 +55,9 @@ class BackupCaptureTest {
     }
 
     /**
-     * Returns how many transactions came before the one whose tree is in the file.
+     * Returns the number of transactions before the one whose tree is in the file.
      *
-     * @param secretStep when a znode is created that may not be read; negative for never
+     * @param secretStep the step at which an unreadable znode is created; negative for never
      */
     private long check(long seed, Random random, int writesInTen, int secretStep) throws IOException {
         Path file = directory.resolve("backup");
@@ -105,7 +105,7 @@ class BackupCaptureTest {
         return tree;
     }
 
-    /** Hears nothing. */
+    /** Ignores the progress. */
     private static final class SilentProgress implements BackupProgress {
         @Override
         public void read(long znodes) {}

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file of a backup: what goes in comes out, and nothing else is taken for it. */
+/** The backup file format: content round-trips, and anything else is rejected. */
 class BackupFileTest {
     private static final List<SavedZnode> ZNODES = List.of(
             new SavedZnode("/", new byte[0], Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, 2, 0),
@@ -102,7 +102,7 @@ class BackupFileTest {
         DamagedBackupException refused =
                 assertThrows(DamagedBackupException.class, () -> BackupReader.verify(file), what);
         assertTrue(String.valueOf(refused.getMessage()).startsWith(file + ": "), refused.getMessage());
-        // The tools know it for a backup all the same, unless only the beginning of its first word is left.
+        // The tools still recognize it as a backup, unless its magic number is truncated.
         assertTrue(Files.size(file) > 0 && Files.size(file) < 8 || BackupReader.mayBeBackup(file), what);
     }
 
@@ -162,7 +162,7 @@ class BackupFileTest {
     }
 
     @Test
-    void textIsNoBackup() throws IOException {
+    void aTextFileIsNotABackup() throws IOException {
         Files.writeString(file, "tickTime=2000\ndataDir=/var/lib/zookeeper\n");
         assertFalse(BackupReader.mayBeBackup(file));
         assertThrows(DamagedBackupException.class, () -> BackupReader.verify(file));
@@ -180,7 +180,7 @@ class BackupFileTest {
         }
     }
 
-    /** It holds what only some clients may read. */
+    /** A backup contains data that only some clients may read. */
     @Test
     void onlyTheOwnerMayReadIt() throws IOException {
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));

@@ -23,13 +23,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * A small server and its clients, which write between any two answers, all decided by a seed. It remembers the tree as it was at each zxid.
+ * A small server whose clients write between any two responses, as a seed determines. It records the tree at each zxid.
  */
 final class BusyServer implements BackupSource {
     static final String SECRET = "/secret";
     private static final long SESSION = 0x1_0000_0001L;
 
-    /** A znode, with the numbers that make its stat. */
+    /** A znode with its stat fields. */
     private record Node(
             String data,
             List<Acl> acl,
@@ -66,7 +66,7 @@ final class BusyServer implements BackupSource {
         remember();
     }
 
-    /** Lets one thing happen: a transaction, an answer of the server, or the arrival of what it has sent. */
+    /** Runs one step: a transaction, a response, or the delivery of a sent message. */
     void step(int writesInTen) {
         if (random.nextInt(10) < writesInTen) {
             transaction();
@@ -77,7 +77,7 @@ final class BusyServer implements BackupSource {
         }
     }
 
-    /** What a backup of that zxid has to hold, as text by path. */
+    /** Returns the expected content of a backup at that zxid, as text by path. */
     Map<String, String> treeAt(long atZxid) {
         return history.get(atZxid);
     }
@@ -95,7 +95,7 @@ final class BusyServer implements BackupSource {
         remember();
     }
 
-    /** Creates a znode that the backup's user may not read, and of which no event tells it. */
+    /** Creates a znode that the backup's user may not read, and for which it receives no event. */
     void createSecret() {
         zxid++;
         Acl one = new Acl(Permissions.READ, new Id("ip", "10.0.0.1"));
@@ -123,7 +123,7 @@ final class BusyServer implements BackupSource {
             case 0, 1, 2 -> create(path, node);
             case 3, 4 -> delete(path);
             case 5 -> {
-                // One that will not be deleted: of others, changes of the ACL can be missed, as Delivery says.
+                // Only for znodes that are never deleted. For others, an ACL change can be missed; see Delivery.
                 if (random.nextInt(150) == 0 && (path.equals("/") || path.startsWith("/kept"))) {
                     Acl one = new Acl(Permissions.READ, new Id("ip", "10.0.0." + random.nextInt(200)));
                     nodes.put(
@@ -162,7 +162,7 @@ final class BusyServer implements BackupSource {
         if (EphemeralOwner.isSession(node.owner()) || nodes.size() > 60) {
             return;
         }
-        // Few names, so that paths come again.
+        // Few names, so that paths are reused.
         create(parent, node, ZnodePath.child(parent, (random.nextInt(4) == 0 ? "kept" : "n") + random.nextInt(4)));
     }
 
@@ -229,7 +229,7 @@ final class BusyServer implements BackupSource {
         return node.data().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Answers later, with the state of then; the answer arrives later still. */
+    /** Executes the read in a later step, and delivers its response later still. */
     private <T> void request(String path, java.util.function.Function<Node, T> reading, Callback<T> answer) {
         pendingRequests.add(() -> {
             Node node = nodes.get(path);

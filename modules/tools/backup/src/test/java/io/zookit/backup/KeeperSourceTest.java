@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client and the backup against a stand-in for ClickHouse Keeper. */
+/** The client and the backup against a simulated ClickHouse Keeper. */
 @Tag("slow")
 class KeeperSourceTest {
 

@@ -10,10 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Where the znodes of a backup go. */
+/** The target paths of a backup's znodes. */
 class PathMappingTest {
     @Test
-    void everythingGoesBackWhereItWas() {
+    void pathsAreUnchangedByDefault() {
         PathMapping whole = placement("host", "/", null, null, "host");
         assertEquals("/", whole.of("/"));
         assertEquals("/app/x", whole.of("/app/x"));
@@ -36,7 +36,7 @@ class PathMappingTest {
     }
 
     @Test
-    void aChrootHasNoServersOwnZnodes() {
+    void aChrootHasNoReservedZnodes() {
         PathMapping back = placement("host/app", "/", null, null, "host/app");
         assertEquals("/zookeeper", back.of("/zookeeper"));
         assertFalse(back.isQuota("/zookeeper/quota/app"));
@@ -44,7 +44,7 @@ class PathMappingTest {
     }
 
     @Test
-    void onlyAPart() {
+    void aSubtreeCanBeSelected() {
         PathMapping part = placement("host", "/", "/old", "/a/b", "host");
         assertEquals("/old/a/b/c", part.of("/a/b/c"));
         assertNull(part.of("/a"));

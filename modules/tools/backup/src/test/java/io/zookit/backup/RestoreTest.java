@@ -36,7 +36,7 @@ class RestoreTest {
     @TempDir
     Path directory = Path.of("");
 
-    /** Reason: numbers of sequential znodes come back by creating and deleting children, for which a used up quota has no room. */
+    /** Sequence counters are restored by creating and deleting children, which an exhausted quota does not permit. */
     @Test
     void queueAtItsQuotaIsRestoredWithItsSequenceNumbers() throws Exception {
         Path file = directory.resolve("backup");
@@ -74,9 +74,9 @@ class RestoreTest {
         }
     }
 
-    /** Reason: no event tells of it, because this client may not read it. */
+    /** No event reports the znode, because this client may not read it. */
     @Test
-    void aZnodeThatIsHiddenFromTheBackupIsNotLeftOutInSilence() throws Exception {
+    void anUnreadableZnodeIsNotSilentlyOmitted() throws Exception {
         try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(from.connectString()))) {
             client.blocking().create("/a", null, CreateMode.PERSISTENT);
@@ -84,7 +84,7 @@ class RestoreTest {
             BackupProgress creating = new BackupProgress() {
                 @Override
                 public void read(long znodes) {
-                    // By now the children of the first one are known.
+                    // The children of the first znode have been listed by now.
                     if (znodes == 2) {
                         Acl other = new Acl(Permissions.ALL, new Id("digest", "other:hash"));
                         client.blocking().create("/a/hidden", null, CreateMode.PERSISTENT, List.of(other), 0);
@@ -101,7 +101,7 @@ class RestoreTest {
         }
     }
 
-    /** As when backups are kept on another disk: not yet there, and then replaced. */
+    /** Simulates backups on another disk. The target is first missing, and then replaced. */
     @Test
     void symbolicLinkToTheFileIsFollowed() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("disk"));

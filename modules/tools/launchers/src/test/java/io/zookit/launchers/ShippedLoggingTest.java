@@ -43,7 +43,7 @@ class ShippedLoggingTest {
                 Map.of(ShippedLogging.FILE, file.toString(), ShippedLogging.DIRECTORY, directory.toString()));
     }
 
-    /** The right side is what Logback makes of the file itself. */
+    /** Compares with Logback's own interpretation of the file. */
     @Test
     void programmaticSetupMatchesTheShippedFile() throws JoranException {
         Map<String, String> fileAndConsole = properties(SHIPPED);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands beside which other things happen: another client writes, an operator interrupts, an editor adds something. */
+/** Commands with concurrent events: another client's write, an interrupt, or an editor's changes. */
 class ExtendedCommandsTest {
     @TempDir
     Path directory = Path.of("");
@@ -74,7 +74,6 @@ class ExtendedCommandsTest {
         return shell.client().blocking().children(path).stream().sorted().toList();
     }
 
-    /** Reason: the target would be emptied. */
     @Test
     void sourceDeletedDuringConfirmationDoesNotEmptyTheTarget() throws IOException {
         run("create /from", "create /from/a", "create /to", "create /to/b", "create /to/c");
@@ -107,7 +106,7 @@ class ExtendedCommandsTest {
     }
 
     @Test
-    void aFileIsNotReplacedByNothing() throws IOException {
+    void aFailedCopyDoesNotReplaceAFile() throws IOException {
         run("create /from x");
         Path file = directory.resolve("from.txt");
         run("cp /from file:" + file);
@@ -127,7 +126,7 @@ class ExtendedCommandsTest {
         }
     }
 
-    /** Reason: its events would fill a queue that is not read any more, and then no answer would come through. */
+    /** Otherwise its events would fill a queue that is no longer read, and block all responses. */
     @Test
     void watchInterruptedDuringRegistrationIsRemoved() {
         CountDownLatch held = new CountDownLatch(1);
@@ -153,7 +152,7 @@ class ExtendedCommandsTest {
         FutureTask<Integer> command = new FutureTask<>(() -> shell.execute(List.of("watch", "-n", "1", "/a")));
         new Thread(command).start();
         while (!notes.take().equals("Watching /a")) {
-            // What was said before.
+            // Skips the earlier output.
         }
         Client.await(shell.client().set("/a", new byte[] {1}, Client.ANY_VERSION));
         assertEquals(Main.EXIT_DONE, command.get());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lines, one after the other, and what they print. */
+/** Sequences of command lines, and their output. */
 class LinesTest {
     private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null);
 
@@ -69,7 +69,7 @@ class LinesTest {
     }
 
     @Test
-    void aLineThatIsWrongEndsNeitherTheCommandLineNorItsSession() throws IOException {
+    void anInvalidLineEndsNeitherTheShellNorItsSession() throws IOException {
         int exitCode = run(
                 "create -e /here x",
                 "setquota -n 5 /",
@@ -178,9 +178,9 @@ class LinesTest {
                 List.of("Interrupted.", "Interrupted.", "Interrupted.", ErrorMessages.MAY_HAVE_HAPPENED), lines(err));
     }
 
-    /** Reason: the data would be stored without them. */
+    /** Otherwise the data would be stored without its non-ASCII characters. */
     @Test
-    void aCommandThatHasArrivedWithoutItsLettersIsRefused() throws IOException {
+    void aCommandWithUndecodableCharactersIsRefused() throws IOException {
         List<String> words = List.of("-server", server.connectString(), "create", "/a", "gr\uFFFD\uFFFDe");
         InputStream in = InputStream.nullInputStream();
 
@@ -190,7 +190,7 @@ class LinesTest {
         assertEquals(Main.EXIT_FAILED, run("get /a"));
     }
 
-    /** As Apache ZooKeeper's command line prints a tree, and watches it. */
+    /** The order and the watches match those of Apache ZooKeeper's command line. */
     @Test
     void aTreeIsListedWithAllChildrenOfAZnodeTogether() throws IOException {
         run(
@@ -226,7 +226,7 @@ class LinesTest {
                         .count());
     }
 
-    /** Reason: a script would wait for ever for changes that no server tells any more. */
+    /** Otherwise a script would wait forever for events that no server sends. */
     @Test
     void watchingEndsWithTheSession() throws Exception {
         CountDownLatch watching = new CountDownLatch(1);
@@ -243,7 +243,7 @@ class LinesTest {
             FutureTask<Integer> command = new FutureTask<>(() -> shell.execute(List.of("watch", "/")));
             new Thread(command).start();
             watching.await();
-            // The server ends the session of a client with a scheme that it does not know.
+            // The server closes the session of a client that uses an unknown scheme.
             var unused = shell.client().authenticate("nonsense", new byte[0]);
             assertEquals(Main.EXIT_FAILED, command.get());
         }

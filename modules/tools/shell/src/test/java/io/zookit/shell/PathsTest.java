@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is typed as a path, and what is said about it. */
+/** Parsing typed paths, and the errors for invalid ones. */
 class PathsTest {
     @Test
     void relativePathsResolveAgainstTheCurrentZnode() {

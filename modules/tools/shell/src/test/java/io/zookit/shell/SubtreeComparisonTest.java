@@ -14,7 +14,7 @@ class SubtreeComparisonTest {
         return new Entry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE);
     }
 
-    /** Names with letters that come before the slash do not get between a znode and its children. */
+    /** Names with characters that sort before the slash must not separate a znode from its children. */
     @Test
     void everyDifferenceIsFoundInOnePass() {
         List<Entry> wanted = List.of(entry("", ""), entry("/a", "1"), entry("/a/b", "2"), entry("/a!", "3"));
@@ -29,7 +29,7 @@ class SubtreeComparisonTest {
     }
 
     @Test
-    void anotherAclIsADifferenceIfItCounts() {
+    void aDifferentAclIsReportedIfAclsAreCompared() {
         List<Entry> wanted = List.of(entry("", ""));
         List<Entry> present = List.of(new Entry("", new byte[0], List.of()));
         List<String> found = new ArrayList<>();

@@ -12,11 +12,11 @@ import java.net.ServerSocket;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What a command line says that finds no server. */
+/** The output of a shell that cannot reach a server. */
 class UnservedTest {
     private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null);
 
-    /** Reason: the wait is long, and a port that is for TLS will not change by itself. */
+    /** The wait is long, and retries cannot succeed if the port requires TLS. */
     @Test
     void connectFailureIsPrintedWhileRetrying() throws Exception {
         CompletableFuture<String> warning = new CompletableFuture<>();

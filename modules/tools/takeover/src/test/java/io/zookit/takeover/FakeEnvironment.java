@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** An ensemble on paper: members stop and start at once, and the first voter that runs leads. Time passes by asking for a pause. */
+/**
+ * A simulated ensemble: members stop and start at once, and the first running voter leads. Time advances only in
+ * pauses.
+ */
 final class FakeEnvironment implements Environment {
     private static final long PAUSE_MILLIS = 100;
     private static final long ZXID = 0x100000007L;
@@ -19,15 +22,15 @@ final class FakeEnvironment implements Environment {
     private final Map<Endpoint, ServerKind> running = new LinkedHashMap<>();
     private final Set<Endpoint> observers = new HashSet<>();
     private final List<String> answers = new ArrayList<>();
-    /** What was done, and what was said. */
+    /** The actions and the messages so far. */
     final List<String> done = new ArrayList<>();
 
     final List<String> printed = new ArrayList<>();
-    /** Members where a server of ours does not start. */
+    /** Members on which Zookit fails to start. */
     final Set<Endpoint> broken = new HashSet<>();
-    /** Members where a server of Apache's does not start again. */
+    /** Members on which Apache ZooKeeper fails to restart. */
     final Set<Endpoint> stranded = new HashSet<>();
-    /** Members where a server of ours starts with an error, and does not stop. */
+    /** Members on which Zookit starts with an error, and does not stop. */
     final Set<Endpoint> stubborn = new HashSet<>();
     /** Members where Zookit starts as a standalone server. */
     final Set<Endpoint> standalone = new HashSet<>();
@@ -35,17 +38,17 @@ final class FakeEnvironment implements Environment {
     final Map<Endpoint, String> storages = new HashMap<>();
     /** Whether a leader needs all members, as if another one had failed. */
     boolean needsAll;
-    /** Members that the ensemble has beside those that run. */
+    /** Configured members besides those that run. */
     final List<Endpoint> others = new ArrayList<>();
     /** Former members that the configuration of Apache ZooKeeper still lists. */
     final List<Endpoint> onlyInApacheLines = new ArrayList<>();
-    /** Places that do not tell who the members are. */
+    /** Addresses that do not report the membership. */
     final Set<Endpoint> silent = new HashSet<>();
-    /** Members that serve, and may not say so. */
+    /** Members that serve, but refuse to report their status. */
     final Set<Endpoint> refusing = new HashSet<>();
     /** Lines of the configuration for groups and weights. */
     String groups = "";
-    /** The clients that stay away once a member was stopped. */
+    /** The number of clients that do not reconnect after a member is stopped. */
     int leaving;
     /** The zxid that the leader reports. */
     long leaderZxid = ZXID;

@@ -43,7 +43,7 @@ class MainTest {
     }
 
     @Test
-    void aMemberThatMayNotAnswerIsNotJustDown() throws Exception {
+    void aMemberThatRefusesCommandsIsNotReportedAsDown() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Thread member = new Thread(() -> refuse(server));
             member.start();

@@ -22,7 +22,7 @@ class TakeoverTest {
     }
 
     @Test
-    void theLeaderIsExchangedLast() {
+    void theLeaderIsMigratedLast() {
         assertTrue(takeover.run(ServerKind.ZOOKIT));
         assertEquals(
                 List.of(
@@ -74,7 +74,7 @@ class TakeoverTest {
     }
 
     @Test
-    void observersAreExchangedFirst() {
+    void observersAreMigratedFirst() {
         FakeEnvironment four = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
         assertTrue(new Takeover(four.addresses(), four, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
         assertEquals("STOP Apache ZooKeeper d", four.done.get(0));
@@ -91,9 +91,9 @@ class TakeoverTest {
         assertTrue(printed().contains("c:2181 is not serving"), printed());
     }
 
-    /** Reason: the stop of the member with half of the weight ends the service, though two of three members are left. */
+    /** Stopping the member with half of the weight loses the quorum, although two of three members remain. */
     @Test
-    void aMemberWithoutWhichNoOtherCanDecideIsNotStopped() {
+    void aMemberThatTheQuorumNeedsIsNotStopped() {
         environment.groups = "group.1=1:2:3\nweight.1=2\nweight.2=1\nweight.3=1\n";
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("without a:2181 the others have no quorum"), printed());
@@ -117,7 +117,7 @@ class TakeoverTest {
         assertFalse(grouped.plan(ServerKind.APACHE), "a group of two needs both");
     }
 
-    /** Reason: the command was ended after it had stopped this member. */
+    /** An earlier run was interrupted after it had stopped this member. */
     @Test
     void aMemberThatIsDownIsStartedOnRequest() {
         Endpoint down = Endpoint.of("c");
@@ -132,7 +132,7 @@ class TakeoverTest {
         assertTrue(takeover.run(ServerKind.ZOOKIT));
     }
 
-    /** Reason: to start another server there, this one would be stopped. */
+    /** Starting another server there would stop this one. */
     @Test
     void memberThatMayNotRespondIsNotReportedAsDown() {
         environment.refusing.add(Endpoint.of("c"));
@@ -173,14 +173,14 @@ class TakeoverTest {
     }
 
     @Test
-    void ofTwoVotersNoneIsStopped() {
+    void neitherOfTwoVotersIsStopped() {
         FakeEnvironment two = new FakeEnvironment(ServerKind.APACHE, "a", "b");
         assertFalse(new Takeover(two.addresses(), two, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
         assertEquals(List.of(), two.done);
     }
 
     @Test
-    void aMemberThatDoesNotStartGetsItsServerBack() {
+    void aMemberThatDoesNotStartIsRolledBack() {
         environment.broken.add(Endpoint.of("c"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         assertEquals("START Apache ZooKeeper c", environment.done.get(environment.done.size() - 1));

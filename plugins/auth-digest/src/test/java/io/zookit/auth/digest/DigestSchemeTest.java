@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The ids of the known passwords were made by Apache ZooKeeper 3.9.5. */
+/** Apache ZooKeeper 3.9.5 generated the expected ids. */
 class DigestSchemeTest extends AuthSchemeContract {
     private static final DigestSchemeProvider PROVIDER = new DigestSchemeProvider();
 
@@ -49,7 +49,7 @@ class DigestSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void bytesThatAreNoTextStillHaveOneIdentity() {
+    void binaryCredentialsStillHaveOneIdentity() {
         AuthScheme scheme = scheme(Map.of());
         byte[] latin = "user:\u00e4".getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(

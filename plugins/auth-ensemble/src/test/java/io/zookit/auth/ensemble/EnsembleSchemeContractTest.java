@@ -34,7 +34,7 @@ class EnsembleSchemeContractTest extends AuthSchemeContract {
             return List.of("payments".getBytes(StandardCharsets.UTF_8));
         }
 
-        /** The right name proves nothing of a client, which goes on. */
+        /** The correct name grants no identity, and the connection stays open. */
         @Override
         public List<byte[]> expired() {
             return List.of("orders".getBytes(StandardCharsets.UTF_8), new byte[0]);

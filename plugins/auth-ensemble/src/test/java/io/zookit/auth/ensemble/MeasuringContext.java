@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
 
-/** What a server gives the plugin, and what monitoring hears of it. */
+/** The plugin's context, which records its metrics. */
 final class MeasuringContext implements PluginContext {
     private final Settings settings;
     private final Map<String, DoubleSupplier> measured = new HashMap<>();

@@ -26,7 +26,7 @@ class IpSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aClientIsItsAddressFromTheStart() throws UnknownHostException {
+    void aClientsAddressIsItsInitialIdentity() throws UnknownHostException {
         assertEquals(List.of("10.1.2.3"), scheme.initialIdentities(peer(new byte[] {10, 1, 2, 3})));
         byte[] loopback = new byte[16];
         loopback[15] = 1;

@@ -11,7 +11,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void hostAndRealmAreLeftOutWhereThatIsWanted() {
+    void hostAndRealmAreRemovedIfConfigured() {
         assertEquals("zk/host@HERE.ORG", of("zk/host@HERE.ORG", "DEFAULT", false, false));
         assertEquals("zk@HERE.ORG", of("zk/host@HERE.ORG", "DEFAULT", true, false));
         assertEquals("zk/host", of("zk/host@HERE.ORG", "DEFAULT", false, true));
@@ -26,7 +26,7 @@ class IdentitiesTest {
     }
 
     @Test
-    void rulesMakeUsersOfNames() {
+    void rulesMapPrincipalsToUsers() {
         String rules = "RULE:[1:$1@$0](.*@THERE\\.ORG)s/@.*// RULE:[2:$1;$2](^.*;admin$)s/;admin$/-x/g\nDEFAULT";
         assertEquals("alice", of("alice@THERE.ORG", rules, true, true));
         assertEquals("nn-x", of("nn/admin@THERE.ORG", rules, true, true));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scheme as the contract judges it, which knows exchanges of one step: no client can prove anything in one. */
+/** The contract covers only single-step exchanges, in which no SASL client can authenticate. */
 class SaslSchemeContractTest extends AuthSchemeContract {
     @TempDir
     Path directory = Path.of("");

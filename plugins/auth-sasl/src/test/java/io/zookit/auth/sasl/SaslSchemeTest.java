@@ -27,7 +27,7 @@ import javax.security.sasl.SaslClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scheme with clients that log in by DIGEST-MD5, as the client protocol has it. */
+/** The scheme with clients that log in with DIGEST-MD5, as in the client protocol. */
 class SaslSchemeTest {
     private static final InetSocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
     private static final PeerFacts PEER = new PeerFacts(ADDRESS, ADDRESS, List.of());
@@ -80,7 +80,7 @@ class SaslSchemeTest {
     }
 
     @Test
-    void aClientIsTheUserWhosePasswordItKnows() throws Exception {
+    void aPasswordAuthenticatesItsUser() throws Exception {
         SaslScheme scheme = scheme();
         assertEquals(List.of("alice"), ((AuthStep.Identities) login(scheme, "alice", "wonder")).ids());
         String reason = ((AuthStep.Denied) login(scheme, "alice", "wander")).reason();
@@ -98,7 +98,7 @@ class SaslSchemeTest {
     }
 
     @Test
-    void noiseIsDenied() throws Exception {
+    void garbageIsDenied() throws Exception {
         AuthExchange exchange = scheme().begin(PEER);
         assertTrue(exchange.step(new byte[0]) instanceof AuthStep.Continue);
         assertTrue(exchange.step(new byte[] {0, 1, 2}) instanceof AuthStep.Denied);

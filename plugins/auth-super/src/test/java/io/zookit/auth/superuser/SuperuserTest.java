@@ -36,7 +36,7 @@ class SuperuserTest {
     }
 
     @Test
-    void spacesAroundTheSettingDoNotCount() {
+    void spacesAroundTheSettingAreIgnored() {
         assertEquals(
                 1,
                 grant(" " + SUPER_DIGEST + " ")
@@ -91,7 +91,7 @@ class SuperuserTest {
     }
 
     @Test
-    void clientsThatHaveLoggedInBySaslMayBeSuperusersToo() {
+    void saslClientsMayBeSuperusers() {
         IdentityGrant grant = grant(
                 Map.of("saslSuperUser", "root", "saslSuperUsers", "superUser.1=ops@EXAMPLE.ORG\nsuperUser.b=a=b"));
         for (String user : List.of("root", "ops@EXAMPLE.ORG", "a=b")) {

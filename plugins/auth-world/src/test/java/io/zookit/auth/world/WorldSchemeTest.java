@@ -58,7 +58,7 @@ class WorldSchemeTest extends AuthSchemeContract {
             return List.of(new Pair("anyone", "anyone"), new Pair("somebody", "anyone"));
         }
 
-        /** Clients with an identity of another scheme are meant too, so no identity is foreign. */
+        /** The scheme also matches identities of other schemes, so no identity is foreign. */
         @Override
         public List<Pair> foreign() {
             return List.of();

@@ -62,7 +62,7 @@ class AlternativeNameTest {
     }
 
     @Test
-    void anExpressionAndItsGroupChooseThePartThatCounts() {
+    void aCapturingGroupSelectsTheIdentity() {
         String[] settings = {
             "SanMatchType", "6", "SanMatchRegex", "^spiffe:", "SanExtractRegex", "/ns/([^/]+)/sa/([^/]+)"
         };
@@ -94,7 +94,7 @@ class AlternativeNameTest {
     }
 
     @Test
-    void aNameWithoutATextFormDoesNotCount() {
+    void aNameWithoutATextFormIsIgnored() {
         X509Certificate certificate = TestCertificate.of(SUBJECT, new Name(5, new byte[] {1, 2}));
         assertEquals(List.of(SUBJECT), scheme("SanMatchType", "5").initialIdentities(peer(certificate)));
     }
@@ -125,7 +125,7 @@ class AlternativeNameTest {
     }
 
     @Test
-    void settingsThatCouldNeverWorkStopTheStart() {
+    void invalidSettingsFailTheStartup() {
         refused("clientCertIdSanMatchType");
         refused("clientCertIdSanMatchType", "SanMatchType", "9");
         refused("clientCertIdSanMatchType", "SanMatchType", "URI");

@@ -29,7 +29,7 @@ class CertificateSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aConnectionIsTheSubjectOfItsOwnCertificateFromTheStart() {
+    void theCertificateSubjectIsTheInitialIdentity() {
         X509Certificate authority = TestCertificate.of("CN=authority");
         assertEquals(List.of(READER), scheme.initialIdentities(peer(READERS, authority)));
         assertEquals(List.of("CN=authority"), scheme.initialIdentities(peer(authority, READERS)));
@@ -50,20 +50,20 @@ class CertificateSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void specialCharactersAreWrittenAsTheStandardHasThem() {
+    void specialCharactersAreEscapedAsTheStandardSpecifies() {
         String name = "CN=Smith\\, J. \\+ Co,O=A\\\"B";
         assertEquals(List.of(name), scheme.initialIdentities(peer(TestCertificate.of(name))));
         assertTrue(scheme.matches(name, "CN=\"Smith, J. + Co\", O=A\\\"B"));
     }
 
     @Test
-    void aNameThatOnlyLooksLikeAnotherIsAnother() {
+    void aLookalikeNameDoesNotMatch() {
         assertFalse(scheme.matches("CN=reader,O=Evil\\,OU=clients", "CN=reader,O=Evil,OU=clients"));
         assertFalse(scheme.matches("CN=reader\\,OU\\=clients,O=Example", READER));
     }
 
     @Test
-    void namesOfAnAbsurdLengthAreNotParsed() {
+    void oversizedNamesAreNotParsed() {
         assertFalse(scheme.valid("CN=" + "a".repeat(1 << 20)));
         assertFalse(scheme.valid("CN=a" + ",OU=a".repeat(1 << 16)));
     }
@@ -90,7 +90,7 @@ class CertificateSchemeTest extends AuthSchemeContract {
             return List.of(new Proof("", READER), new Proof("CN=somebody else", READER));
         }
 
-        /** What a client sends does not matter: with this certificate it is always the reader. */
+        /** The credentials are ignored. With this certificate, the client is always the reader. */
         @Override
         public List<byte[]> refused() {
             return List.of();

@@ -12,7 +12,7 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
-/** A client of Apache's servers that tries again until it gets its answer. */
+/** A client of Apache ZooKeeper that retries until it gets a response. */
 final class ApacheClient implements AutoCloseable {
     private static final int SESSION_TIMEOUT_MILLIS = 4000;
 
@@ -27,7 +27,7 @@ final class ApacheClient implements AutoCloseable {
         }
     }
 
-    /** Creates a znode; it is there when this returns. */
+    /** Creates a znode, and waits until it exists. */
     void create(String path) {
         Waiting.until(() -> tryCreate(path), () -> path + " is created; the client is " + client.getState());
     }
@@ -45,7 +45,7 @@ final class ApacheClient implements AutoCloseable {
         }
     }
 
-    /** Changes the members of the ensemble; it is done when this returns. */
+    /** Reconfigures the ensemble, and waits for the result. */
     void reconfigure(@Nullable String joining, @Nullable String leaving) {
         Waiting.until(
                 () -> tryReconfigure(joining, leaving),
@@ -64,7 +64,7 @@ final class ApacheClient implements AutoCloseable {
         }
     }
 
-    /** Waits until the server says that these are the members. */
+    /** Waits until the server reports these members. */
     void awaitMembers(String... lines) {
         Waiting.until(() -> config().containsAll(List.of(lines)), () -> "the members are known: " + config());
     }

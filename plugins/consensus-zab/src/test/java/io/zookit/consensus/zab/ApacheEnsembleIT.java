@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One of our servers among real Apache ZooKeeper servers. */
+/** One Zookit member in an ensemble of real Apache ZooKeeper servers. */
 @Timeout(300)
 class ApacheEnsembleIT extends MixedEnsembleFixture {
     ApacheEnsembleIT() {
@@ -40,7 +40,7 @@ class ApacheEnsembleIT extends MixedEnsembleFixture {
         ofSecond.create("/together");
         awaitHas(ours, "/together");
 
-        // Server 2 leads: it has the greater id, and both began with nothing. Without ours there is no quorum any more.
+        // Server 2 leads, because both started empty and it has the higher id. The quorum now needs the Zookit member.
         first.close();
         for (int i = 0; i < 20; i++) {
             ofSecond.create("/with-us-" + i);
@@ -65,7 +65,7 @@ class ApacheEnsembleIT extends MixedEnsembleFixture {
         client.create("/live");
         awaitHas(ours, "/live");
 
-        // A request of ours becomes a transaction of theirs.
+        // The Apache leader executes a request that Zookit forwards.
         ours.consensus().forward(new ForwardedRequest(77, 1, 9, new byte[0], List.of()));
         Waiting.until(() -> ours.syncedCount() == 1, () -> "the sync is answered");
         assertNull(ours.stopReason());
@@ -95,7 +95,7 @@ class ApacheEnsembleIT extends MixedEnsembleFixture {
     @Test
     void zookitLeadsApacheFollowers() {
         String members = members("participant", "participant", "participant");
-        // Ours has the greater id, and no server has anything yet.
+        // All servers are empty, and the Zookit member has the highest id.
         TinyServer ours = ours(3, members);
         ApacheProcess first = apache(1, members);
         awaitRole(ours, Role.LEADING);
@@ -111,7 +111,7 @@ class ApacheEnsembleIT extends MixedEnsembleFixture {
         ofSecond.create("/from-the-late-one");
         client.awaitExists("/from-the-late-one");
 
-        // They still have a quorum with us when one of them goes.
+        // With the Zookit member, the quorum survives the loss of an Apache server.
         first.close();
         ofSecond.create("/without-the-first");
         awaitHas(ours, "/without-the-first");

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Ensembles of ours and of real Apache ZooKeeper servers that change their members while they run. */
+/** Reconfigures running ensembles of Zookit and real Apache ZooKeeper servers. */
 @Timeout(300)
 class ApacheReconfigurationIT extends MixedEnsembleFixture {
     ApacheReconfigurationIT() {
         super(/* reconfigEnabled= */ true);
     }
 
-    /** A line as requests and {@code /zookeeper/config} have it. */
+    /** Returns a server line in the format of requests and {@code /zookeeper/config}. */
     private String line(int id, String role) {
         return "server.%d=127.0.0.1:%d:%d:%s;127.0.0.1:%d"
                 .formatted(id, ports[3 * id - 3], ports[3 * id - 2], role, ports[3 * id - 1]);
@@ -71,7 +71,7 @@ class ApacheReconfigurationIT extends MixedEnsembleFixture {
         awaitRole(ours, Role.FOLLOWING);
         awaitVoters(ours, Set.of(1L, 2L, 3L));
 
-        // Two of three: without ours there is no quorum any more.
+        // The quorum is two of three, and now needs the Zookit member.
         first.close();
         client.create("/with-us");
         awaitHas(ours, "/with-us");
@@ -80,7 +80,7 @@ class ApacheReconfigurationIT extends MixedEnsembleFixture {
 
     @Test
     void zookitAddsAndRemovesApacheMembersAndHandsOverWhenRemoved() {
-        // Ours has the greater id, and no server has anything yet.
+        // All servers are empty, and the Zookit member has the highest id.
         TinyServer ours = ours(4, voters(1, 4));
         ApacheProcess first = apache(1, voters(1, 4));
         awaitRole(ours, Role.LEADING);
@@ -99,7 +99,7 @@ class ApacheReconfigurationIT extends MixedEnsembleFixture {
         awaitVoters(ours, Set.of(1L, 2L, 4L));
 
         assertEquals(Role.LEADING, ours.role());
-        // Once the second one, which has begun anew as a voter, is up to date as such.
+        // This succeeds once the second server has resynchronized as a voter.
         change(ours, null, "4");
         awaitVoters(ours, Set.of(1L, 2L));
         ofSecond.create("/under-them");

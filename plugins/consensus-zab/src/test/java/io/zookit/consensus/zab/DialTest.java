@@ -29,7 +29,7 @@ class DialTest {
 
     private final PeerResolver resolver = new PeerResolver(InetAddress::getByName, List::of);
 
-    /** Each attempt hands itself to the test, and waits for what it is to come to. */
+    /** Each attempt is queued here, and waits until the test supplies its outcome. */
     private final BlockingQueue<Attempt> attempts = new LinkedBlockingQueue<>();
 
     private record Attempt(int port, SynchronousQueue<Object> outcome) {
@@ -81,7 +81,7 @@ class DialTest {
     }
 
     @Test
-    void anAttemptThatHangsDoesNotHoldUpTheNextOne() throws Exception {
+    void anAttemptThatHangsDoesNotDelayTheNextOne() throws Exception {
         Dial dial = dial(LONG_MILLIS, 1);
         BlockingQueue<Object> opened = opened(dial);
         Attempt first = attempts.take();
@@ -132,12 +132,12 @@ class DialTest {
     }
 
     @Test
-    void theTimeOfADialEnds() {
+    void aDialTimesOut() {
         assertThrows(IOException.class, dial(1, 1)::open);
     }
 
     @Test
-    void aDialThatIsGivenUpEnds() throws Exception {
+    void aCancelledDialEnds() throws Exception {
         Dial dial = dial(LONG_MILLIS, 1);
         BlockingQueue<Object> opened = opened(dial);
         Attempt hanging = attempts.take();

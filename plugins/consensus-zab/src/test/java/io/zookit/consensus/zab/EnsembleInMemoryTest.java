@@ -33,14 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole servers over real sockets, with memory in the place of disks. */
+/** Complete servers with real sockets and in-memory storage. */
 @Timeout(180)
 @Tag("slow")
 class EnsembleInMemoryTest {
     @TempDir
     private Path directory;
 
-    /** What the servers store in. */
+    /** Returns the servers' storage provider. */
     StorageProvider storages() {
         return new MemoryStorageProvider();
     }
@@ -75,7 +75,7 @@ class EnsembleInMemoryTest {
         }
     }
 
-    /** Dialing takes a thread, of a leader two, and each link one to write and one to read. */
+    /** Connecting takes one thread, or two for a leader. Each link has a writer and a reader thread. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -86,7 +86,7 @@ class EnsembleInMemoryTest {
                 "election-write-3",
                 "election-read-1"
             })
-    void aThreadThatCannotBeStartedCostsALinkAndNoServer(String role) {
+    void aFailedThreadStartClosesOnlyOneLink(String role) {
         try (TestEnsemble ensemble = ensemble("participant", "participant", "participant")
                 .missing(role)
                 .startAll()) {
@@ -95,9 +95,9 @@ class EnsembleInMemoryTest {
         }
     }
 
-    /** Nothing tells the servers that their links are dead, and nothing that the wires are mended. */
+    /** The servers are notified neither of the partition nor of its end. */
     @Test
-    void afterAllWiresWereCutTheServersFindEachOtherAgain() {
+    void serversReconnectAfterASilentPartition() {
         SilentNetwork network = new SilentNetwork();
         try (TestEnsemble ensemble = ensemble("participant", "participant", "participant")
                 .over(network)
@@ -114,7 +114,7 @@ class EnsembleInMemoryTest {
     }
 
     @Test
-    void theLossOfTheLeaderLosesNothingAndItComesBackByDiff() {
+    void aFailedLeaderLosesNothingAndRejoinsWithADiff() {
         try (TestEnsemble ensemble = three()) {
             ensemble.createEverywhere("/before");
             long first = ensemble.leader();
@@ -172,7 +172,7 @@ class EnsembleInMemoryTest {
                 ensemble.stop(id);
                 ensemble.change(id, storage -> storage.log().truncateAfter(0));
             }
-            // Their memory of the last transactions is gone with the processes.
+            // The restart discards their in-memory transactions.
             others.forEach(ensemble::start);
             ensemble.createEverywhere("/later");
 
@@ -183,7 +183,7 @@ class EnsembleInMemoryTest {
             ensemble.createEverywhere("/after");
             assertSameState(ensemble);
 
-            // What was installed is durable, and the next start finds it.
+            // The installed snapshot is durable, and is loaded at the next startup.
             ensemble.stop(stale);
             assertTrue(ensemble.start(stale).has("/missed2"));
             ensemble.createEverywhere("/end");
@@ -206,7 +206,7 @@ class EnsembleInMemoryTest {
     }
 
     @Test
-    void aMemberThatWasGivenHalfVotesAgainOnceItHasEverything() {
+    void aPartlySynchronizedMemberVotesAgainAfterAFullSync() {
         try (TestEnsemble ensemble = three()) {
             ensemble.createEverywhere("/a");
             ensemble.stop(3);
@@ -216,7 +216,7 @@ class EnsembleInMemoryTest {
             ensemble.change(3, storage -> storage.values().put("unsynced", "yes".getBytes(StandardCharsets.US_ASCII)));
             ensemble.start(3);
             ensemble.start(1);
-            // Were the vote of 3 counted, these two would be enough.
+            // If the vote of server 3 counted, these two would form a quorum.
             ensemble.start(2);
             ensemble.awaitEverywhere("/b");
             assertNotEquals(3, ensemble.leader());
@@ -229,7 +229,10 @@ class EnsembleInMemoryTest {
         }
     }
 
-    /** It had nothing when it was given a part: its vote is needed while another member is down, and never stands for itself. */
+    /**
+     * The member was empty before its partial sync. Its vote is needed while another member is down, but it is never a
+     * candidate.
+     */
     @Test
     void aMemberWithAPartOfTheDataVotesAtOnceForOneThatHasAll() {
         try (TestEnsemble ensemble = three()) {

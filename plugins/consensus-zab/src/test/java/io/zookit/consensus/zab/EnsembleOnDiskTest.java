@@ -4,7 +4,7 @@ import io.zookit.spi.storage.StorageProvider;
 import io.zookit.storage.mapdb.MapdbStorageProvider;
 import org.junit.jupiter.api.Tag;
 
-/** The same with files on disk: what is cut and what is installed there is real. */
+/** Repeats the ensemble tests on disk, with real truncations and snapshot installations. */
 @Tag("slow")
 class EnsembleOnDiskTest extends EnsembleInMemoryTest {
     @Override

@@ -22,11 +22,11 @@ class EventLoopTest implements EventLoop.Handler {
     private final EventLoop loop = new EventLoop(clock, this, bugs::add);
     private final Thread own = new Thread(loop::run, "loop");
 
-    /** Of the node that is driven; owned by the loop. */
+    /** The deadline of the driven node. Only the loop uses it. */
     private long deadlineMillis = Long.MAX_VALUE;
 
     private boolean due;
-    /** What a thread goes on with when it has given the turn back. */
+    /** Runs on a thread after it has released the loop. */
     private volatile Runnable atRelease = () -> {};
 
     @Override
@@ -73,8 +73,8 @@ class EventLoopTest implements EventLoop.Handler {
     }
 
     @Test
-    void aThreadTakesTheEventsThatItBrings() throws Exception {
-        // The loop's own thread may still be at the end of its first round, and would take them then.
+    void aThreadRunsTheEventsThatItSubmits() throws Exception {
+        // The dedicated thread may still be finishing its first cycle, and would then run these events.
         do {
             loop.enqueue(this::note);
             loop.runCycles();
@@ -84,7 +84,7 @@ class EventLoopTest implements EventLoop.Handler {
     }
 
     @Test
-    void theThreadThatHasTheTurnTakesTheEventsOfOthers() throws Exception {
+    void theThreadThatHoldsTheLoopRunsTheEventsOfOthers() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         loop.submit(() -> {
@@ -102,14 +102,14 @@ class EventLoopTest implements EventLoop.Handler {
     }
 
     @Test
-    void aThreadThatMayNotTakeItsEventLeavesItToTheLoop() throws Exception {
+    void aThreadThatMayNotRunItsEventLeavesItToTheLoop() throws Exception {
         loop.runOrSubmit(this::note, () -> false);
         assertSame(own, took.take());
     }
 
-    /** The log thread would wait for itself if the log had no room for what the event adds. */
+    /** The log thread would deadlock if an event appended to a full log. */
     @Test
-    void aThreadThatHasTakenItsOwnEventTakesNoOthersOnTheWay() throws Exception {
+    void aThreadThatHasRunItsOwnEventRunsNoNestedOnes() throws Exception {
         Thread here = Thread.currentThread();
         AtomicBoolean requested = new AtomicBoolean();
         atRelease = () -> {
@@ -118,17 +118,17 @@ class EventLoopTest implements EventLoop.Handler {
                 loop.runRequests();
             }
         };
-        // The loop's own thread may still be at the end of its first round, and would take the event then.
+        // The dedicated thread may still be finishing its first cycle, and would then run the event.
         while (!requested.get()) {
             CountDownLatch taken = new CountDownLatch(1);
             loop.runOrSubmit(taken::countDown, () -> true);
-            // Without this the events would keep that thread busy, for as long as there are more.
+            // Otherwise that thread would stay busy for as long as events arrive.
             taken.await();
         }
         assertSame(own, took.take());
     }
 
-    /** A transaction that a link has brought waits while the log has no room, and clients would wait with it. */
+    /** A transaction from a link blocks while the log is full, and would block the clients too. */
     @Test
     void threadServingClientsRunsOnlyServerRequests() throws Exception {
         do {
@@ -143,7 +143,7 @@ class EventLoopTest implements EventLoop.Handler {
     }
 
     @Test
-    void aDeadlineThatAnotherThreadHasBroughtAboutIsKept() throws Exception {
+    void aDeadlineSetByAnotherThreadIsMet() throws Exception {
         loop.enqueue(() -> deadlineMillis = clock.monotonicMillis() + 20);
         loop.runCycles();
         assertSame(own, took.take());

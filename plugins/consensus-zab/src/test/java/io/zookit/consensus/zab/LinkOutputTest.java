@@ -89,7 +89,7 @@ class LinkOutputTest {
         }
     }
 
-    /** There is no writer: what arrives was written by the thread that has sent it. */
+    /** There is no writer thread, so the sending thread must have written the bytes. */
     @Test
     void aCycleIsSentWithoutAWriter() throws Exception {
         PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
@@ -102,7 +102,7 @@ class LinkOutputTest {
         }
     }
 
-    /** The other server hangs: the thread that sends goes on, and everything arrives in order once the other server reads. */
+    /** The peer stalls. The sender does not block, and everything arrives in order once the peer reads. */
     @Test
     void outputNotAcceptedByThePeerIsQueuedForTheWriter() throws Exception {
         long sent = 0;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongConsumer;
 
-/** The log thread of a test's server: appends what has come, syncs once, reports, and does other work in between. */
+/**
+ * The log thread of a test server. It appends a batch, syncs once, reports that, and runs other tasks between batches.
+ */
 final class LogThread implements Runnable {
     private record Append(long zxid, byte[] record) implements Runnable {
         @Override

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What stands in the configuration files after a change of the members. */
+/** The content of the configuration files after a reconfiguration. */
 class MembershipFilesTest {
     private static final Membership TWO = Membership.parse(
             "server.1=a:1:2:participant;0.0.0.0:2181\nserver.2=b:1:2:participant;0.0.0.0:2181\nversion=500000007");

@@ -1,6 +1,6 @@
 package io.zookit.consensus.zab;
 
-/** A thread for which the system has no room: it never begins. */
+/** A thread that cannot start, as at the system's thread limit. */
 final class MissingThread extends Thread {
     @Override
     public synchronized void start() {

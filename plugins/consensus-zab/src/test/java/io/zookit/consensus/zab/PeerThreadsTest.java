@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-// In a thread that may be left behind: an end that waits for ever hears no interrupt.
+// Uses a separate thread, because a close that hangs ignores interrupts.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PeerThreadsTest {
     @Test
-    void theEndWaitsForThreadsThatRun() {
+    void shutdownWaitsForRunningThreads() {
         PeerThreads threads = new PeerThreads(role -> Thread::new);
         CountDownLatch done = new CountDownLatch(2);
         threads.start("first", () -> {
@@ -25,7 +25,7 @@ class PeerThreadsTest {
     }
 
     @Test
-    void theEndDoesNotWaitForAThreadThatNeverBegan() {
+    void shutdownDoesNotWaitForAThreadThatNeverStarted() {
         PeerThreads threads = new PeerThreads(role -> work -> new MissingThread());
         assertThrows(OutOfMemoryError.class, () -> threads.start("reader", () -> {}));
         assertThrows(OutOfMemoryError.class, () -> threads.startLoose("dial", () -> {}));
@@ -33,7 +33,7 @@ class PeerThreadsTest {
     }
 
     @Test
-    void theEndWaitsForAThreadWhoseWorkIsDoneAndThatStillLives() {
+    void shutdownWaitsForAThreadThatIsAliveAfterItsWork() {
         Thread ending = Thread.currentThread();
         AtomicBoolean done = new AtomicBoolean();
         PeerThreads threads = new PeerThreads(role -> work -> new Thread(() -> {

@@ -52,7 +52,7 @@ class PortListenerTest {
     }
 
     @Test
-    void aPortThatStaysTakenIsAFailureAfterTheLastTry() throws IOException {
+    void aPortThatStaysInUseFailsAfterTheLastAttempt() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener((InetSocketAddress) taken.getLocalSocketAddress(), 2).run();
             assertTrue(failure.join().contains(String.valueOf(taken.getLocalPort())), failure::join);
@@ -60,7 +60,7 @@ class PortListenerTest {
     }
 
     @Test
-    void aPortThatBecomesFreeIsTaken() throws Exception {
+    void aPortThatBecomesFreeIsBound() throws Exception {
         PortListener listener;
         Thread thread;
         InetSocketAddress address;
@@ -77,7 +77,7 @@ class PortListenerTest {
     }
 
     @Test
-    void aNameThatCannotBeResolvedYetIsLookedUpAgainAndIsNoTry() throws Exception {
+    void anUnresolvedNameIsRetriedWithoutCountingAsAnAttempt() throws Exception {
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         AtomicInteger lookups = new AtomicInteger();
         PortListener listener = listener(
@@ -93,9 +93,9 @@ class PortListenerTest {
         assertEquals(false, failure.isDone());
     }
 
-    /** The system's limit of threads shows as a lack of memory. */
+    /** Reaching the system's thread limit causes an OutOfMemoryError. */
     @Test
-    void aLinkForWhichThereIsNoThreadIsClosedAndTheNextOneIsTaken() throws Exception {
+    void aLinkWithoutAThreadIsClosedAndTheNextOneIsAccepted() throws Exception {
         CompletableFuture<InetSocketAddress> bound = new CompletableFuture<>();
         PeerSockets reportingSockets = new PeerSockets() {
             @Override

@@ -27,12 +27,15 @@ class QuorumLinkTest {
     private static final int TXN_BYTES = 100 << 10;
     private static final int PACKETS = 400;
 
-    /** 8 MB, counted in kilobytes and one more for each packet. */
+    /** 8 MB in kilobytes, with one extra kilobyte charged for each packet. */
     private static final int KEPT_MAX = (8 << 10) / 101;
 
     private final PeerThreads threads = new PeerThreads(role -> work -> new Thread(work, role));
 
-    /** A leader at full speed, and a learner whose log is being replaced: what waits here is bounded, and the rest stays there. */
+    /**
+     * The leader sends at full speed while the learner replaces its log. The learner's queue is bounded, and the rest
+     * stays at the leader.
+     */
     @Test
     void unprocessedPacketsApplyBackpressure() throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -98,7 +101,6 @@ class QuorumLinkTest {
         }
     }
 
-    /** A message that is none ends the link, and what came before it counts. */
     @Test
     void packetsBeforeAMalformedOneAreDelivered() throws Exception {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

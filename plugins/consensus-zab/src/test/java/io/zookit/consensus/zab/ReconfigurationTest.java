@@ -77,7 +77,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void aServerThatRunsIsAddedAndCounts() {
+    void aRunningServerIsAddedAndCountsTowardTheQuorum() {
         try (TestEnsemble ensemble = three()) {
             ensemble.createEverywhere("/before");
             String fourth = ensemble.oneMore("participant");
@@ -89,7 +89,7 @@ class ReconfigurationTest {
             change(ensemble, fourth, null);
             awaitMembers(ensemble, Set.of(1L, 2L, 3L, 4L));
             ensemble.createEverywhere("/after");
-            // Of four voters three are needed: the new one is one of them.
+            // The quorum is three of four voters, and needs the new one.
             List<Long> followers = ensemble.followers();
             followers.remove(4L);
             ensemble.stop(followers.get(0));
@@ -99,7 +99,7 @@ class ReconfigurationTest {
     }
 
     @Test
-    void aFollowerIsRemovedAndGoesOnWithoutAVote() {
+    void aRemovedFollowerContinuesWithoutAVote() {
         try (TestEnsemble ensemble = three()) {
             long gone = ensemble.followers().get(0);
             change(ensemble, null, String.valueOf(gone));
@@ -159,7 +159,7 @@ class ReconfigurationTest {
             TinyServer leader = ensemble.server(ensemble.leader());
             assertEquals(
                     ErrorCode.BAD_VERSION, refusal(leader.reconfigure(new MembershipRequest(null, null, null, 12345))));
-            // The second one comes while the first is under way, or after it: never together.
+            // The second change arrives during or after the first. They never run concurrently.
             change(ensemble, null, null);
             MembershipAnswer second = requestChange(ensemble, null, null);
             assertTrue(

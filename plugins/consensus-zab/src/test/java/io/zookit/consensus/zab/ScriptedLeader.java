@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Servers 2 and 3 of a {@link TestEnsemble}, as server 1 sees them: 2 leads, 3 follows it, and 2 says what a test wants. Their votes are
- * in the form from before configurations were sent along.
+ * Simulates servers 2 and 3 of a {@link TestEnsemble} for server 1. Server 2 leads and sends what the test specifies,
+ * and 3 follows it. Their votes have the old format without a configuration.
  */
 final class ScriptedLeader implements AutoCloseable {
     private static final int LEADER = 2;
@@ -40,7 +40,7 @@ final class ScriptedLeader implements AutoCloseable {
     private final PeerInputBuffer intake;
     private final PacketOutput out;
 
-    /** Lets server 1, which runs, find its leader and dial it. */
+    /** Lets the running server 1 find its leader and connect to it. */
     ScriptedLeader(TestEnsemble ensemble, long epoch, long zxid) throws IOException {
         try (ServerSocket port = ensemble.listen(at(ensemble.port(LEADER, false)))) {
             port.setSoTimeout(LONGEST_WAIT_MILLIS);
@@ -73,7 +73,7 @@ final class ScriptedLeader implements AutoCloseable {
         return socket;
     }
 
-    /** Reads packets until one of that kind has come. */
+    /** Reads packets until one of this type arrives. */
     void await(Class<? extends QuorumMessage> kind) throws IOException {
         QuorumMessage message = QuorumCodec.decode(intake.unread(), DATA_BYTES_MAX);
         while (!kind.isInstance(message)) {

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that talk to each other by TLS, and what others can do at their ports. */
+/** TLS between members, and intruders at their ports. */
 @Timeout(120)
 @Tag("slow")
 class SecureLinksTest {
-    /** As many as wait at a port at a time, and as many again. */
+    /** About twice the number of handshakes that may be pending on a port. */
     private static final int INTRUDERS = 130;
 
     private static final int THREADS_MAX = 64;
-    /** The beginning of a handshake whose rest never comes: a record of 512 bytes. */
+    /** The start of a handshake record of 512 bytes, whose remainder is never sent. */
     private static final byte[] HALF_A_HANDSHAKE = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc, 3, 3};
 
     @TempDir
@@ -128,7 +128,7 @@ class SecureLinksTest {
     }
 
     @Test
-    void membersLogInAndAServerWithoutThePasswordStaysOutside() throws Exception {
+    void membersLogInAndAServerWithoutThePasswordIsRejected() throws Exception {
         String logins = logins("together");
         try (TestEnsemble ensemble = ensemble("")
                 .with("saslEnabled", "true")
@@ -155,9 +155,9 @@ class SecureLinksTest {
                 .toString();
     }
 
-    /** Its certificate is good, and for a host that no server line names. */
+    /** Its certificate is valid, but for a host that is in no server line. */
     @Test
-    void aServerThatIsNoMemberStaysOutside() throws Exception {
+    void aNonMemberIsRejected() throws Exception {
         String members = files("member", InetAddress.getLoopbackAddress());
         String other = files("other", InetAddress.getByAddress(new byte[] {127, 0, 0, 2}));
         try (TestEnsemble ensemble = ensemble(members).with("sslQuorum", "true")) {

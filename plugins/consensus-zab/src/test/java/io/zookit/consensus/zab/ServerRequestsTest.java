@@ -54,7 +54,7 @@ class ServerRequestsTest implements EventLoop.Handler {
     @Test
     void theServersThreadTakesALoneRequestAtTheEndOfItsCycle() throws Exception {
         requests.cycleEnded();
-        // The loop's own thread may still be at the end of its first round, and would take it then.
+        // The dedicated thread may still be finishing its first cycle, and would then run the request.
         do {
             request();
             requests.cycleEnded();

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
-/** The surroundings of one server of a test: given settings, the machine's clock, and threads that are remembered. */
+/** The context of one test server: its settings, the system clock, and a record of its threads. */
 final class ServerSurroundings implements PluginContext, Settings {
     private final Path directory;
     private final List<Setting> declared;

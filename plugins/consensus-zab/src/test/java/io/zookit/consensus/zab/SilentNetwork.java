@@ -14,19 +14,19 @@ import java.net.SocketException;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A network whose wires can be cut without a message to either end, as real ones are: what was linked looks whole and carries nothing any more,
- * also later, and what is dialed meanwhile hears nothing until its time is over.
+ * A network that can be partitioned without notifying either end. Existing connections stay open but never deliver
+ * again, and connection attempts during the partition time out.
  */
 final class SilentNetwork implements PeerSockets {
     private final PeerSockets plain = PeerSockets.plain();
     private volatile CountDownLatch cut = new CountDownLatch(1);
 
-    /** Cuts all wires. */
+    /** Partitions all servers. */
     void cut() {
         cut.countDown();
     }
 
-    /** Mends them, for links that are dialed from here on. */
+    /** Ends the partition for new connections. */
     void mend() {
         cut = new CountDownLatch(1);
     }
@@ -45,7 +45,7 @@ final class SilentNetwork implements PeerSockets {
         return new Wired(plain.dial(address, timeoutMillis), wire);
     }
 
-    /** Waits for a word of a port that takes no link, which the system ends with a {@link java.net.SocketTimeoutException}. */
+    /** Reads from a port that never responds, to cause a real {@link java.net.SocketTimeoutException}. */
     private static void dialSilence(int timeoutMillis) throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket socket = new Socket(silent.getInetAddress(), silent.getLocalPort())) {
@@ -55,7 +55,7 @@ final class SilentNetwork implements PeerSockets {
         }
     }
 
-    /** A socket that swallows everything once its wire is cut. */
+    /** A socket that discards all data after a partition. */
     private static final class Wired extends Socket {
         private final Socket socket;
         private final CountDownLatch wire;
@@ -66,7 +66,7 @@ final class SilentNetwork implements PeerSockets {
             this.wire = wire;
         }
 
-        /** That the other end has closed the link is not heard over a wire that was cut. */
+        /** A partition also hides that the peer has closed the connection. */
         private void awaitClose() throws IOException {
             try {
                 ended.await();

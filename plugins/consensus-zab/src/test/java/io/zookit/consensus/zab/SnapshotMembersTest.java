@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is given a snapshot from behind a reconfiguration keeps the members first: between the two a crash may come. */
+/**
+ * A learner must store the membership before a snapshot that contains a reconfiguration, because it may crash in
+ * between.
+ */
 @Timeout(180)
 class SnapshotMembersTest {
     private static final long ZXID = 0x1_0000_0005L;
@@ -28,7 +31,7 @@ class SnapshotMembersTest {
     @TempDir
     private Path directory;
 
-    /** The members that were stored each time a snapshot was about to become durable, of any server. */
+    /** The stored membership at each moment before a snapshot became durable, on any server. */
     private final List<String> stored = new CopyOnWriteArrayList<>();
 
     @Test
@@ -47,7 +50,7 @@ class SnapshotMembersTest {
             assertEquals(
                     List.of(Membership.parse(members)),
                     stored.stream().map(Membership::parse).toList());
-            // NEWLEADER has never come.
+            // NEWLEADER was never received.
             assertEquals(Membership.parse(members), members(ensemble.start(1)));
         }
     }
@@ -57,7 +60,7 @@ class SnapshotMembersTest {
         return Membership.parse(server.members());
     }
 
-    // ---- a storage that is looked at while it is used
+    // ---- an instrumented storage
 
     private @Nullable Object watchStorage(String method, @Nullable Object result) {
         return result instanceof Storage storage
@@ -90,11 +93,11 @@ class SnapshotMembersTest {
                 : made;
     }
 
-    /** Looks at each call before it is made and after. */
+    /** Intercepts each call before and after it runs. */
     private interface Watch {
         default void before(String method) {}
 
-        /** What the caller gets. */
+        /** Returns the result for the caller. */
         @Nullable
         Object after(String method, @Nullable Object result);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A leader that does not know the commit floor has lost its data, and has come to a later epoch than a server that has data. */
+/** A leader without a commit floor has lost its data, and has reached a later epoch than a server with data. */
 @Timeout(180)
 class SnapshotWithoutDataTest {
     private static final long KEPT = Zxid.of(1, 1);

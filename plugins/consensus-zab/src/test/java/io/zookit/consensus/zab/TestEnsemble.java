@@ -34,9 +34,9 @@ final class TestEnsemble implements AutoCloseable {
     private final Map<Integer, ServerSocket> held = new HashMap<>();
 
     /**
-     * @param storages whose products outlive the servers
-     * @param root where the servers have their directories
-     * @param roles of the servers 1, 2, ...
+     * @param storages creates storages that outlive the servers
+     * @param root the parent of the servers' directories
+     * @param roles the roles of the servers 1, 2, ...
      */
     TestEnsemble(StorageProvider storages, Path root, String... roles) {
         this.storages = storages;
@@ -46,25 +46,25 @@ final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** Gives all servers that are started from here one more setting. */
+    /** Adds a setting for the servers that are started from now on. */
     TestEnsemble with(String name, String value) {
         further.put(name, value);
         return this;
     }
 
-    /** Lets the servers that are started from here dial each other over another network. */
+    /** Sets the network of the servers that are started from now on. */
     TestEnsemble over(PeerSockets other) {
         network = other;
         return this;
     }
 
-    /** Lets the servers that are started from here find no room for their first thread of a role. */
+    /** Makes the first thread of a role fail to start, in the servers that are started from now on. */
     TestEnsemble missing(String role) {
         missing.add(role);
         return this;
     }
 
-    /** One more server line, of a server that is to be started and added; the line, as a request has it. */
+    /** Adds the line of a server that is to join, and returns it in the format of a request. */
     String oneMore(String role) {
         long id = members.toString().lines().count() + 1;
         String line =
@@ -121,7 +121,7 @@ final class TestEnsemble implements AutoCloseable {
         return settings;
     }
 
-    /** Listens where a member is to be found. */
+    /** Listens on a member's address. */
     ServerSocket listen(InetSocketAddress address) throws IOException {
         ServerSocket socket;
         synchronized (held) {
@@ -153,7 +153,7 @@ final class TestEnsemble implements AutoCloseable {
         running.remove(id).close();
     }
 
-    /** What a server that is not running has stored, to be changed. */
+    /** Changes the storage of a stopped server. */
     void change(long id, Consumer<Storage> change) {
         try (Storage storage = storage(id)) {
             storage.open();
@@ -174,7 +174,7 @@ final class TestEnsemble implements AutoCloseable {
         return running.values();
     }
 
-    /** The id of the server that leads, once one does and every other one that runs serves as well. */
+    /** Waits until one server leads and all other running ones serve, and returns the leader's id. */
     long leader() {
         Waiting.until(
                 () -> running.values().stream().allMatch(server -> server.role() != Role.LOOKING)

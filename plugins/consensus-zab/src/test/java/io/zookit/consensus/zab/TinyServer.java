@@ -35,10 +35,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A replicated tree with as little around it as can be: it recovers, applies what is committed, and makes a transaction of each
- * forwarded request without asking whether it may.
- */
+/** A minimal replicated tree. It recovers, applies commits, and proposes each forwarded request without validation. */
 final class TinyServer implements EnsembleReplica, AutoCloseable {
     private static final int SYNC = 9;
 
@@ -134,7 +131,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
 
         @Override
         public void end(@Nullable Long digest) {
-            // Compared elsewhere.
+            // Other tests compare this.
         }
     }
 
@@ -153,7 +150,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         }
     }
 
-    // ---- what tests do and see
+    // ---- methods for tests
 
     synchronized boolean create(String path) {
         if (role != Role.LEADING) {
@@ -163,7 +160,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         return true;
     }
 
-    /** Asks this server, which leads, for other members. */
+    /** Requests a reconfiguration from this server, which must lead. */
     synchronized MembershipAnswer reconfigure(MembershipRequest request) {
         MembershipAnswer answer = consensus.changeMembers(request, proposed + 1);
         if (answer instanceof MembershipAnswer.Proposable proposable) {
@@ -220,7 +217,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         return List.copyOf(touched);
     }
 
-    /** What the consensus last said of the members. */
+    /** Returns the membership that the consensus has last reported. */
     synchronized String members() {
         return members;
     }
@@ -233,7 +230,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         return surroundings;
     }
 
-    // ---- what the consensus asks for
+    // ---- callbacks of the consensus
 
     @Override
     public synchronized void roleChanged(Role changed, long epoch) {

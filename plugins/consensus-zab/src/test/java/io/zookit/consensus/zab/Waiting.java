@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what other threads and processes do, within a bound that is only there to end a test that hangs. */
+/** Waits for other threads and processes. The timeout only ends a test that hangs. */
 final class Waiting {
     private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

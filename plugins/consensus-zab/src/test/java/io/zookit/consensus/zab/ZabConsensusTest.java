@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the plugin is before and without a start. */
+/** The plugin's behavior before it is started. */
 class ZabConsensusTest {
     private static final ServerSurroundings SURROUNDINGS =
             new ServerSurroundings(Path.of("alone"), Map.of("members", "server.1=127.0.0.1:1:2", "serverId", "1"));
 
-    /** The server around a consensus of one. */
+    /** The replica of a single-server consensus. */
     private static final class Alone implements Replica {
         @Override
         public void roleChanged(Role role, long epoch) {

@@ -71,7 +71,7 @@ class TokenSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aUserIsKnownUntilTheTokenExpires() throws IOException {
+    void anIdentityLastsUntilTheTokenExpires() throws IOException {
         Tokens tokens = (Tokens) newFixture();
         AuthScheme scheme = scheme(tokens.settings());
         AuthStep.Identities erin = assertInstanceOf(AuthStep.Identities.class, step(scheme, tokens, "yearly"));
@@ -83,7 +83,7 @@ class TokenSchemeTest extends AuthSchemeContract {
     }
 
     @Test
-    void aMissingFileStopsTheStart() {
+    void aMissingFileFailsTheStartup() {
         TokenScheme scheme =
                 (TokenScheme) scheme(Map.of("file", directory.resolve("missing").toString()));
         assertThrows(NoSuchFileException.class, scheme::start);

@@ -59,7 +59,6 @@ class PrometheusExporterTest extends MetricsExporterContract {
         }
     };
 
-    /** An answer. */
     private record Answer(int status, String body) {}
 
     @Override
@@ -112,7 +111,7 @@ class PrometheusExporterTest extends MetricsExporterContract {
     }
 
     @Test
-    void textStaysTextInsideOfTheFormat() {
+    void specialCharactersAreEscaped() {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("key", "a\"b\\c\nd");
         labels.put("quantile", "0.5");

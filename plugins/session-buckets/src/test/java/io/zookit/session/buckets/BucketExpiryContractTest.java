@@ -4,7 +4,7 @@ import io.zookit.spi.session.SessionExpiry;
 import io.zookit.tck.SessionExpiryContract;
 import org.junit.jupiter.api.Nested;
 
-/** The contract at the intervals that servers use, and at those that make rounding go wrong. */
+/** Runs the contract tests with typical intervals, and with those that are prone to rounding errors. */
 class BucketExpiryContractTest {
     private abstract static class WithInterval extends SessionExpiryContract {
         private final int intervalMillis;

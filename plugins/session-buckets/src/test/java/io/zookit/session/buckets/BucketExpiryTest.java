@@ -94,7 +94,7 @@ class BucketExpiryTest {
     }
 
     @Test
-    void aCheckOfManyLivingSessionsNamesOnlyTheDeadOnes() {
+    void aCheckOfManySessionsReturnsOnlyTheExpiredOnes() {
         BucketExpiry expiry = new BucketExpiry(3_000);
         for (long id = 1; id <= 200_000; id++) {
             expiry.touch(id << 40, 30_000, id % 30_000);

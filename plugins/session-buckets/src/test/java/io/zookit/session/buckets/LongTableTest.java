@@ -38,7 +38,7 @@ class LongTableTest {
         }
     }
 
-    /** Reason: a server with one client now and then has a table that shrinks again and again. */
+    /** On a server with an occasional single client, the table shrinks repeatedly. */
     @Test
     void tableRemainsUsableAfterBeingEmptiedRepeatedly() {
         LongTable<TrackedSession> table = new LongTable<>();

@@ -3,7 +3,7 @@ package io.zookit.session.buckets;
 import io.zookit.tck.PluginPackagingContract;
 import java.nio.file.Path;
 
-/** The built directory is a plugin that can be shipped. */
+/** Checks that the built directory is a valid plugin. */
 class PackagingIT extends PluginPackagingContract {
     @Override
     protected Path pluginDirectory() {

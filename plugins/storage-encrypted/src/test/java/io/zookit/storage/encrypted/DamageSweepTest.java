@@ -284,7 +284,7 @@ class DamageSweepTest {
                 SimulatedDisk disk = new SimulatedDisk();
                 try (Storage storage = running(kind, disk)) {
                     storage.log().truncateAfter(SNAPSHOT);
-                    // Leaves room in the file, so that only the roll can end it.
+                    // Leaves space in the file, so that only the roll can end it.
                     after(SNAPSHOT).subList(0, 4).forEach(zxid -> append(storage, zxid));
                     damage.apply(disk, file);
                     storage.log().roll();

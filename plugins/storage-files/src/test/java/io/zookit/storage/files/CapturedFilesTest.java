@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Files that Apache ZooKeeper 3.9.5 has written: read as they are, and as they are after all that can happen to them. */
+/** Reads files written by Apache ZooKeeper 3.9.5, both intact and with every kind of corruption. */
 final class CapturedFilesTest {
     private static final int ENTRIES = 0x29;
     private static final int FIRST_ENTRY_BYTES = 12 + 0x30 + 1;
@@ -37,7 +37,7 @@ final class CapturedFilesTest {
         }
     }
 
-    /** Puts files where the storage looks for them. */
+    /** Puts a file into the storage's directory. */
     private void put(java.nio.file.Path file, byte[] content) throws IOException {
         disk.createDirectories(file.getParent());
         try (DiskFile created = disk.open(file, DiskCalls.Access.CREATE)) {
@@ -108,7 +108,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aTornEndIsCutWherever() throws IOException {
+    void aTornTailIsTruncatedAtAnyOffset() throws IOException {
         byte[] log = captured("log.1");
         int end = endOfEntries(log);
         for (int length = LogFormat.HEADER_BYTES + FIRST_ENTRY_BYTES; length < end; length += 7) {
@@ -154,7 +154,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aFileThatHasOnlyABeginningIsRemoved() throws IOException {
+    void aFileWithoutRecordsIsRemoved() throws IOException {
         putLog(captured("log.1"));
         for (byte[] beginning :
                 List.of(new byte[0], new byte[16], Arrays.copyOf(captured("log.1"), 16), new byte[4_000])) {
@@ -168,7 +168,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aTornEndBeforeAnotherFileIsPassedOverUnlessSomethingIsMissing() throws IOException {
+    void aTornTailBeforeAnotherFileIsSkippedUnlessRecordsAreMissing() throws IOException {
         byte[] log = captured("log.1");
         int end = endOfEntries(log);
         Arrays.fill(log, end - 30, log.length, (byte) 0);
@@ -191,7 +191,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void snapshotsAreReadPlainAndPacked() throws IOException {
+    void plainAndCompressedSnapshotsAreRead() throws IOException {
         put(Storages.snapshotFile(0x29), captured("snapshot.29"));
         List<String> plain = lines(0x29);
         assertEquals("end null", plain.get(plain.size() - 1), "its digest is not taken at its word");
@@ -275,7 +275,7 @@ final class CapturedFilesTest {
     @Test
     void noByteOfASnapshotCanChangeUnnoticed() throws IOException {
         byte[] whole = captured("snapshot.29");
-        // The bytes 8 to 15 identify a database and mean nothing to us; the seals cover them all the same.
+        // Bytes 8 to 15 are a database id that Zookit ignores, but the checksums cover them.
         for (int offset = 0; offset < whole.length; offset++) {
             disk = new SimulatedDisk();
             byte[] damaged = whole.clone();
@@ -286,7 +286,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aSnapshotThatIsCutShortIsDamagedUnlessAnOlderServerWouldEndThere() throws IOException {
+    void aTruncatedSnapshotIsCorruptUnlessAnOlderFormatEndsThere() throws IOException {
         byte[] whole = captured("snapshot.29");
         int sound = 0;
         for (int length = 0; length < whole.length; length++) {
@@ -303,7 +303,7 @@ final class CapturedFilesTest {
     }
 
     @Test
-    void aSnapshotIsCopiedWithAllThatIsInIt() throws IOException {
+    void aSnapshotIsCopiedCompletely() throws IOException {
         put(Storages.snapshotFile(0x29), captured("snapshot.29"));
         try (FilesStorage storage = Storages.openOn(disk)) {
             try (SnapshotWriter writer = storage.snapshots().write(0x30)) {

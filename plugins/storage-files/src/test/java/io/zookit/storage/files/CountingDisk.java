@@ -18,12 +18,12 @@ final class CountingDisk implements DiskCalls {
         this.disk = disk;
     }
 
-    /** How many bytes something reads. */
+    /** Returns the number of bytes that an action reads. */
     long read(Runnable run) {
         return count(readBytes, run);
     }
 
-    /** How many bytes something writes. */
+    /** Returns the number of bytes that an action writes. */
     long written(Runnable run) {
         return count(writtenBytes, run);
     }

@@ -12,21 +12,21 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server is killed while it writes; at its next start the disk loses a part of what it should force, and then the power fails. */
+/** A server is killed during a write. At the next startup, an fsync loses some data, and then the power fails. */
 class FailedRecoveryTest {
     private static final int RECORD_BYTES = 1_000;
     private static final int CRASHES = 50;
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    void theStartAfterThatFindsALogWithATornEndAtMost(int failingForce) {
+    void theNextStartupFindsAtMostATornTail(int failingForce) {
         for (int crash = 0; crash < CRASHES; crash++) {
             SimulatedDisk disk = killedBeforeAForce();
             disk.failForce(failingForce, new Random(crash));
             try (Storage storage = Storages.on(disk)) {
                 storage.open();
             } catch (StorageException failed) {
-                // The server ends, as it should.
+                // The startup fails, as expected.
             }
             try (Storage storage = Storages.openOn(disk.afterPowerLoss(new Random(crash)))) {
                 assertTrue(storage.log().lastZxid() >= 2);
@@ -34,7 +34,7 @@ class FailedRecoveryTest {
         }
     }
 
-    /** Has two transactions that were acknowledged, and two that only the memory of the system has. */
+    /** Returns a disk with two acknowledged transactions, and two that are only in the page cache. */
     private static SimulatedDisk killedBeforeAForce() {
         SimulatedDisk disk = new SimulatedDisk();
         TransactionLog log = Storages.openOn(disk).log();

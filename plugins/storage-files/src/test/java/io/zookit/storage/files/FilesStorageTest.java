@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What this storage promises beyond the contracts: the names, the order and the bytes that Apache's server expects. */
+/** The guarantees beyond the contracts: the file names, order and bytes that Apache ZooKeeper expects. */
 final class FilesStorageTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
@@ -42,7 +42,7 @@ final class FilesStorageTest {
     }
 
     @Test
-    void aLogIsPrecededByASnapshotToBeginWith() {
+    void aLogIsPrecededByAnInitialSnapshot() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             assertEquals(List.of(), storage.snapshots().zxids());
             write(storage, 1, 1);
@@ -50,7 +50,7 @@ final class FilesStorageTest {
         }
     }
 
-    /** Reason: an operator asks an empty server for a snapshot, and its first client comes. */
+    /** The first client may connect while an operator takes a snapshot of an empty server. */
     @Test
     void theFirstEntryDoesNotWaitForASnapshotThatIsBeingWritten() {
         try (FilesStorage storage = Storages.openOn(disk)) {
@@ -136,7 +136,7 @@ final class FilesStorageTest {
         }
     }
 
-    /** Apache's files do not say how far they were synced. */
+    /** Apache ZooKeeper's files do not record how far they were synced. */
     @Test
     void holeBeforeAValidEntryIsCorruptionInAnApacheFile() {
         try (FilesStorage storage = Storages.openOn(disk)) {
@@ -184,9 +184,9 @@ final class FilesStorageTest {
         return new FilesStorage(disk, Storages.DATA, Storages.DATA, Storages.OPTIONS, "", ServerClock.system());
     }
 
-    /** A configuration that has lost its dataLogDir must not bring back what the newest snapshot has. */
+    /** If dataLogDir is removed from the configuration, the server must not revert to its newest snapshot. */
     @Test
-    void withoutTheLogFromAnotherDirectoryAStartIsRefused() {
+    void startupFailsWithoutTheSeparateLogDirectory() {
         try (FilesStorage storage = Storages.on(disk)) {
             storage.open();
             write(storage, 1, 2);
@@ -207,7 +207,7 @@ final class FilesStorageTest {
     }
 
     @Test
-    void aSnapshotReplacesThePackedOneOfItsZxid() throws IOException {
+    void aSnapshotReplacesTheCompressedOneOfItsZxid() throws IOException {
         try (FilesStorage packing =
                 new FilesStorage(disk, Storages.DATA, Storages.LOG, Storages.OPTIONS, ".gz", ServerClock.system())) {
             packing.open();

@@ -16,7 +16,7 @@ class LogCursorTest {
 
     private static final LogFile LOG = LogFile.unread(Path.of("log.1"), 1);
 
-    /** A large file of which only the beginning was written; everything behind it is the byte that closes an entry. */
+    /** A large file in which every byte after the written start is the end-of-record marker. */
     private static final class LargeFile implements DiskFile {
         private final ByteBuffer written;
         private int largestRead;
@@ -85,7 +85,7 @@ class LogCursorTest {
         assertEquals(1, cursor.zxid());
     }
 
-    /** Wherever it says that the entry ends, a byte stands that closes one. */
+    /** Any length leads to an end-of-record marker. */
     @Test
     void corruptLengthAllocatesNoBuffer() {
         ByteBuffer log = logOf(record(100));

@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Test;
 /** Files are deleted at both ends of the log, while it is written and read. */
 class LogDeletionsTest {
     private static final int LAST = 50;
-    /** Only a write that waits for the purge takes as long as this. */
+    /** Only a write that blocks on the purge reaches this timeout. */
     private static final long PATIENCE_MILLIS = 20_000;
 
     private final SimulatedDisk files = new SimulatedDisk();
     private String calledFirst = "";
     private Runnable before = () -> {};
 
-    /** The disk, but something happens just before the next call of a name. */
+    /** A disk that runs an action just before the next call of a given method. */
     private final DiskCalls disk = (DiskCalls) Proxy.newProxyInstance(
             DiskCalls.class.getClassLoader(), new Class<?>[] {DiskCalls.class}, (proxy, method, arguments) -> {
                 if (method.getName().equals(calledFirst)) {
@@ -80,7 +80,7 @@ class LogDeletionsTest {
         }
     }
 
-    /** Runs a thread to its end; says whether it has ended. */
+    /** Runs a thread, and returns whether it has ended. */
     private static boolean ends(Thread thread) {
         thread.start();
         try {
@@ -107,7 +107,7 @@ class LogDeletionsTest {
     }
 
     @Test
-    void aPurgeDuringACutLeavesNothingBehindIt() throws InterruptedException {
+    void aPurgeDuringATruncationLeavesNoLaterFiles() throws InterruptedException {
         try (FilesStorage storage = Storages.openOn(disk)) {
             TransactionLog log = storage.log();
             write(log);

@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Files of a server that took snapshots from its leader, was killed, or lost some of them. */
+/** The files of a server that has received snapshots from its leader, was killed, or has lost files. */
 class LogGapsTest {
     private static final int RECORD_BYTES = 40;
 
@@ -29,7 +29,7 @@ class LogGapsTest {
         return ByteBuffer.allocate(RECORD_BYTES).putLong(12, zxid).array();
     }
 
-    /** A file as Apache's server writes it. */
+    /** Writes a log file in Apache ZooKeeper's format. */
     private void apacheLog(long... zxids) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(4096).put(LogFormat.header(0));
         for (long zxid : zxids) {
@@ -65,7 +65,7 @@ class LogGapsTest {
     }
 
     @Test
-    void filesThatFollowEachOtherAreOneHistory() throws IOException {
+    void consecutiveFilesFormOneHistory() throws IOException {
         apacheLog(at(1, 4), at(1, 5));
         apacheLog(at(1, 6), at(1, 7));
         assertEquals(at(1, 4), unbrokenFrom());
@@ -85,7 +85,7 @@ class LogGapsTest {
         assertEquals(at(1, 300), unbrokenFrom());
     }
 
-    /** Reason: the earlier epoch may have had more, which the server got as a snapshot of its end. */
+    /** The earlier epoch may have had further transactions, which the server received in a snapshot. */
     @Test
     void epochChangeBreaksTheHistoryInApacheFiles() throws IOException {
         apacheLog(at(1, 1), at(1, 2), at(2, 1));
@@ -96,7 +96,7 @@ class LogGapsTest {
     }
 
     @Test
-    void anEpochWithoutItsBeginningIsAGap() throws IOException {
+    void anEpochWithoutItsFirstTransactionsIsAGap() throws IOException {
         apacheLog(at(1, 1), at(1, 2));
         apacheLog(at(2, 65), at(2, 66));
         assertEquals(at(2, 65), unbrokenFrom());
@@ -116,7 +116,7 @@ class LogGapsTest {
     }
 
     @Test
-    void aLostFileIsAGapAlsoAtTheEndOfAnEpoch() throws IOException {
+    void aMissingFileAtTheEndOfAnEpochIsAGap() throws IOException {
         for (long zxid : new long[] {at(1, 1), at(1, 2), at(2, 1), at(2, 2)}) {
             try (FilesStorage storage = Storages.openOn(disk)) {
                 write(storage, zxid);
@@ -155,7 +155,7 @@ class LogGapsTest {
         assertEquals(at(3, 1), unbrokenFrom());
     }
 
-    /** Reason: a server was killed while it wrote, and was so far behind when it came back that its leader sent a snapshot. */
+    /** The server was killed during a write, and restarted so far behind that its leader sent a snapshot. */
     @Test
     void tornTailIsToleratedWhenASnapshotCoversIt() throws IOException {
         for (long next : new long[] {at(1, 300), at(2, 1), at(2, 65)}) {
@@ -180,9 +180,9 @@ class LogGapsTest {
         }
     }
 
-    /** Reason: by the numbers alone the next epoch could follow what is left of the one before. */
+    /** The zxids alone cannot show that the end of the previous epoch is missing. */
     @Test
-    void aLostFileIsNoticedAlsoAtTheEndOfAnEpoch() throws IOException {
+    void aMissingFileIsDetectedAtTheEndOfAnEpoch() throws IOException {
         for (long zxid : new long[] {at(1, 1), at(1, 2), at(2, 1)}) {
             try (FilesStorage storage = Storages.openOn(disk)) {
                 write(storage, zxid);
@@ -213,7 +213,7 @@ class LogGapsTest {
     }
 
     @Test
-    void leftoversOfServersEditorsAndBackupToolsArePassedOver() throws IOException {
+    void leftoversOfServersEditorsAndBackupToolsAreIgnored() throws IOException {
         apacheLog(1, 2, 3);
         byte[] other = {1, 2, 3};
         Path snapshot = Storages.snapshotFile(2);
@@ -235,7 +235,7 @@ class LogGapsTest {
         assertTrue(disk.files().containsAll(before), "none of them is ours to delete");
     }
 
-    /** Reason: a server was killed when it had just made the file, and went on in a later epoch. */
+    /** The server was killed just after it created the file, and continued in a later epoch. */
     @Test
     void olderFileWithoutAHeaderIsIgnored() throws IOException {
         apacheLog(at(1, 1), at(1, 2));

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A reader begins near its zxid, whatever has happened to the log, and misses nothing. */
+/** After any change to the log, a reader starts near its zxid and misses no record. */
 @Tag("slow")
 class LogIndexTest {
     private static final int MEGABYTE = 1 << 20;
@@ -22,7 +22,7 @@ class LogIndexTest {
     private static final int SYNC_RECORDS = 50;
     /** A file of about ten megabytes. */
     private static final int RECORDS = 1_000;
-    /** As far as two places can be from each other, and what a reader takes at once. */
+    /** The maximum distance between two index entries, plus one read buffer. */
     private static final int NEAR_BYTES = 2 * MEGABYTE;
 
     private final SimulatedDisk files = new SimulatedDisk();
@@ -42,7 +42,7 @@ class LogIndexTest {
         return ByteBuffer.allocate(RECORD_BYTES).putLong(12, zxid).array();
     }
 
-    /** Reads the first record after a zxid, and says how many bytes that took. */
+    /** Reads the first record after a zxid, and returns the number of bytes read. */
     private long bytesToFind(TransactionLog log, long afterZxid) {
         return disk.read(() -> {
             try (LogReader reader = log.read(afterZxid)) {
@@ -118,7 +118,7 @@ class LogIndexTest {
     }
 
     @Test
-    void aCutIsFoundNearItsZxidAndNothingBehindItIsKnown() {
+    void aTruncationSeeksNearItsZxidAndDropsLaterEntries() {
         try (FilesStorage storage = Storages.openOn(disk);
                 LogReader early = storage.log().read(0)) {
             TransactionLog log = storage.log();
@@ -137,7 +137,7 @@ class LogIndexTest {
     }
 
     @Test
-    void aFailedWriteIsNowhere() {
+    void aFailedWriteIsNotIndexed() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage.log(), 1, RECORDS);
             for (long zxid = RECORDS + 1; zxid <= RECORDS + 2 * SYNC_RECORDS; zxid++) {
@@ -150,7 +150,7 @@ class LogIndexTest {
         }
     }
 
-    /** Reason: a reader that is slow holds a part of the file that was cut away meanwhile. */
+    /** A slow reader may still hold a part of the file that has been truncated. */
     @Test
     void entriesForATruncatedTailAreIgnored() {
         LogIndex index = new LogIndex();

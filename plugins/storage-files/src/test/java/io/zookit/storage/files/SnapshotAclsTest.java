@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The end of a snapshot copies no znodes, unless one has an access list that the snapshot before did not have. */
+/** Completing a snapshot copies no znodes, unless one has an ACL that the previous snapshot lacked. */
 class SnapshotAclsTest {
     private static final int NODES = 30;
     private static final int NODE_BYTES = 100_000;
@@ -35,7 +35,7 @@ class SnapshotAclsTest {
         return List.of(new Acl(Permissions.ALL, new Id("digest", user)));
     }
 
-    /** Writes a snapshot whose znodes have some lists in turn, and says how many bytes its end writes. */
+    /** Writes a snapshot whose znodes use these ACLs in rotation, and returns the bytes written to complete it. */
     private long write(FilesStorage storage, long zxid, List<List<Acl>> lists) {
         PersistedStat stat = new PersistedStat(1, 1, 1, 1, 0, 0, 0, 0, 1);
         try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
@@ -82,7 +82,7 @@ class SnapshotAclsTest {
     }
 
     @Test
-    void onlyANewListCostsACopy() {
+    void onlyANewAclCostsACopy() {
         List<List<Acl>> two = List.of(Acl.OPEN_UNSAFE, list("a"));
         List<List<Acl>> three = List.of(list("b"), Acl.OPEN_UNSAFE, list("a"));
         try (FilesStorage storage = Storages.openOn(disk)) {
@@ -102,7 +102,7 @@ class SnapshotAclsTest {
     }
 
     @Test
-    void aRestartKnowsTheListsOfTheSnapshotThatItReads() {
+    void aRestartReusesTheAclsOfTheLoadedSnapshot() {
         List<List<Acl>> lists = List.of(Acl.OPEN_UNSAFE, list("a"));
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage, 1, lists);
@@ -132,7 +132,7 @@ class SnapshotAclsTest {
     }
 
     @Test
-    void aSnapshotThatIsGivenUpLeavesNothing() {
+    void anAbortedSnapshotLeavesNoFiles() {
         List<List<Acl>> lists = List.of(Acl.OPEN_UNSAFE);
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage, 1, lists);

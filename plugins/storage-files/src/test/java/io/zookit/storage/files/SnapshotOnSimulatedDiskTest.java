@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The contract, on a simulated disk. */
 @Tag("slow")
 final class SnapshotOnSimulatedDiskTest extends SnapshotStoreContract {
     private static final int MEGABYTES = 20;

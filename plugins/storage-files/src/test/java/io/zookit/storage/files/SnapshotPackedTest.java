@@ -4,7 +4,10 @@ import io.zookit.tck.DirectoryFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
 
-/** The contract, with snapshots that are packed. Their bytes cannot be found from outside, so they are damaged elsewhere. */
+/**
+ * Runs the contract tests with compressed snapshots. The contract cannot locate their bytes, so other tests corrupt
+ * them.
+ */
 final class SnapshotPackedTest extends SnapshotStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

@@ -7,7 +7,7 @@ import io.zookit.spi.storage.Storage;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Makes storages on a simulated disk. */
+/** Creates storages on a simulated disk. */
 final class Storages {
     static final Path DATA = Path.of("/data");
     static final Path LOG = Path.of("/log");
@@ -26,7 +26,7 @@ final class Storages {
         return storage;
     }
 
-    /** In a directory of the machine, with snapshots packed in a way; not open yet. */
+    /** Returns an unopened storage in a real directory, with the given snapshot compression. */
     static Storage inDirectory(Path directory, String packing) {
         LogOptions options = new LogOptions(64 * 1024, true, 10_000);
         return new FilesStorage(new RealDisk(false), directory, directory, options, packing, ServerClock.system());

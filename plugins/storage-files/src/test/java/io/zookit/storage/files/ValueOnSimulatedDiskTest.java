@@ -4,7 +4,6 @@ import io.zookit.tck.SimulatedDiskFixture;
 import io.zookit.tck.StorageFixture;
 import io.zookit.tck.ValueStoreContract;
 
-/** The contract, on a simulated disk. */
 final class ValueOnSimulatedDiskTest extends ValueStoreContract {
     @Override
     protected StorageFixture newStorage() {

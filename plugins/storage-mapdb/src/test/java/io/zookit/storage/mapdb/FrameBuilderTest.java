@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** The buffer of a frame is kept while it is needed, and no longer. */
+/** A frame's buffer is retained only while it is needed. */
 class FrameBuilderTest {
     private static final int LARGE_BYTES = 5 << 20;
     private static final SegmentHeader SEGMENT = new SegmentHeader(17, 1, 0, 0, 0, 0);
 
     private final FrameBuilder frame = new FrameBuilder();
 
-    /** Makes a frame of one record; returns the buffer in which it is. */
+    /** Builds a frame with one record, and returns its buffer. */
     private ByteBuffer write(int recordBytes) {
         frame.clear(SegmentHeader.BYTES);
         frame.add(1, new byte[recordBytes], 0, recordBytes);
@@ -30,7 +30,7 @@ class FrameBuilderTest {
     }
 
     @Test
-    void theBufferOfALargeFrameIsGivenBackInTheEnd() {
+    void theBufferOfALargeFrameIsEventuallyReleased() {
         write(LARGE_BYTES);
         int small = 0;
         while (write(100).capacity() > LARGE_BYTES) {

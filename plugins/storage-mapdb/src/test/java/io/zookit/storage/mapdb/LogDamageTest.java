@@ -17,7 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bytes of the log that change after they were synced: the storage says where, and neither serves nor cuts them. */
+/** Corruption of synced log bytes. The storage reports the location, and neither serves nor truncates them. */
 @Tag("slow")
 final class LogDamageTest {
     private static final int RECORDS = 12;
@@ -29,7 +29,7 @@ final class LogDamageTest {
         return record;
     }
 
-    /** A log of two segments, closed in order or left as a failed power leaves it. */
+    /** Returns a log of two segments, after a clean shutdown or a power failure. */
     private static SimulatedDisk disk(boolean orderly) {
         SimulatedDisk disk = new SimulatedDisk();
         MapdbStorage storage = Storages.openOn(disk);
@@ -48,7 +48,7 @@ final class LogDamageTest {
         return disk.afterPowerLoss(new Random(1));
     }
 
-    /** Opens and reads everything; answers the last zxid read. */
+    /** Opens and reads the whole log, and returns the last zxid. */
     private static long readAll(SimulatedDisk disk) {
         MapdbStorage storage = Storages.on(disk);
         try {
@@ -105,7 +105,7 @@ final class LogDamageTest {
         for (int offset = 0; offset < usedLength(content); offset += 3) {
             disk.flip(last, offset);
             try {
-                // Only the last frame of a log that was not closed can be taken for an unfinished write.
+                // Only the last frame of a log that was not closed can be mistaken for an unfinished write.
                 assertTrue(readAll(disk) >= RECORDS - 1, "a changed byte at " + offset + " has cut the log");
             } catch (CorruptStorageException e) {
                 assertTrue(e.getMessage().contains(last.toString()), e.getMessage());
@@ -212,7 +212,7 @@ final class LogDamageTest {
     }
 
     @Test
-    void aFileOfANewerFormatIsNotCalledDamaged() {
+    void aFileOfANewerFormatIsNotReportedAsCorrupt() {
         SimulatedDisk disk = disk(true);
         byte[] content = disk.content(Storages.logFile(1));
         content[11] = 2;
@@ -226,12 +226,12 @@ final class LogDamageTest {
     }
 
     @Test
-    void aTornEndIsCutAndReported() {
+    void aTornTailIsTruncatedAndReported() {
         SimulatedDisk disk = disk(false);
         byte[] content = disk.content(Storages.logFile(7));
         int frame = FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
         int lastFrame = SegmentHeader.BYTES + 5 * frame;
-        // Its first sector did not come through, its last did.
+        // The frame's last sector was written, but not its first.
         Arrays.fill(content, lastFrame, lastFrame + 400, (byte) 0);
         disk.content(Storages.logFile(7), content);
         try (MapdbStorage storage = Storages.openOn(disk)) {

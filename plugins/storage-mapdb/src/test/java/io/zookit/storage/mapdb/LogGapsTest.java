@@ -7,7 +7,7 @@ import io.zookit.tck.SimulatedDisk;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** This log knows exactly from where on nothing is missing. */
+/** This log records the exact zxid from which it has no gap. */
 class LogGapsTest {
     private static final long EPOCH = 1L << 32;
 
@@ -29,7 +29,7 @@ class LogGapsTest {
     }
 
     @Test
-    void aGapIsKnownWithinAnEpochAndBetweenTwo() {
+    void gapsAreDetectedWithinAndBetweenEpochs() {
         Storage storage = Storages.openOn(disk);
         append(storage, 5, 6, EPOCH + 1, EPOCH + 2);
         assertUnbrokenFrom(5, storage);

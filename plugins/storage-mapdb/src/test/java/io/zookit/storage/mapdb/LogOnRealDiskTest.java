@@ -5,7 +5,6 @@ import io.zookit.tck.LogStoreContract;
 import io.zookit.tck.StorageCapability;
 import io.zookit.tck.StorageFixture;
 
-/** The contract, on the machine's own disk. */
 final class LogOnRealDiskTest extends LogStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

@@ -29,7 +29,7 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void aSecondServerIsKeptOut(@TempDir Path directory) {
+    void aSecondServerIsLockedOut(@TempDir Path directory) {
         Storage first = create(directory, directory);
         first.open();
         Storage second = create(directory, directory);
@@ -96,7 +96,7 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void aDirectoryThatCannotBeMadeIsNamed(@TempDir Path directory) throws Exception {
+    void aDirectoryThatCannotBeCreatedIsReported(@TempDir Path directory) throws Exception {
         Path file = Files.createFile(directory.resolve("file"));
         Storage storage = create(directory, file);
         StorageException e = assertThrows(StorageException.class, storage::open);
@@ -108,7 +108,7 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void logAndSnapshotsLieWhereTheyAreConfigured(@TempDir Path directory) {
+    void logAndSnapshotsUseTheConfiguredDirectories(@TempDir Path directory) {
         Path data = directory.resolve("data");
         Path log = directory.resolve("log");
         try (Storage storage = create(data, log)) {
@@ -154,7 +154,7 @@ final class MapdbStorageTest {
             storage.open();
             assertEquals(2, storage.log().lastZxid());
         }
-        // Old files in the other directory do not matter once there are right ones.
+        // Stale files in the other directory are ignored once the configured one has a log.
         Files.copy(log.resolve(file), data.resolve(file));
         try (Storage storage = create(data, log)) {
             storage.open();
@@ -162,7 +162,10 @@ final class MapdbStorageTest {
         }
     }
 
-    /** A configuration that has lost its dataLogDir must not bring back what the newest snapshot has, or nothing at all. */
+    /**
+     * If dataLogDir is removed from the configuration, the server must not revert to its newest snapshot or start
+     * empty.
+     */
     @Test
     void theAdvisedLogDirectoryOmitsTheSubdirectoryOfACodec(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectories(directory.resolve("data/encrypted+mapdb"));
@@ -179,7 +182,7 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void withoutTheLogFromAnotherDirectoryAStartIsRefused(@TempDir Path directory) throws Exception {
+    void startupFailsWithoutTheSeparateLogDirectory(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectory(directory.resolve("data")).toRealPath();
         Path log = Files.createDirectory(directory.resolve("log")).toRealPath();
         Path note = data.resolve("mapdb-1/dataLogDir");
@@ -306,7 +309,7 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void withoutForcesALossOfPowerStillLeavesABeginning() {
+    void withoutForcesAPowerFailureStillLeavesAPrefix() {
         LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, Storages.SEGMENT_BYTES, false, 1_000);
         for (int seed = 0; seed < 200; seed++) {
             SimulatedDisk unforced = new SimulatedDisk();

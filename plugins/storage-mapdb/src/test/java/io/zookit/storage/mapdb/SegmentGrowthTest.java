@@ -328,7 +328,7 @@ final class SegmentGrowthTest {
 
     @ParameterizedTest
     @CsvSource({"3, 100000000, 1", "3, 1100000, 2", "10, 100000000, 2"})
-    void aTruncationSplitsASegmentThatIsLargeOrHasNoRoomForACopy(int kept, long free, int expected) {
+    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int kept, long free, int expected) {
         try (Storage storage = open()) {
             syncEach(storage, kept + 1, 1_000_000);
             disk.usableBytes(free);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bytes of a snapshot that change after it was written: it is refused, or they did not matter. */
+/** A corrupt snapshot is rejected, unless the changed bytes are unused. */
 @Tag("slow")
 class SnapshotDamageTest {
     private static final Path FILE = Storages.snapshotFile(5);
@@ -80,7 +80,7 @@ class SnapshotDamageTest {
     }
 
     @Test
-    void aChangedByteIsFoundOrDidNotMatter() {
+    void aChangedByteIsDetectedOrHasNoEffect() {
         List<Object> whole = read();
         assertEquals(23, whole.size());
         int length = disk.content(FILE).length;
@@ -141,7 +141,7 @@ class SnapshotDamageTest {
     }
 
     @Test
-    void aDiskThatCannotReadIsNotCalledDamage() {
+    void aFailedDiskIsNotReportedAsCorruption() {
         disk.cutPowerAt(0);
         StorageException e = assertThrows(StorageException.class, this::read);
         assertFalse(e instanceof CorruptStorageException, e.getMessage());

@@ -9,7 +9,7 @@ import io.zookit.tck.SimulatedDisk;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
-/** A log that ends with one epoch and goes on with a later one, with a snapshot from a leader in between. */
+/** A log that skips from one epoch to a later one, with a leader's snapshot in between. */
 class SnapshotGapTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
@@ -78,9 +78,9 @@ class SnapshotGapTest {
         assertEquals(Zxid.of(3, 1), unbrokenFrom());
     }
 
-    /** The second gap is noted before the record after it is written. */
+    /** The second gap is recorded before the record after it is written. */
     @Test
-    void anOlderGapCountsWhenTheRecordAfterTheNewestOneIsLost() {
+    void anOlderGapAppliesWhenTheRecordAfterTheNewestOneIsLost() {
         try (Storage storage = Storages.openOn(disk)) {
             write(storage, Zxid.of(1, 1), Zxid.of(1, 2));
             snapshot(storage, Zxid.of(2, 5));
@@ -94,7 +94,7 @@ class SnapshotGapTest {
     }
 
     @Test
-    void anOlderGapCountsWhereTheLogIsCutBeforeTheNewestOne() {
+    void anOlderGapAppliesAfterATruncationBeforeTheNewestOne() {
         try (Storage storage = Storages.openOn(disk)) {
             write(storage, Zxid.of(1, 1));
             snapshot(storage, Zxid.of(2, 5));

@@ -5,7 +5,6 @@ import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageCapability;
 import io.zookit.tck.StorageFixture;
 
-/** The contract, on the machine's own disk. */
 final class SnapshotOnRealDiskTest extends SnapshotStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

@@ -4,7 +4,7 @@ import io.zookit.spi.storage.StorageProvider;
 import io.zookit.tck.StorageFilesContract;
 import org.junit.jupiter.api.Tag;
 
-/** The files of the machine, as a server has them: locked, and whole after a loss of power. */
+/** Runs the contract tests for real files: locking, and integrity after a power failure. */
 @Tag("slow")
 class StorageFilesTest extends StorageFilesContract {
     @Override

@@ -8,7 +8,7 @@ import io.zookit.tck.SimulatedDisk;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Makes storages on a simulated disk. */
+/** Creates storages on a simulated disk. */
 final class Storages {
     static final Path DATA = Path.of("/data");
     static final Path LOG = Path.of("/log");
@@ -41,7 +41,7 @@ final class Storages {
         return storage;
     }
 
-    /** In a directory of the machine; not open yet. */
+    /** Returns an unopened storage in a real directory. */
     static Storage inDirectory(Path directory) {
         DiskCalls disk = new RealDisk(true);
         long segmentBytes = 64 * 1024;

@@ -5,7 +5,6 @@ import io.zookit.tck.StorageCapability;
 import io.zookit.tck.StorageFixture;
 import io.zookit.tck.ValueStoreContract;
 
-/** The contract, on the machine's own disk. */
 final class ValueOnRealDiskTest extends ValueStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** A server whose provider lives on while its storage is closed and opened. */
+/** A provider that survives while its storage is closed and reopened. */
 final class MemoryFixture implements StorageFixture {
     private final MemoryStorageProvider provider = new MemoryStorageProvider();
     private Storage storage = open(provider, "server");

@@ -8,10 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
-/** A pipeline that answers whatever arrives, as a test says. */
+/** A pipeline that responds to all input as the test specifies. */
 final class Dialogue implements ConnectionHandler {
     private final BiConsumer<Connection, byte[]> answer;
-    /** How many certificates were known when a connection was opened. */
+    /** The number of certificates that each connection had when it was opened. */
     private final Queue<Integer> knownAtFirst = new ConcurrentLinkedQueue<>();
 
     private final Queue<Connection> connections = new ConcurrentLinkedQueue<>();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Looks at the files for TLS. */
+/** The periodic check of the TLS files. */
 @Timeout(30)
 class EncryptionTest {
     @TempDir
@@ -35,7 +35,7 @@ class EncryptionTest {
         Files.writeString(directory.resolve("tls.crt"), server.getCertificatePEM());
     }
 
-    /** At the system's limit of threads. The loop that calls for the looks would call no more after an error. */
+    /** Simulates the system's thread limit. An error would cancel the periodic checks. */
     @Test
     void checkWithoutThreadIsSkippedAndNextCheckFindsNewFiles() throws Exception {
         writeKeys(100);

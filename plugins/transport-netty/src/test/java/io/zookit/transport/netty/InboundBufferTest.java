@@ -104,7 +104,7 @@ class InboundBufferTest {
     }
 
     @Test
-    void passesOnTheReceiversAnswer() {
+    void returnsTheReceiversResult() {
         answer = false;
         assertFalse(arrive(10));
         takes = bytes -> 0;

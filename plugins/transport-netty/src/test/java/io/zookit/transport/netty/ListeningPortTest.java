@@ -17,10 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** When the port of before is let go of: each socket that listens is another one. */
+/** When the previous port is released. Each bind creates a new listening socket. */
 @Tag("slow")
 class ListeningPortTest {
-    /** Of a network that is for documentation: no machine has it. */
+    /** An address that is reserved for documentation, so no machine has it. */
     private static final String ABSENT = "192.0.2.1";
 
     private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -45,9 +45,9 @@ class ListeningPortTest {
         loops.shutdownGracefully().awaitUninterruptibly();
     }
 
-    /** Clients go on coming in meanwhile, however often it is tried. */
+    /** Clients can still connect, however often the move is attempted. */
     @Test
-    void itIsKeptWhenTheOtherAddressIsNotThere() throws InterruptedException {
+    void theOldPortIsKeptIfTheNewAddressIsUnavailable() throws InterruptedException {
         for (InetAddress from :
                 new InetAddress[] {InetAddress.getLoopbackAddress(), new InetSocketAddress(0).getAddress()}) {
             sockets.set(0);

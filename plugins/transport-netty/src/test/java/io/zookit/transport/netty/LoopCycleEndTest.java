@@ -73,7 +73,7 @@ class LoopCycleEndTest {
         }
     }
 
-    /** Four clients are read to the end of their requests while the room is full, and these have stopped in the midst of them. */
+    /** At the memory limit, four clients may finish their requests, but these have stalled in the middle. */
     @Test
     void silentClientsAreEvictedOnAnIdleLoop() throws Exception {
         AtomicLong nanos = new AtomicLong();

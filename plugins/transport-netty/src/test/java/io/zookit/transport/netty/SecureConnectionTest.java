@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections by TLS, with the client of the Java runtime. */
+/** TLS connections with the JDK's client. */
 @Tag("slow")
 class SecureConnectionTest {
     private static final int PATIENCE_MILLIS = 30_000;
@@ -141,7 +141,7 @@ class SecureConnectionTest {
     }
 
     @Test
-    void theClientIsKnownWithItsFirstBytesAlsoWhenItTakesUpASession() throws Exception {
+    void theClientIsIdentifiedAtItsFirstBytesAlsoInAResumedSession() throws Exception {
         Dialogue names = new Dialogue((connection, bytes) -> connection.send(ByteBuffer.wrap(connection
                 .peer()
                 .certificates()
@@ -290,7 +290,7 @@ class SecureConnectionTest {
         }
     }
 
-    /** The engine of the runtime copies what it encrypts. Shared answers must stay shared until a client takes them. */
+    /** The JDK's engine copies what it encrypts, so shared responses must not be encrypted until a client reads. */
     @Test
     void clientsThatDoNotReadCostLittle() throws Exception {
         byte[] answer = new byte[64 << 20];
@@ -323,9 +323,9 @@ class SecureConnectionTest {
         }
     }
 
-    /** Without the last word of TLS a client takes the end for an attack. */
+    /** Without close_notify, a client treats the end of the stream as a truncation attack. */
     @Test
-    void theLastAnswerAndTheEndAreWhole() throws Exception {
+    void theLastResponseAndTheCloseNotifyArrive() throws Exception {
         Dialogue word = new Dialogue((connection, bytes) -> {
             connection.send(ByteBuffer.wrap("imok".getBytes(StandardCharsets.US_ASCII)));
             connection.close();
@@ -401,7 +401,7 @@ class SecureConnectionTest {
     }
 
     @Test
-    void theVersionBeforeIsServedButForASecondHandshake() throws Exception {
+    void tls12IsServedWithoutRenegotiation() throws Exception {
         InetSocketAddress address =
                 transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2").startSecure(ANY, -1, Dialogue.echo());
         SSLSocket client = connect(address);
@@ -468,7 +468,7 @@ class SecureConnectionTest {
     }
 
     @Test
-    void onePortMayTakeBothKinds() throws Exception {
+    void onePortMayAcceptPlaintextAndTls() throws Exception {
         InetSocketAddress address = transport("portUnification", "true").start(ANY, -1, Dialogue.echo());
         SSLSocket secure = connect(address);
         sendText(secure, "by TLS");

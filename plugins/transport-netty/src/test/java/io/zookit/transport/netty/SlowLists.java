@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** An authority's list of revoked certificates, on this machine, that is sent when the test says so. */
+/** Serves a CA's revocation list on loopback, and delays the response until the test releases it. */
 final class SlowLists implements AutoCloseable {
     private final CountDownLatch requested = new CountDownLatch(1);
     private final CountDownLatch answered = new CountDownLatch(1);

@@ -16,7 +16,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/** A transport that listens at a Unix domain socket, and hands the bytes of its clients on to one that listens by TCP. */
+/** A transport that listens on a Unix domain socket, and forwards its clients' bytes to a TCP transport. */
 final class UnixSocketProvider implements TransportProvider {
     private static final int PART_BYTES = 1 << 16;
 
@@ -120,7 +120,7 @@ final class UnixSocketProvider implements TransportProvider {
         }
     }
 
-    /** Hands on what comes until there is no more, and says so. One that is gone ends both ways. */
+    /** Copies the input until its end, and then shuts down the output. An error closes both channels. */
     private static void pump(SocketChannel from, SocketChannel to) {
         ByteBuffer part = ByteBuffer.allocateDirect(PART_BYTES);
         try {
@@ -142,7 +142,7 @@ final class UnixSocketProvider implements TransportProvider {
                 other) {
             one.shutdownInput();
         } catch (IOException closed) {
-            // That is what is wanted.
+            // The channels are closed either way.
             return;
         }
     }

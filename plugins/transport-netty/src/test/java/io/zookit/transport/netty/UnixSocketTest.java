@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract holds for clients that do not come by TCP, too. */
+/** Runs the transport contract with clients that do not use TCP. */
 @Tag("slow")
 class UnixSocketTest extends TransportContract {
     @TempDir

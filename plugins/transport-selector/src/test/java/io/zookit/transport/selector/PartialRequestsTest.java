@@ -35,7 +35,7 @@ class PartialRequestsTest {
                 small.getOutputStream().write(new byte[101]);
                 assertEquals(-1, large.getInputStream().read());
 
-                // Each leaves a part again, and together they are far above the limit.
+                // Each write leaves another partial request, and together they far exceed the limit.
                 for (int request = 0; request < 20; request++) {
                     small.getOutputStream().write(new byte[REQUEST_BYTES]);
                     assertEquals(ANSWER, small.getInputStream().read());
@@ -70,7 +70,7 @@ class PartialRequestsTest {
         return socket;
     }
 
-    /** Takes whole requests, and answers each with one byte. */
+    /** Consumes complete requests, and responds to each with one byte. */
     private record Answering(int requestBytes, Runnable onRequest) implements ConnectionHandler {
         @Override
         public ByteReceiver opened(Connection connection) {

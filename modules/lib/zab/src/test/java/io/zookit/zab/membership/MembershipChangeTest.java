@@ -39,7 +39,7 @@ class MembershipChangeTest {
         return assertInstanceOf(Outcome.Refused.class, outcome).error();
     }
 
-    // ---- some join, some leave
+    // ---- incremental changes
 
     @Test
     void aSecureClientAddressIsKeptAndMayReplaceThePlaintextOne() {
@@ -135,7 +135,7 @@ class MembershipChangeTest {
     }
 
     @Test
-    void groupsAreChangedByNamingEverything() {
+    void changingGroupsNeedsANonIncrementalChange() {
         Membership groups = Membership.parse(THREE.text() + "\ngroup.1=1:2\ngroup.2=3\n");
         assertEquals(ErrorCode.BAD_ARGUMENTS, error(outcome(groups, Set.of(1L, 2L, 3L), null, "3", null)));
         assertEquals(
@@ -143,10 +143,10 @@ class MembershipChangeTest {
                 text(outcome(groups, Set.of(1L, 2L), null, null, "server.1=a:1:2,server.2=b:1:2")));
     }
 
-    // ---- all are named anew
+    // ---- non-incremental changes
 
     @Test
-    void allMembersAreNamedAnewWithGroupsAndWeights() {
+    void aNonIncrementalChangeSetsGroupsAndWeights() {
         assertEquals(
                 """
                 server.1=a:1:2:participant
@@ -173,7 +173,7 @@ class MembershipChangeTest {
                 "server.1=a:1:2,server.2=b:1:2,dataDir=/tmp",
                 "nonsense"
             })
-    void linesThatAreNoEnsembleAreBadArguments(String members) {
+    void anInvalidMembershipIsABadArgument(String members) {
         assertEquals(ErrorCode.BAD_ARGUMENTS, error(outcome(null, null, members)));
     }
 

@@ -17,7 +17,7 @@ class LocalLogTest {
             FirstWrite.NO_ZXID,
             new QuietEffects());
 
-    /** Otherwise a server that has lost its leader meanwhile would take its storage for one that hangs, and never vote again. */
+    /** Otherwise a server that has lost its leader would consider its storage stalled, and never vote again. */
     @Test
     void recordsSyncedDuringASnapshotCountWhenItIsAbandoned() {
         long zxid = Zxid.of(1, 1);

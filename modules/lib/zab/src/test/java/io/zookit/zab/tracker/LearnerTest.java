@@ -7,7 +7,7 @@ import io.zookit.zab.QuietEffects;
 import org.junit.jupiter.api.Test;
 
 class LearnerTest {
-    /** It answers pings only once it serves, and another one may need long for its history. */
+    /** A learner responds to pings only once it serves, and another learner may take long to synchronize. */
     @Test
     void learnerWaitingForOthersIsNotTimedOut() {
         Learner learner = new Learner(new QuietEffects(), 1, 10);

@@ -36,7 +36,7 @@ class SyncPlanTest {
         assertEquals(new SyncPlan(Source.LOG, false, z(1, 5)), plan(z(1, 5)));
     }
 
-    /** Without this server there may be no quorum, and without a quorum no snapshot that is new enough. */
+    /** The quorum may need this server, and without a quorum no sufficiently recent snapshot can be taken. */
     @Test
     void emptyLearnerGetsTheWholeLogBeforeAQuorumExists() {
         History whole = new History(0, z(1, 3), List.of(z(1, 3)));
@@ -46,7 +46,7 @@ class SyncPlanTest {
         assertEquals(new SyncPlan(Source.LOG, false, 0), SyncPlan.of(0, -1, whole, z(1, 3), all));
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, 0), SyncPlan.of(0, 1, whole, z(1, 3), 1_000));
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, 0), SyncPlan.of(0, 0, whole, z(1, 3), all));
-        // Of a log that has forgotten its beginning, too: any snapshot will do, and what follows it.
+        // If the start of the log was purged, any snapshot and the log after it suffice.
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, 0), SyncPlan.of(0, 1, HISTORY, MEMORY, all));
     }
 
@@ -64,7 +64,7 @@ class SyncPlanTest {
         assertEquals(new SyncPlan(Source.LOG, false, z(3, 1)), SyncPlan.of(z(3, 1), 3, HISTORY, MEMORY, 12));
     }
 
-    /** A learner keeps in memory what it cannot know to be committed yet. */
+    /** A learner keeps transactions in memory until it learns that they are committed. */
     @Test
     void transactionsAfterASnapshotAreBoundedByTheLogSyncLimit() {
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, z(4, 4)), SyncPlan.of(0, 0, HISTORY, MEMORY, 5));
@@ -92,7 +92,7 @@ class SyncPlanTest {
         assertEquals(new SyncPlan(Source.LOG, true, z(1, 20)), plan(z(2, 3)));
     }
 
-    /** A server that was told the beginning of an epoch, and nothing of it, has all that the epoch stands on. */
+    /** A server at the start of an epoch, with none of its transactions, has the whole history before that epoch. */
     @Test
     void epochStartNeedsNoTruncation() {
         assertEquals(new SyncPlan(Source.MEMORY, false, z(3, 4)), plan(z(4, 0)));
@@ -106,7 +106,7 @@ class SyncPlanTest {
         assertEquals(new SyncPlan(Source.MEMORY, false, 0), SyncPlan.of(0, 0, History.EMPTY, 0, 100));
     }
 
-    /** It may have acknowledged what it now gives up: the snapshot must hold all of that. */
+    /** The learner may have acknowledged what it discards, so the snapshot must contain all of it. */
     @Test
     void learnerDiscardingItsHistoryGetsASnapshotOfAllCommits() {
         assertEquals(new SyncPlan(Source.SNAPSHOT, false, z(4, 9)), SyncPlan.of(0, -1, HISTORY, MEMORY, 100));

@@ -49,7 +49,7 @@ class ProjectTemplateTest {
 
     /** The templates of these kinds are made of several folders. */
     @Test
-    void aProjectOfEachKindIsWholeAndHasItsNames() throws IOException {
+    void aProjectOfEachKindIsCompleteAndRenamed() throws IOException {
         Map<String, String> providers = Map.of(
                 "session",
                 "io.zookit.spi.session.SessionExpiryProvider",

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Conversions into a storage whose copy cannot be read as easily as it was written. */
+/** Conversions whose copy is written successfully, but is hard to read back. */
 final class ConversionTest {
     private static final int DATA_BYTES = 1000;
 
@@ -63,7 +63,7 @@ final class ConversionTest {
     private final PluginSource plugins = PluginSource.instances(new FilesStorageProvider(), new WatchedProvider());
     private final ToolContext tools = TestTools.context(plugins);
 
-    /** The storage {@code mapdb}, which tells when a snapshot is read, and what was written. */
+    /** Wraps the storage {@code mapdb} to observe snapshot reads and the written data. */
     private final class WatchedProvider implements StorageProvider {
         private final StorageProvider real = new MapdbStorageProvider();
 
@@ -252,7 +252,7 @@ final class ConversionTest {
 
     /** Two trees of half the memory each would not fit. */
     @Test
-    void theTreeOfTheSourceIsForgottenBeforeTheCopyIsRead() {
+    void theSourceTreeIsReleasedBeforeTheCopyIsRead() {
         atReading = () -> {
             assertNotNull(written);
             Reference<?> gone = null;

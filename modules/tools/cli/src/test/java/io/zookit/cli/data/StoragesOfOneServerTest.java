@@ -37,7 +37,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Data that goes from one storage to another and back within the directory of one server: only the newest is ever served. */
+/** Converts one server's data between storages and back. Only the newest copy is ever served. */
 @Tag("slow")
 final class StoragesOfOneServerTest {
     private static final long MINUTE = 60_000;
@@ -61,7 +61,7 @@ final class StoragesOfOneServerTest {
         return text.toString();
     }
 
-    /** What a server does while it has the storage. */
+    /** Writes to a storage as a server would. */
     private void serve(String storage, long first, long last, long atMillis) {
         try (Storage open = Plugins.loadStorage(
                 DataLocation.parse(place(storage), tools).config(),
@@ -239,9 +239,9 @@ final class StoragesOfOneServerTest {
         assertEquals(before, folders());
     }
 
-    /** Reason: each has what the other lacks, and only people know which of them counts. */
+    /** Each has writes that the other lacks, so only an operator can choose. */
     @Test
-    void storagesThatBothWentOnAreBothRefused() {
+    void divergedStoragesAreBothRefused() {
         serve("files", 1, 20, 10 * MINUTE);
         serve("mapdb", 1, 15, 60 * MINUTE);
         assertEquals(1, refusals("files").size());
@@ -260,7 +260,7 @@ final class StoragesOfOneServerTest {
         assertEquals(1, refusals("mapdb").size());
     }
 
-    /** Reason: it is needed no more. */
+    /** The older data is no longer needed. */
     @Test
     void damagedOlderDataDoesNotStopTheNewer() throws IOException {
         convertLikeAnEarlierRelease();
@@ -288,7 +288,7 @@ final class StoragesOfOneServerTest {
     void unreadableDirectoryIsNotTreatedAsData() throws IOException {
         Path lost = Files.createDirectory(directory.resolve("lost+found"));
         Files.writeString(lost.resolve("log.ff"), "x");
-        // Root reads it all the same, and finds the name of no storage.
+        // Root can still read the directory, and finds no storage name in it.
         assertTrue(lost.toFile().setReadable(false, false) && lost.toFile().setExecutable(false, false));
         serve("files", 1, 5, MINUTE);
         run(0, "convert", place("files"), place("mapdb"));

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** The tools as they are typed, on data of both storages that keep files. */
+/** Runs the tools' command lines on data of both file-based storages. */
 @Tag("slow")
 final class ToolsTest {
     private static final long SESSION = 0x1234;
@@ -135,7 +135,7 @@ final class ToolsTest {
         Files.write(file, bytes);
     }
 
-    /** Data of an ensemble that was reconfigured, copied to other hosts: a zoo.cfg with these gives it new members. */
+    /** The data of a reconfigured ensemble is copied to other hosts, and gets its new membership from a zoo.cfg. */
     @Test
     void storedMembersAreComparedAndReplaced() throws IOException {
         Path data = directory.resolve("source");
@@ -156,7 +156,7 @@ final class ToolsTest {
         assertTrue(again.text().contains("force-quorum"), again.text());
         Run after = run("members", config.toString());
         assertEquals(ExitCodes.NORMAL, after.exitCode(), after.text());
-        // The epoch of the data is 0: the members count from the beginning of the next one.
+        // The data is in epoch 0, so the membership takes effect at the start of epoch 1.
         assertTrue(after.text().contains("    version=100000000"), after.text());
 
         Files.writeString(config, Files.readString(config).replace("new3", "other"));
@@ -195,7 +195,7 @@ final class ToolsTest {
         assertEquals(0, run("verify", place("mapdb", "there/deeper/still")).exitCode());
     }
 
-    /** The server that goes on with the data does not run as root. */
+    /** The server that uses the data does not run as root. */
     @Test
     void filesWrittenByRootBelongToTheDirectoryOwner() throws IOException {
         assumeTrue(FileOwner.of(directory).filter(FileOwner::isRoot).isPresent(), "only root may give files away");
@@ -218,7 +218,7 @@ final class ToolsTest {
                 assertEquals(Optional.of(server), FileOwner.of(file), file::toString);
             }
         }
-        // Of a directory that it makes itself, the tool does not know whose it is to be.
+        // The tool cannot determine the intended owner of a directory that it creates.
         Run made = run("convert", place("mapdb", "source"), place("mapdb", "made"));
         assertTrue(made.text().contains("chown -R 12345:12346 \"" + directory.resolve("made") + "\""), made.text());
     }
@@ -396,7 +396,7 @@ final class ToolsTest {
     void unreadableSnapshotIsSkippedAsByTheServer() throws IOException {
         Path snapshot = onlyFile("source", "snapshot.");
         Files.delete(snapshot);
-        // Each call for it fails.
+        // Every access to the file fails.
         Files.createSymbolicLink(snapshot, snapshot.getFileName());
         Run unreadable = run("verify", source);
         assertEquals(1, unreadable.exitCode(), unreadable.text());
@@ -431,7 +431,7 @@ final class ToolsTest {
     }
 
     @Test
-    void theSummaryCounts() {
+    void theSummaryShowsCounts() {
         Run summary = run("summary", source, "--top", "1");
         assertEquals(0, summary.exitCode(), summary.text());
         assertTrue(summary.text().contains("znodes: " + expected.nodeCount()), summary.text());
@@ -449,7 +449,7 @@ final class ToolsTest {
         assertEquals(3, run("purge", source, "-n", "2").exitCode());
     }
 
-    /** The nightly job beside a new server, which has the storage open and no file of a log yet. */
+    /** The nightly job may run beside a new server that has opened its storage, but has no log file yet. */
     @Test
     void purgeWithNothingToDeleteSucceeds() {
         ToolContext tools = TestTools.context();

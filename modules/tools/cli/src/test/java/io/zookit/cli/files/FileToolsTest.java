@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The commands that look at one file, as the scripts of Apache's names call them. */
+/** The commands that inspect one file, as the scripts with Apache ZooKeeper's names call them. */
 @Tag("slow")
 final class FileToolsTest {
     private static final int HEADER_BYTES = 16;
@@ -91,7 +91,7 @@ final class FileToolsTest {
         storage.log().sync();
     }
 
-    /** The state after the log, as the one snapshot of another place. */
+    /** Writes the state after the log as the only snapshot in another directory. */
     private Path snapshot(String storageId) throws IOException {
         if (!Files.exists(directory.resolve("files"))) {
             log("files");
@@ -112,7 +112,7 @@ final class FileToolsTest {
         }
     }
 
-    /** Makes the checksum of the second entry a wrong one. */
+    /** Corrupts the checksum of the second entry. */
     private static void damage(Path log) throws IOException {
         byte[] bytes = Files.readAllBytes(log);
         int first = ByteBuffer.wrap(bytes).getInt(HEADER_BYTES + Long.BYTES);
@@ -187,7 +187,7 @@ final class FileToolsTest {
     }
 
     @Test
-    void aLogIsCutBehindAZxid() throws IOException {
+    void aLogIsTruncatedAfterAZxid() throws IOException {
         Path log = log("files");
         Run cut = run("log", "-c", "-z", "0x2", log);
         assertEquals(0, cut.exitCode(), cut.text());
@@ -271,7 +271,7 @@ final class FileToolsTest {
     }
 
     @Test
-    void aDirectoryAloneNamesTheNewestDataInIt() throws IOException {
+    void aDirectoryArgumentSelectsItsNewestData() throws IOException {
         log("files");
         Run summary = run("summary", directory.resolve("files"));
         assertEquals(0, summary.exitCode(), summary.text());

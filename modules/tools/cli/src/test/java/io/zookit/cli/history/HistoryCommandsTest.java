@@ -100,7 +100,7 @@ final class HistoryCommandsTest {
     }
 
     @Test
-    void theAdviceForCuttingALogCanBeFollowed() throws IOException {
+    void theAdviceForTruncatingALogCanBeFollowed() throws IOException {
         long zxid = log.create("/app", "1");
         log.delete("/app");
         Path file = directory.resolve("version-2/mapdb-1/log.0000000100000001");

@@ -22,7 +22,7 @@ import picocli.CommandLine;
 
 class TopCommandTest {
 
-    /** With and without TLS in front, the port may want the other one. */
+    /** The port may require the other scheme, http or https. */
     @Test
     void closedConnectionSuggestsSwitchingTheTlsScheme() throws Exception {
         ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -78,7 +78,7 @@ class TopCommandTest {
             try (Socket client = port.accept()) {
                 client.shutdownOutput();
             } catch (IOException gone) {
-                // The client or the port, about which the loop asks.
+                // The client or the port was closed. The loop condition checks the port.
                 continue;
             }
         }
