@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients with a chroot. */
 @Tag("premerge")
 class ChrootIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;

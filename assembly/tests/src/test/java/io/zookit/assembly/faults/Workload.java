@@ -174,7 +174,7 @@ public final class Workload implements AutoCloseable {
 
     /** Stops the requests and checks the histories. The sessions stay open. Returns the number of operations that were checked for linearizability. */
     public long stopAndCheck() throws Exception {
-        // Requests are paced, so a short run may have to continue until its histories prove anything.
+        // Requests are paced, so a short run may have to continue until its histories are long enough to check.
         await(() -> histories.answered() >= CHECKED_OPERATIONS_MIN, () -> "the clients have completed more requests");
         awaitWrites(members());
         awaitProgress(client -> client.role() == Role.RELAYED);

@@ -39,7 +39,7 @@ final class CuratorApplication implements AutoCloseable {
     private final Thread thread = new Thread(this::run);
     private volatile boolean stopped;
 
-    /** @param client a client with an identity, which alone may access the application's own znode */
+    /** @param client a client with the only identity that may access the application's own znode */
     CuratorApplication(CuratorFrameworkFactory.Builder client, String name) throws Exception {
         curator = client.sessionTimeoutMs(30_000)
                 .retryPolicy(new RetryNTimes(0, 0))

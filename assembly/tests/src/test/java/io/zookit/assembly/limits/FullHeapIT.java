@@ -214,7 +214,7 @@ class FullHeapIT {
                         Distribution.built(),
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx128m"),
-                        // The limit would leave room for the listing.
+                        // The limit would permit the listing.
                         "limits.dataBytes=0",
                         "forceSync=no",
                         "admin.enableServer=true",

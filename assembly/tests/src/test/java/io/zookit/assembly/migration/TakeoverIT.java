@@ -30,10 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Migrates an Apache ZooKeeper ensemble with {@code zkTool.sh takeover} and typical operator scripts, and rolls it
- * back.
- */
+/** Migrates an Apache ensemble with {@code zkTool.sh takeover} and typical scripts, and rolls it back. */
 @Timeout(600)
 class TakeoverIT {
     private static final Distribution DISTRIBUTION = Distribution.built();

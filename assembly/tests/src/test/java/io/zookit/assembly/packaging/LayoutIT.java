@@ -30,7 +30,6 @@ import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The file layout of a distribution. */
 @Tag("premerge")
 class LayoutIT {
     private final Distribution distribution = Distribution.built();

@@ -70,9 +70,7 @@ class AuditIT {
                 """.formatted(directory.resolve("audit.log")));
     }
 
-    /**
-     * Returns the lines so far with normalized session ids. Apache ZooKeeper lists a client's users in no fixed order.
-     */
+    /** Returns the lines with normalized session ids. Apache lists a client's users in no fixed order. */
     private static List<String> audited(Path directory) throws IOException {
         List<String> sessions = new ArrayList<>();
         List<String> lines = new ArrayList<>();

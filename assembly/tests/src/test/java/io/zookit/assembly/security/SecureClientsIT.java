@@ -40,7 +40,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's Java client over TLS. */
 @Tag("premerge")
 class SecureClientsIT {
     private final Distribution distribution = Distribution.built();

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Clients keep their sessions during a migration from plaintext to TLS, and a renewal of the certificates and the CA.
- */
+/** Sessions survive a migration from plaintext to TLS, and a renewal of the certificates and the CA. */
 @Timeout(900)
 class SecureSessionsIT {
     @TempDir
@@ -102,9 +100,7 @@ class SecureSessionsIT {
         Files.move(link, mounted, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /**
-     * Installs the new certificate without a restart. Then stops each member once, so that every client validates it.
-     */
+    /** Installs the new certificate without a restart, then stops each member once so that all clients see it. */
     private void renew(Ensemble ensemble, Ledger clients, Path mounted, X509Bundle renewed, String authorities)
             throws Exception {
         Path secret = first.secret("renewed-" + renewed.getCertificate().getSerialNumber(), renewed);

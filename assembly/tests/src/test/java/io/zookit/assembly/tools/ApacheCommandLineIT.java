@@ -15,7 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache's zkCli as a process of its own. */
 class ApacheCommandLineIT {
     private static Server server;
 

@@ -110,10 +110,7 @@ class TerminalIT {
                         "/dev/null"));
     }
 
-    /**
-     * A prompt is not a complete line, so readiness cannot be detected. Repeats the input after two seconds without a
-     * response.
-     */
+    /** Repeats the input after two seconds without a response, because a prompt is no detectable line. */
     private static void typeUntil(Running terminal, String line, String answer) throws Exception {
         AtomicInteger polls = new AtomicInteger();
         Waiting.until(

@@ -15,7 +15,7 @@ class UsageTest {
 
     @Test
     void rareRequestsAreCountedExactlyAndFrequentOnesSampled() {
-        // As on a machine whose monotonic clock begins below 0.
+        // A monotonic clock may be negative.
         long nanos = -1_000 * SECOND;
         AdaptiveSampler sampling = new AdaptiveSampler(1_000, nanos);
         long rare = 0;

@@ -148,7 +148,7 @@ final class RecordedLog implements AutoCloseable {
         snapshot(zxid);
     }
 
-    /** Stores the current tree under a zxid, and begins a new log file. An earlier zxid makes the snapshot fuzzy. */
+    /** Stores the current tree under a zxid, and starts a new log file. An earlier zxid makes the snapshot fuzzy. */
     void snapshot(long name) {
         storage.log().sync();
         storage.log().roll();

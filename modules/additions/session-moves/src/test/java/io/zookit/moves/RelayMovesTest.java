@@ -147,7 +147,7 @@ class RelayMovesTest {
     }
 
     @Test
-    void aDrainingMemberTellsARelayToTryAnotherOne() {
+    void aDrainingMemberRedirectsARelay() {
         become(Role.FOLLOWING, true);
         fixture.member.role.draining(true);
 

@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** How a client finds a server, over real sockets. */
 class ConnectingTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

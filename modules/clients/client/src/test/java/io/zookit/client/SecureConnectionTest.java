@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client over TLS, with a server on the loopback address. */
 @Timeout(60)
 @Tag("slow")
 class SecureConnectionTest {

@@ -16,10 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A single-threaded server for stream tests. It responds when the test calls it, and sends events at once while
- * connected.
- */
+/** A single-threaded server for streams. It responds on demand, and sends events at once while connected. */
 final class TinyTree implements StreamRequests {
     private final NavigableMap<String, Stat> znodes = new TreeMap<>();
     private final List<WatchEvent> log = new ArrayList<>();

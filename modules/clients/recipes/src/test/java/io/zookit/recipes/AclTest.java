@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The ACLs of the znodes that recipes create. */
 @Tag("slow")
 class AclTest {
     private static final int WITHOUT_ADMIN = Permissions.ALL & ~Permissions.ADMIN;

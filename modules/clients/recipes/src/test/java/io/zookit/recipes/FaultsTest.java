@@ -40,10 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The state that other clients see after a client's response is lost, its thread is interrupted, or its request is
- * rejected.
- */
+/** What other clients see after one client's lost response, interrupt or rejected request. */
 @Tag("slow")
 class FaultsTest {
     /** Only a failing test reaches this timeout. */

@@ -54,7 +54,7 @@ class DeclaredSettingsTest {
     }
 
     @Test
-    void aliasAloneInheritsNothing() {
+    void anAliasInheritsNothingByItself() {
         Setting own = new Setting("sync", null, "Syncs.", List.of("forceSync"));
         assertEquals(own, resolve(own));
     }

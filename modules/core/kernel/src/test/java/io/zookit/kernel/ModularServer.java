@@ -14,10 +14,7 @@ import java.util.Map;
 final class ModularServer {
     private final ModuleLayer layer = ServerLayer.ofClassPath();
 
-    /**
-     * Loads plugins, and returns the errors, if any. Asserts that reading the directories beforehand gives the same
-     * errors.
-     */
+    /** Loads plugins and returns any errors, which must not change if the directories are read beforehand. */
     List<String> failures(Path plugins, String configuration) {
         List<String> reasons = failures(plugins, configuration, false);
         assertEquals(reasons, failures(plugins, configuration, true));

@@ -30,7 +30,6 @@ final class PluginJar {
         this.module = module;
     }
 
-    /** An empty module. */
     static PluginJar module(String name) {
         return new PluginJar(name);
     }
@@ -56,7 +55,6 @@ final class PluginJar {
                 .resource("META-INF/services/" + service, provider + "\n");
     }
 
-    /** A storage plugin. */
     static PluginJar storage(String module, String id) {
         return storage(module, id, "", "");
     }
@@ -72,7 +70,6 @@ final class PluginJar {
                 createBody);
     }
 
-    /** An authentication plugin. */
     static PluginJar auth(String module, String id) {
         return plugin(
                 module,

@@ -41,10 +41,7 @@ class InlineDispatchPolicyTest {
         assertEquals(1, home.size());
     }
 
-    /**
-     * After startup, the first commit may precede the end of the log, up to which the state thread was already allowed
-     * to apply.
-     */
+    /** After startup, the first commit may precede the end of the log, which the state thread could already apply. */
     @Test
     void negativeWorkCountDoesNotCancelPendingWork() {
         endConsensusCycle();

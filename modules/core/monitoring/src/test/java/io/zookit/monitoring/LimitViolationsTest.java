@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class LimitViolationsTest {
     private final LimitViolations violations = new LimitViolations(new Clock());
     private final AtomicInteger messagesBuilt = new AtomicInteger();
-    /** As on a machine whose monotonic clock begins below 0. */
+    /** A monotonic clock may be negative. */
     private long nowMillis = -500;
 
     private final class Clock implements ServerClock {

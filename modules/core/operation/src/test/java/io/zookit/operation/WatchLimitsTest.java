@@ -28,7 +28,7 @@ class WatchLimitsTest {
     }
 
     @Test
-    void sixtyGreedyConnectionsLeaveRoomForOthers() {
+    void sixtyGreedyConnectionsLeaveCapacityForOthers() {
         assertEquals(Limit.CONNECTION_WATCH_BYTES, fill(new RecordingCaller()));
         for (int i = 1; i < 60; i++) {
             assertEquals(Limit.WATCH_BYTES, fill(new RecordingCaller()));
@@ -58,7 +58,7 @@ class WatchLimitsTest {
     }
 
     @Test
-    void oneClientGetsMostOfThePoolButLeavesRoomForOthers() {
+    void oneClientGetsMostOfThePoolButLeavesCapacityForOthers() {
         budget = new WatchLimits(-1, -1, () -> TOTAL);
         assertEquals(Limit.CONNECTION_WATCH_BYTES, fill(new RecordingCaller()));
         assertTrue(watches.bytes() > TOTAL * 4 / 5);

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Access control with the standard schemes. */
 @Tag("slow")
 class AccessTest {
     private static final Id ALICE = new Id("digest", "alice:" + digestOf("alice:secret"));

@@ -15,10 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * All queues are bounded and eventually drain: with the smallest rings and saturated producers, every request gets a
- * response.
- */
+/** All queues are bounded and drain: even with tiny rings and saturated producers, every request completes. */
 @Tag("slow")
 class BackPressureTest {
     private static final int CLIENTS = 8;

@@ -14,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Setting, reading and enforcing quotas. */
 class QuotaTest {
     private static final int EXCEEDED = ErrorCode.QUOTA_EXCEEDED.code();
 

@@ -84,7 +84,6 @@ final class RawClient implements AutoCloseable {
         return session;
     }
 
-    /** Sends a frame. */
     void send(Consumer<JuteWriter> payload) {
         out.clear();
         int frame = out.beginFrame();

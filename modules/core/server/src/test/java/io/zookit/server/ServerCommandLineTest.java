@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Parsing the server's command line. */
 class ServerCommandLineTest {
     @Test
     void positionalArgumentsArePassedToTheConfiguration() {

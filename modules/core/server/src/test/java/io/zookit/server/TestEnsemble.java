@@ -104,7 +104,6 @@ final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** Stops a server. */
     void stop(int place) {
         TestServer server = servers.set(place, null);
         if (server != null) {

@@ -14,12 +14,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A log written by Apache ZooKeeper 3.9.5 holds the digest after each transaction; ours must be the same. */
+/** The digest after each transaction must equal that in a log written by Apache ZooKeeper 3.9.5. */
 class CapturedLogTest {
-    /**
-     * Creates whose ephemeral flag contradicts their type. The recorded digest follows the flag, and the tree follows
-     * the type.
-     */
+    /** Creates whose flag contradicts their type. The recorded digest follows the flag, and the tree the type. */
     private static final Set<Long> DIGEST_OF_ANOTHER_TREE = Set.of(0x19L, 0x1aL);
 
     private static final long LAST_ZXID = 0x29;

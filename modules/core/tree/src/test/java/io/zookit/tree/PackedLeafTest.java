@@ -226,7 +226,7 @@ class PackedLeafTest extends DataTreeFixture {
     }
 
     @Test
-    void aLoadTellsDirectoriesWithACommonPrefixApart() {
+    void aLoadDistinguishesDirectoriesWithACommonPrefix() {
         Random random = new Random(1);
         List<String> paths = new ArrayList<>(List.of(""));
         TreeLoader loader = tree.startLoad();

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reading the history from a storage. */
 class StoredHistoryTest {
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("history"), Path.of("history"));
@@ -376,10 +375,7 @@ class StoredHistoryTest {
         assertEquals(History.startingAt(Zxid.of(2, 5)), read().history());
     }
 
-    /**
-     * A killed server of another implementation leaves such a snapshot, and only the log may have the acknowledged
-     * writes.
-     */
+    /** Another implementation leaves one when it is killed, and only the log may have the acknowledged writes. */
     @Test
     void aDamagedSnapshotDoesNotReplaceTheLog(@TempDir Path directory) throws IOException {
         MapdbStorageProvider storages = new MapdbStorageProvider();

@@ -173,7 +173,7 @@ class RelayHandshakeTest extends RelayFixture {
     }
 
     @Test
-    void aClientThatAsksForRenewalKeysReceivesThem() {
+    void aClientThatRequestsRenewalKeysReceivesThem() {
         newRelay();
         client(ChangesRequest.ABILITY, 0L, TIMEOUT, 0L, "", false);
         accept();

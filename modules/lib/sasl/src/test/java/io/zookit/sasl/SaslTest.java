@@ -249,10 +249,7 @@ class SaslTest {
         assertTrue(refused.getMessage().contains(reason), refused.getMessage());
     }
 
-    /**
-     * Bitnami's images put the sections for clients and members in one file, and end the last user's line with the
-     * semicolon.
-     */
+    /** Bitnami's images use one file for clients and members, with the semicolon on the last user's line. */
     @Test
     void oneFileMayHaveAllSections() throws Exception {
         String file = Files.writeString(directory.resolve("zoo_jaas.conf"), """

@@ -30,7 +30,6 @@ class SnapshotStreamTest {
     private static final int DIGEST_BYTES = 2 * Long.BYTES + Integer.BYTES + SEAL_BYTES;
     private static final int LAST_ZXID_BYTES = Long.BYTES + SEAL_BYTES;
 
-    /** Records what it receives. */
     private static final class RecordingSink implements SnapshotSink {
         private final List<String> lines = new ArrayList<>();
 
@@ -127,10 +126,7 @@ class SnapshotStreamTest {
         assertTrue(read(bytes, ZXID).get(0).startsWith("/ " + text + " "));
     }
 
-    /**
-     * Another server's snapshot may lack an ACL that was first used while it was written. Access is denied until the
-     * log is replayed.
-     */
+    /** A foreign snapshot may lack an ACL first used while it was written. Access is denied until log replay. */
     @Test
     void aZnodeWithAMissingAclDeniesAllClients() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -182,7 +178,7 @@ class SnapshotStreamTest {
         }
     }
 
-    /** Reads a start that is followed by zeros without end, so only a limit can stop the reader. */
+    /** Reads a prefix that is followed by endless zeros, so only a limit can stop the reader. */
     private static void assertRejectedEarly(ByteBuffer start) {
         InputStream zeros = new InputStream() {
             @Override

@@ -250,9 +250,7 @@ class CapturedExchangeTest {
         return played;
     }
 
-    /**
-     * Makes the leader propose the captured transactions of the second epoch, and its first follower acknowledge them.
-     */
+    /** Has the leader propose, and its first follower acknowledge, the captured transactions of epoch two. */
     private static void proposeCaptured(Played played, String file) throws IOException {
         for (QuorumMessage message : messages(captured(file))) {
             if (message instanceof QuorumMessage.Inform inform) {

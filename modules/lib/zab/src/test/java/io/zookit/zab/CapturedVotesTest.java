@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Given votes captured from Apache ZooKeeper 3.9.5, the core makes the same decisions and sends the same bytes. */
 class CapturedVotesTest {
     @Test
-    void aFirstElectionEndsTheSameWay() throws IOException {
+    void aFirstElectionHasTheSameResult() throws IOException {
         List<ElectionNotification> of2 = dialed("first-election-2to1");
         List<ElectionNotification> of3 = dialed("first-election-3to1");
         Voter one = new Voter(1, of3.get(0), StoredState.empty());

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whole ensembles in one thread. */
+/** Runs complete ensembles in one thread. */
 @Tag("slow")
 class ClusterTest {
     private static final ZabSettings SETTINGS =

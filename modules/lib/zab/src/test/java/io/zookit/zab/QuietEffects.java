@@ -8,7 +8,7 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.StorageEffects;
 import io.zookit.zab.storage.Unsynced;
 
-/** Ignores the effects that a test does not check. */
+/** Effects that do nothing. */
 public class QuietEffects implements ZabEffects, StorageEffects {
     public QuietEffects() {}
 

@@ -10,7 +10,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The target paths of a backup's znodes. */
 class PathMappingTest {
     @Test
     void pathsAreUnchangedByDefault() {

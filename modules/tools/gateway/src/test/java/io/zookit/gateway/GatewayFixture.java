@@ -127,7 +127,7 @@ final class GatewayFixture implements Transport {
         member.xids.clear();
     }
 
-    /** Lets time pass. The members send heartbeats meanwhile. */
+    /** Advances the time while the members send heartbeats. */
     void pass(long millis) {
         for (long end = now + millis; now < end; ) {
             now += Ticker.INTERVAL_MILLIS;

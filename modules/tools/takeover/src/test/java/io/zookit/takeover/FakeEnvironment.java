@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A simulated ensemble: members stop and start at once, and the first running voter leads. Time advances only in
- * pauses.
- */
+/** A simulated ensemble. Members stop and start at once, the first running voter leads, and pauses advance time. */
 final class FakeEnvironment implements Environment {
     private static final long PAUSE_MILLIS = 100;
     private static final long ZXID = 0x100000007L;

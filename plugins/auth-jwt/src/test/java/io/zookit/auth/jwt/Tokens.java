@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Issues tokens for tests. */
 final class Tokens {
     static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
     static final JWK RSA_KEY;

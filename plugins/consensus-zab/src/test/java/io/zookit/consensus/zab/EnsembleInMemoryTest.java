@@ -229,10 +229,7 @@ class EnsembleInMemoryTest {
         }
     }
 
-    /**
-     * The member was empty before its partial sync. Its vote is needed while another member is down, but it is never a
-     * candidate.
-     */
+    /** The member was empty before its partial sync. The quorum needs its vote, but it is never a candidate. */
     @Test
     void aMemberWithAPartOfTheDataVotesAtOnceForOneThatHasAll() {
         try (TestEnsemble ensemble = three()) {

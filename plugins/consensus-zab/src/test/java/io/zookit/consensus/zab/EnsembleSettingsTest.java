@@ -13,7 +13,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Parsing the ensemble settings. */
 class EnsembleSettingsTest {
     private static final String TWO = "server.1=a:1:2\nserver.2=b:1:2:observer\n";
 

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.LongConsumer;
 
-/**
- * The log thread of a test server. It appends a batch, syncs once, reports that, and runs other tasks between batches.
- */
+/** A test server's log thread: appends a batch, syncs once, reports that, and runs tasks between batches. */
 final class LogThread implements Runnable {
     private record Append(long zxid, byte[] record) implements Runnable {
         @Override

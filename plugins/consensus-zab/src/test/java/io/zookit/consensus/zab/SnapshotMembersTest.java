@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A learner must store the membership before a snapshot that contains a reconfiguration, because it may crash in
- * between.
- */
+/** A learner stores the membership before a snapshot with a reconfiguration, because it may crash in between. */
 @Timeout(180)
 class SnapshotMembersTest {
     private static final long ZXID = 0x1_0000_0005L;

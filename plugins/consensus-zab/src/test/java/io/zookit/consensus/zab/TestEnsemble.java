@@ -80,7 +80,6 @@ final class TestEnsemble implements AutoCloseable {
         members.replace(start, start + old.length(), ":%d:%d:".formatted(freePort(), freePort()));
     }
 
-    /** Starts all of them. */
     TestEnsemble startAll() {
         for (long id = 1; id <= members.toString().lines().count(); id++) {
             start(id);

@@ -11,7 +11,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
-/** Writes key files for tests. */
 final class KeyFile {
     private KeyFile() {}
 

@@ -4,10 +4,7 @@ import io.zookit.tck.DirectoryFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
 
-/**
- * Runs the contract tests with compressed snapshots. The contract cannot locate their bytes, so other tests corrupt
- * them.
- */
+/** The contract with compressed snapshots. It cannot locate their bytes, so other tests corrupt them. */
 final class SnapshotPackedTest extends SnapshotStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

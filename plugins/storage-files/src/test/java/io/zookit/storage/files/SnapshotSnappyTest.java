@@ -4,7 +4,6 @@ import io.zookit.tck.DirectoryFixture;
 import io.zookit.tck.SnapshotStoreContract;
 import io.zookit.tck.StorageFixture;
 
-/** The snapshot contract with Snappy compression. */
 final class SnapshotSnappyTest extends SnapshotStoreContract {
     @Override
     protected StorageFixture newStorage() throws Exception {

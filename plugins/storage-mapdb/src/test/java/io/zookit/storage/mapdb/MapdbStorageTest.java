@@ -162,10 +162,7 @@ final class MapdbStorageTest {
         }
     }
 
-    /**
-     * If dataLogDir is removed from the configuration, the server must not revert to its newest snapshot or start
-     * empty.
-     */
+    /** Without its dataLogDir, the server must neither revert to its newest snapshot nor start empty. */
     @Test
     void theAdvisedLogDirectoryOmitsTheSubdirectoryOfACodec(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectories(directory.resolve("data/encrypted+mapdb"));

@@ -2,7 +2,7 @@ package io.zookit.transport.netty;
 
 import org.junit.jupiter.api.Tag;
 
-/** The same connections with BoringSSL. */
+/** Repeats the TLS connection tests with BoringSSL. */
 @Tag("slow")
 class OpenSslConnectionTest extends SecureConnectionTest {
     OpenSslConnectionTest() throws Exception {}

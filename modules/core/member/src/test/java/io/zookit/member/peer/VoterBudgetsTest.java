@@ -150,7 +150,7 @@ class VoterBudgetsTest {
     }
 
     @Test
-    void clientsLowerAnExplicitLimitOnlyIfThePoolHasNoRoomForBoth() {
+    void clientsLowerAnExplicitLimitOnlyIfThePoolCannotHoldBoth() {
         budgets.demand(1_000);
         assertEquals(LARGE, enforced());
         budgets.own(heap(-1));

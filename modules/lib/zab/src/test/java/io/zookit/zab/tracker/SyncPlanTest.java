@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class SyncPlanTest {
-    /** The log begins after 1/5; 1/6 to 1/20, 3/1 to 3/4 and 4/1 to 4/9 are in it. In memory: after 3/2. */
+    /** The log starts after 1/5; 1/6 to 1/20, 3/1 to 3/4 and 4/1 to 4/9 are in it. In memory: after 3/2. */
     private static final History HISTORY = new History(z(1, 5), z(4, 9), List.of(z(1, 20), z(3, 4), z(4, 9)));
 
     private static final long MEMORY = z(3, 2);

@@ -57,7 +57,7 @@ class TopCommandTest {
         }
     }
 
-    /** Rejects the probe for a client port, and answers one request. */
+    /** Rejects the probe for a client port, and responds to one request. */
     private static boolean answer(ServerSocket port, String body) throws IOException {
         port.accept().close();
         try (Socket client = port.accept()) {

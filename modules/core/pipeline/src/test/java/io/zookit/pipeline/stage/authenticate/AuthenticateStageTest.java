@@ -111,7 +111,7 @@ class AuthenticateStageTest {
     }
 
     @Test
-    void pendingCredentialsAreChargedAndLongOnesLeaveRoomForOrdinaryOnes() throws Exception {
+    void pendingCredentialsAreChargedAndLongOnesLeaveMemoryForOrdinaryOnes() throws Exception {
         String credentials = "x".repeat(1 << 20);
         for (int i = 0; i < 30; i++) {
             send(client(), "slow", credentials);

@@ -23,7 +23,6 @@ class DeniedLoginTest {
     private final ByteBuffer answer = ByteBuffer.allocate(64);
     private final SilentConnection silent = new SilentConnection();
 
-    /** Records the output. */
     private final class RecordingConnection implements Connection {
         @Override
         public PeerFacts peer() {
