@@ -39,6 +39,14 @@ record ResyncTarget(
         Set<Long> agreeing,
         boolean isConfirmed) {
 
+    ResyncTarget {
+        // A leader may name itself by the wildcard address, which would lead the stopped member to its own host.
+        if (members.servers().values().stream()
+                .anyMatch(line -> line.quorumAddress().isWildcard())) {
+            members = members.withVersion(0);
+        }
+    }
+
     /**
      * Checks the status of an ensemble that has a leader, after test writes.
      *

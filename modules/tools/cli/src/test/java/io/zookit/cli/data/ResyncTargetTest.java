@@ -1,8 +1,11 @@
 package io.zookit.cli.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipRules.Source;
 import io.zookit.wire.MembershipText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,14 +32,17 @@ class ResyncTargetTest {
         return text.toString();
     }
 
-    /** Returns the output for server 1. */
-    private List<String> nextSteps(String configured, String running, boolean isVerified) throws IOException {
+    /** Returns the target for server 1. */
+    private ResyncTarget target(String configured, String running, boolean isVerified) throws IOException {
         Files.writeString(directory.resolve("myid"), "1");
         String settings = "initLimit=5\nsyncLimit=2\nclientPort=2181\nstandaloneEnabled=false\ndataDir=" + directory;
         Config config = Config.parse("zoo.cfg", configured + settings, Map.of());
+        return new ResyncTarget(config, MembershipText.parse(running), isVerified, 1, Set.of(2L, 3L), true);
+    }
+
+    private List<String> nextSteps(String configured, String running, boolean isVerified) throws IOException {
         StringWriter out = new StringWriter();
-        new ResyncTarget(config, MembershipText.parse(running), isVerified, 1, Set.of(2L, 3L), true)
-                .printNextSteps("zoo.cfg", new PrintWriter(out));
+        target(configured, running, isVerified).printNextSteps("zoo.cfg", new PrintWriter(out));
         return out.toString().lines().toList();
     }
 
@@ -62,6 +68,28 @@ class ResyncTargetTest {
     @Test
     void aMembershipWithAVersionNeedsNoEdit() throws IOException {
         assertEquals(List.of(START), nextSteps(lines("a"), lines("a", "b", "c") + "version=100000000", true));
+    }
+
+    @Test
+    void theLeadersWildcardAddressDoesNotReplaceTheLines() throws IOException {
+        String version = "version=100000005";
+        String wildcard = lines("a", "0.0.0.0", "c") + version;
+        assertEquals(Source.STORED, sourceAfterResync(lines("a", "b", "c") + version));
+        assertEquals(Source.PROVISIONAL_LINES, sourceAfterResync(wildcard));
+        assertEquals(List.of(START), nextSteps(lines("a", "b", "c"), wildcard, true));
+        assertTrue(nextSteps(lines("a"), wildcard, true)
+                .contains("In server.2, replace 0.0.0.0 with the host of that server."));
+    }
+
+    private Source sourceAfterResync(String running) throws IOException {
+        String configured = lines("a", "b", "c");
+        String stored = target(configured, running, true).storedMembership("");
+        return MembershipRules.source(
+                1,
+                true,
+                MembershipText.parse(configured),
+                MembershipText.parse(stored),
+                MembershipRules.linesCommentIn(stored));
     }
 
     @Test
