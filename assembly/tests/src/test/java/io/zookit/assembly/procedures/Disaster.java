@@ -47,7 +47,8 @@ enum Disaster {
     EDIT_REMOVES_A_MAJORITY(UNDO_EDIT, APPLY_EDIT),
     MEMBER_HAS_WRONG_ADDRESSES(RECONNECT_MEMBER, RECONNECT_ALL),
     MEMBER_AWAITS_ITS_REPAIR(REPAIR),
-    MEMBER_IS_CLONED(STOP_DUPLICATE);
+    MEMBER_IS_CLONED(STOP_DUPLICATE),
+    VOTER_RETURNS_WITHOUT_AUTOCREATE(FORCE_MEMBER, KEEP_LEADER);
 
     private static final List<Integer> FIRST = List.of(1);
     private static final List<Integer> MAJORITY = List.of(2, 3);
@@ -126,6 +127,14 @@ enum Disaster {
                 damage(deployment, FIRST);
             }
             case MEMBER_IS_CLONED -> cloneFirst(deployment, layout);
+            case VOTER_RETURNS_WITHOUT_AUTOCREATE -> {
+                rebuildWithout(deployment, layout, 1);
+                deployment.stopAll();
+                layout.ids().forEach(id -> deployment.host(id).setSettings("db.autocreate=false"));
+                deployment.start(layout.without(1).ids(), layout);
+                awaitService(deployment, MAJORITY);
+                deployment.start(FIRST, layout);
+            }
         }
         return layout;
     }

@@ -129,9 +129,11 @@ final class StepExecutor {
         deployment.lost().addAll(select(ids, id -> !layout.ids().contains(id)));
     }
 
-    /** A server that names itself by the wildcard address continues to do so. */
+    /** If the plan leaves a server's own address to the operator, a wildcard stays. */
     private void setLines(Host host, List<String> lines) throws IOException {
-        boolean wildcard = Files.readString(host.member().configuration()).contains("=0.0.0.0:");
+        String withheld = "server." + host.member().id() + "=HOST:";
+        boolean wildcard = Files.readString(host.member().configuration()).contains("=0.0.0.0:")
+                && lines.stream().anyMatch(line -> line.startsWith(withheld));
         host.editConfiguration(text -> text.replaceAll("(?m)^((server|group|weight)\\.\\d+|dynamicConfigFile)=.*\n", "")
                 + lines.stream().map(line -> withAddress(line) + "\n").collect(Collectors.joining()));
         if (wildcard) {

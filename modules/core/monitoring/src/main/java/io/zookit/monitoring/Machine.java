@@ -78,6 +78,11 @@ public interface Machine {
         return 0;
     }
 
+    /** Returns the value of {@code db.autocreate}. Returns immediately. */
+    default boolean createsDatabase() {
+        return true;
+    }
+
     /** Returns the number of file descriptors that client connections may use. Called once, at startup. */
     default long clientDescriptorsMax() {
         return Long.MAX_VALUE;

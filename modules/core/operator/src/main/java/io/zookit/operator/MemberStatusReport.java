@@ -66,6 +66,8 @@ record MemberStatusReport(
             facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
             status.set(Field.ID, options.machine().serverId())
                     .set(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
+                    .set(Field.AUTOCREATE, options.machine().createsDatabase())
+                    .set(Field.SHADOW, ensemble.isShadow())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());

@@ -186,6 +186,11 @@ final class ServerMachine implements Machine {
     }
 
     @Override
+    public boolean createsDatabase() {
+        return config.flag("db.autocreate");
+    }
+
+    @Override
     public long snapshotBytes() {
         return bytesBelow(files(config.dataDir()));
     }

@@ -27,19 +27,25 @@ record DataPlans(RunningMembers members) {
         return join(PlanBuilder.conditional(Remedy.REPAIR, purpose), leader, damaged);
     }
 
-    private Plan join(PlanBuilder plan, long leader, List<Long> joining) {
-        List<Long> serving = without(members.ids(Observation::serves), joining);
+    private Plan join(PlanBuilder plan, long leader, List<Long> stopped) {
+        List<Long> serving = without(members.ids(Observation::serves), stopped);
         EnsembleConfig target =
                 members.membership(leader).map(this::withAddresses).orElse(null);
-        // Without digests, resync cannot check the leader's copy, and refuses.
+        List<Long> removed = target == null ? List.of() : members.removedFrom(target, stopped);
+        List<Long> joining = without(stopped, removed);
+        List<Long> agreeing = serving.stream()
+                .filter(id -> "ok".equals(members.get(id).report().text(Field.DIGEST)))
+                .toList();
+        // Without matching digests, resync refuses, because nothing shows that the leader's copy is correct.
         boolean canResync = target == null
-                || target.faultTolerance(Set.copyOf(serving.stream()
-                                .filter(id ->
-                                        "ok".equals(members.get(id).report().text(Field.DIGEST)))
-                                .toList()))
-                        .isPresent();
+                ? !agreeing.isEmpty()
+                : target.faultTolerance(Set.copyOf(agreeing)).isPresent();
+        if (!canResync) {
+            plan.keeping(List.of(leader));
+        }
         plan.connectingTo(members.addresses(serving))
-                .add(RemedyAction.STOP, joining)
+                .add(RemedyAction.STOP, stopped)
+                .add(RemedyAction.KEEP_STOPPED, removed)
                 .add(canResync ? RemedyAction.RESYNC : RemedyAction.MOVE_DATA, joining);
         if (target == null) {
             return plan.add(RemedyAction.START, joining).build();
@@ -52,23 +58,32 @@ record DataPlans(RunningMembers members) {
                                 .filter(id ->
                                         ServerLineCheck.differ(members.get(id).report(), reference))
                                 .toList(),
-                        target)
+                        target,
+                        members)
                 .add(RemedyAction.START, listed);
         if (!listed.isEmpty() && !outside.isEmpty()) {
             plan.add(RemedyAction.WAIT, listed);
         }
-        enlarge(plan, target, without(members.ids(), outside), outside, members.reconfigEnabled(leader));
-        return plan.build();
+        enlarge(plan, target, outside, !canResync, members.reconfigEnabled(leader));
+        return noting(removed, plan);
+    }
+
+    private static Plan noting(List<Long> removed, PlanBuilder plan) {
+        return removed.isEmpty()
+                ? plan.build()
+                : plan.build()
+                        .withNote("The membership lacks " + Plan.names(removed)
+                                + ". To add members, see docs/operate/membership.md.");
     }
 
     /** Returns the plan in which all other members discard their data. */
     Plan keepMember(long id) {
         String summary = "Keep the data of " + members.describeData(id) + ".";
         MemberStatus report = members.get(id).report();
-        // Emptied Apache members, which report no integrity, would not wait for a member that has stored a conflict.
+        List<Long> others = without(members.ids(), List.of(id));
+        // Emptied Apache members would not wait for a member that has stored a conflict.
         boolean canBeElected = members.canLead(id)
-                && members.ids(other -> other.report().text(Field.INTEGRITY) == null)
-                        .isEmpty()
+                && others.stream().allMatch(members::votesWhenEmptied)
                 && !members.isDamaged(id)
                 && absentVoters(id).isEmpty()
                 && members.ids(other -> ServerLineCheck.differ(report, other.report()))
@@ -77,7 +92,7 @@ record DataPlans(RunningMembers members) {
             return force(new PlanBuilder(Remedy.FORCE_MEMBER, summary), id);
         }
         return new PlanBuilder(Remedy.EMPTY_OTHERS, summary)
-                .remedySteps(Map.of(Servers.THIS, List.of(id), Servers.OTHERS, without(members.ids(), List.of(id))))
+                .remedySteps(Map.of(Servers.THIS, List.of(id), Servers.OTHERS, others))
                 .build();
     }
 
@@ -93,37 +108,44 @@ record DataPlans(RunningMembers members) {
     /** The other running members then rejoin. If they kept their data, a majority of them would form a second ensemble. */
     private Plan force(PlanBuilder plan, long id) {
         List<Long> survivor = List.of(id);
-        List<Long> others = without(members.ids(), survivor);
+        List<Long> removed = members.membership(id)
+                .map(own -> members.removedFrom(own, without(members.ids(), survivor)))
+                .orElse(List.of());
+        List<Long> remaining = without(members.ids(), removed);
+        List<Long> others = without(remaining, survivor);
         plan.add(RemedyAction.KEEP_STOPPED, absentVoters(id))
                 .remedySteps(Map.of(Servers.ALL, members.ids(), Servers.THIS, survivor, Servers.NEWEST, survivor))
+                .add(RemedyAction.KEEP_STOPPED, removed)
                 .add(RemedyAction.MOVE_DATA, others)
                 .connectingTo(members.addresses(survivor));
         ServerLine own = members.line(id).orElse(null);
         if (own == null) {
-            return plan.build();
+            return noting(removed, plan);
         }
         boolean reconfigEnabled = members.reconfigEnabled(id);
         EnsembleConfig alone = new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
-        EnsembleConfig enlarged = enlarge(plan, alone, survivor, others, reconfigEnabled);
+        EnsembleConfig enlarged = enlarge(plan, alone, others, true, reconfigEnabled);
         if (!own.voter() && enlarged.voters().size() > 1) {
             if (reconfigEnabled) {
                 plan.reconfigure(RemedyAction.CHANGE_MEMBER, own);
             } else {
-                plan.add(RemedyAction.WAIT, members.ids())
-                        .add(RemedyAction.STOP, members.ids())
-                        .setLines(members.ids(), enlarged.with(own))
-                        .add(RemedyAction.START, members.ids());
+                plan.add(RemedyAction.WAIT, remaining)
+                        .add(RemedyAction.STOP, remaining)
+                        .setLines(remaining, enlarged.with(own), members)
+                        .add(RemedyAction.START, remaining);
             }
         }
-        return plan.build();
+        return noting(removed, plan);
     }
 
     /**
      * Adds stopped servers without data to an ensemble, and returns its new membership. A majority of empty servers starts an ensemble of
      * its own unless a member with data contacts it. They therefore start one at a time, or after the members know their addresses.
+     *
+     * @param areEmptied false after {@code resync}, whose servers vote regardless of {@code db.autocreate}
      */
     private EnsembleConfig enlarge(
-            PlanBuilder plan, EnsembleConfig before, List<Long> present, List<Long> added, boolean reconfigEnabled) {
+            PlanBuilder plan, EnsembleConfig before, List<Long> added, boolean areEmptied, boolean reconfigEnabled) {
         List<ServerLine> lines = added.stream()
                 .flatMap(id -> members.line(id).stream())
                 .sorted(Comparator.comparing(line -> !line.voter()))
@@ -133,12 +155,16 @@ record DataPlans(RunningMembers members) {
             after = after.with(line);
         }
         if (reconfigEnabled) {
-            plan.setLines(added, after);
+            plan.setLines(added, after, members);
             lines.forEach(line ->
                     plan.add(RemedyAction.START, List.of(line.id())).reconfigure(RemedyAction.ADD_MEMBER, line));
         } else if (!lines.isEmpty()) {
-            plan.add(RemedyAction.STOP, present)
-                    .setLines(members.ids(), after)
+            List<Long> all =
+                    members.ids().stream().filter(after.servers()::containsKey).toList();
+            List<Long> present = without(all, added);
+            plan.add(RemedyAction.CREATE_INITIALIZE, areEmptied ? members.toInitialize(after, added) : List.of())
+                    .add(RemedyAction.STOP, present)
+                    .setLines(all, after, members)
                     .add(RemedyAction.START, present)
                     .add(RemedyAction.START, added);
         }

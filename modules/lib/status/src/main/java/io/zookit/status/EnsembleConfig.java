@@ -126,6 +126,11 @@ public record EnsembleConfig(
         return new MembershipText(version, servers, votersByGroup(), new TreeMap<>(weights)).lines();
     }
 
+    /** Returns the group and weight lines. */
+    List<String> groupLines() {
+        return lines().stream().filter(line -> !line.startsWith("server.")).toList();
+    }
+
     /** Returns the lines on which a quorum depends. */
     MembershipText voterLines() {
         SortedMap<Long, ServerLine> voters = new TreeMap<>(servers);

@@ -1,7 +1,6 @@
 package io.zookit.status;
 
 import io.zookit.model.Escapes;
-import io.zookit.wire.ServerLine;
 import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,11 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +26,7 @@ public final class MemberStatus {
 
     private static final String CONFIG = "config.";
     private static final String ELECTION = "election.";
-    private static final Pattern MEMBER_ID = Pattern.compile("(?:^|,)(-?[0-9]{1,18})(:observer)?(?=,|$)");
+    private static final Pattern MEMBER_ID = Pattern.compile("(?m)^(-?[0-9]+)");
     private static final Pattern ELECTION_FORM =
             Pattern.compile("(-?[0-9]{1,18}),(?:running|([0-9]{1,18}),([0-9]{1,18}),(won|lost)),(.*)");
 
@@ -82,12 +80,16 @@ public final class MemberStatus {
         WAIT_ADVICE,
         /** Why a member cannot join, if that is known. Set by the collector. */
         WAIT_CAUSE,
-        /** The ids and roles in the membership of a member that waits, as in {@code 1,2,3,4:observer}. */
+        /** The ids, roles, groups and weights of a member that waits, as in {@code 1,2,3:observer,group.1=1:2,weight.1=0}. */
         MEMBER_IDS,
         /** The same for the membership that its edited server lines have not replaced yet. */
         PREVIOUS_MEMBER_IDS,
         /** {@code true} or {@code false}. */
         RECONFIG_ENABLED,
+        /** The value of {@code db.autocreate}. */
+        AUTOCREATE,
+        /** The value of {@code shadow.enabled}. */
+        SHADOW,
         /** The zxid up to which a damaged member's files can be read. */
         READABLE_ZXID,
         /** The time for which the transaction log has made no progress. */
@@ -237,14 +239,8 @@ public final class MemberStatus {
 
     /** Returns the membership in a field with ids and roles. Each line has the wildcard address. */
     Optional<EnsembleConfig> memberIds(Field field) {
-        SortedMap<Long, ServerLine> servers = new TreeMap<>();
-        MEMBER_ID.matcher(Objects.requireNonNullElse(text(field), "")).results().forEach(found -> {
-            long id = Long.parseLong(found.group(1));
-            servers.put(
-                    id,
-                    new ServerLine(id, List.of(new ServerLine.Address("0.0.0.0", 1, 2)), found.group(2) == null, ""));
-        });
-        return servers.isEmpty() ? Optional.empty() : Optional.of(new EnsembleConfig(servers, Map.of(), Map.of(), 0));
+        String entries = Objects.requireNonNullElse(text(field), "").replace(',', '\n');
+        return EnsembleConfig.parse(MEMBER_ID.matcher(entries).replaceAll("server.$1=0.0.0.0:1:2"));
     }
 
     /** Returns the reason of a member that does not serve, if it has reported one that this build defines. */
@@ -310,13 +306,15 @@ public final class MemberStatus {
             return this;
         }
 
-        /** Sets a field to the ids and roles of a membership, given in the format of {@code /zookeeper/config}. */
+        /** Sets a field to a membership without its addresses, given in the format of {@code /zookeeper/config}. */
         public Builder memberIds(Field field, String text) {
             EnsembleConfig.parse(text)
                     .ifPresent(members -> set(
                             field,
-                            members.servers().values().stream()
-                                    .map(line -> line.id() + (line.voter() ? "" : ":observer"))
+                            Stream.concat(
+                                            members.servers().values().stream()
+                                                    .map(line -> line.id() + (line.voter() ? "" : ":observer")),
+                                            members.groupLines().stream())
                                     .collect(Collectors.joining(","))));
             return this;
         }

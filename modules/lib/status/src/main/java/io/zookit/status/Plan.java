@@ -53,13 +53,18 @@ public record Plan(Remedy remedy, String summary, List<Step> steps, List<Long> k
         return kept.isEmpty() ? "No write is lost." : "Writes that are not on " + names(kept) + " are lost.";
     }
 
-    /** Returns this plan followed by that for an independent problem. At most one of them may lose writes. */
+    /** Returns this plan followed by that for an independent problem. If both lose writes, the later one decides which remain. */
     Plan followedBy(Plan next) {
         return new Plan(
                 next.remedy,
                 summary + " " + next.summary,
                 Stream.concat(steps.stream(), next.steps.stream()).toList(),
-                kept.isEmpty() ? next.kept : kept);
+                next.kept.isEmpty() ? kept : next.kept);
+    }
+
+    /** Returns this plan with a further sentence in its summary. */
+    Plan withNote(String sentence) {
+        return new Plan(remedy, summary + " " + sentence, steps, kept);
     }
 
     Map<String, @Nullable Object> fields() {

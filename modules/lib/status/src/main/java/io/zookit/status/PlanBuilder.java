@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the steps of a {@link Plan}, and omits those that apply to no server. */
 final class PlanBuilder {
@@ -62,15 +63,29 @@ final class PlanBuilder {
         return this;
     }
 
-    PlanBuilder setLines(Collection<Long> servers, EnsembleConfig members) {
+    /** A server that names itself by the wildcard address keeps its own line, because it may be unable to bind another address. */
+    PlanBuilder setLines(Collection<Long> servers, EnsembleConfig members, RunningMembers running) {
+        List<Long> others = new ArrayList<>();
+        for (long id : servers) {
+            running.wildcardLine(id)
+                    .map(own -> own.withVote(members.voters().contains(id)))
+                    .ifPresentOrElse(
+                            own -> add(RemedyAction.SET_LINES, List.of(id), lines(members, own)), () -> others.add(id));
+        }
+        return add(RemedyAction.SET_LINES, others, lines(members, null));
+    }
+
+    private static List<String> lines(EnsembleConfig members, @Nullable ServerLine own) {
         List<String> lines = new ArrayList<>();
-        members.servers().values().forEach(line -> lines.add(text(line)));
-        members.lines().stream().filter(line -> !line.startsWith("server.")).forEach(lines::add);
+        members.servers()
+                .values()
+                .forEach(line -> lines.add(own != null && own.id() == line.id() ? own.toString() : text(line)));
+        lines.addAll(members.groupLines());
         if (members.voters().size() == 1) {
             // An observer otherwise refuses to start with a single voter.
             lines.add("standaloneEnabled=false");
         }
-        return add(RemedyAction.SET_LINES, servers, lines);
+        return lines;
     }
 
     /** Adds a step whose command takes a server line. */

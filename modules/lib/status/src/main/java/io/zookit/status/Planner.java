@@ -21,6 +21,7 @@ import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.Remedy;
 import io.zookit.wire.Remedy.Servers;
 import io.zookit.wire.RemedyAction;
+import io.zookit.wire.WaitReason;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -62,7 +63,8 @@ final class Planner {
         }
         List<Long> waiting = members.ids(seen -> seen.report().waitReason().isPresent());
         if (waiting.isEmpty()) {
-            return combine(List.of(duplicates(), shadows()));
+            return combine(Stream.concat(Stream.of(duplicates()), all.stream().map(this::forShadow))
+                    .toList());
         }
         Optional<Long> leader = Assessment.leader(all)
                 .map(Observation::id)
@@ -80,7 +82,7 @@ final class Planner {
         } else {
             Optional.ofNullable(config)
                     .or(() -> members.membership(waiting.get(0)))
-                    .ifPresent(known -> problems.add(withoutLeader(known)));
+                    .ifPresent(known -> problems.add(withKnownLoss(withoutLeader(known))));
         }
         return combine(problems);
     }
@@ -128,27 +130,43 @@ final class Planner {
                 .toList();
     }
 
-    private List<Plan> shadows() {
-        List<Long> ids = all.stream()
-                .filter(seen -> seen.waitsFor(SHADOW_WITHOUT_LEADER))
-                .flatMap(seen -> Stream.ofNullable(seen.id()))
+    /** Selects the remedies that change only the shadow. Call only if no member waits. */
+    private List<Plan> forShadow(Observation seen) {
+        Long id = seen.id();
+        WaitReason reason = seen.report().waitReason().orElse(null);
+        if (id == null || reason == null) {
+            return List.of();
+        }
+        List<Remedy> local = reason.remedies(true).stream()
+                .filter(remedy -> remedy.kept().isEmpty()
+                        && remedy.steps().stream().allMatch(step -> step.servers() == Servers.THIS))
                 .toList();
-        List<Plan> plans = new ArrayList<>(forEach(Remedy.CHECK_SHADOW, "let the shadow connect", ids));
-        plans.addAll(forEach(Remedy.EMPTY_SHADOW, "let the shadow copy the data again", ids));
-        return plans;
+        List<Long> serving = members.ids(Observation::serves);
+        return (local.isEmpty() ? SHADOW_WITHOUT_LEADER.remedies(true) : local)
+                .stream()
+                        .map(remedy -> PlanBuilder.conditional(remedy, "let the shadow copy the leader's data")
+                                .connectingTo(serving.isEmpty() ? RemedyAction.ADDRESSES : members.addresses(serving))
+                                .remedySteps(Map.of(Servers.THIS, List.of(id)))
+                                .build())
+                        .toList();
     }
 
     /** No plan for a lost quorum is offered, because it would start a second ensemble beside the leader's. */
     private List<List<Plan>> withLeader(long leader) {
-        List<Long> damaged = members.waitingFor(REPAIR_NOT_AUTOMATIC);
+        List<Long> unrepaired = members.waitingFor(REPAIR_NOT_AUTOMATIC);
+        List<Long> removed = members.membership(leader)
+                .map(current -> members.removedFrom(current, unrepaired))
+                .orElse(List.of());
+        List<Long> damaged = without(unrepaired, removed);
         List<Long> disconnected = members.waitingFor(
                 CANNOT_JOIN, NO_QUORUM, NO_PREVIOUS_QUORUM, VOTERS_ABSTAIN, MISSING_DATA, REPAIR_NEEDS_LEADER);
         // A member from before a forced quorum may get no vote from the leader, and then cannot detect the conflict.
         List<Long> former = members.membership(leader)
                 .map(current -> without(members.withData(), current.servers().keySet()))
                 .orElse(List.of());
-        List<Long> conflicting = members.ids(
-                seen -> hasConflict(seen) || (disconnected.contains(seen.id()) && former.contains(seen.id())));
+        List<Long> conflicting = members.ids(seen -> hasConflict(seen)
+                || removed.contains(seen.id())
+                || (disconnected.contains(seen.id()) && former.contains(seen.id())));
         return List.of(
                 patience(members.waitingFor(ELECTING, SYNCHRONIZING)),
                 damaged.isEmpty() ? List.of() : List.of(data.repair(leader, damaged)),
@@ -203,7 +221,10 @@ final class Planner {
         if (conflicting.isEmpty()) {
             return List.of();
         }
-        List<Long> holders = largestFirst(conflicting);
+        // force-quorum needs the server's own line.
+        List<Long> holders = largestFirst(conflicting).stream()
+                .filter(id -> members.line(id).isPresent())
+                .toList();
         List<Plan> plans =
                 new ArrayList<>(holders.stream().map(data::keepMember).toList());
         // A removed member reports no conflict, and may be larger only because znodes have been deleted since.
@@ -219,6 +240,20 @@ final class Planner {
         return members.withData().stream()
                 .filter(ids::contains)
                 .sorted(Comparator.comparing(members::znodes).reversed())
+                .toList();
+    }
+
+    /** Omits the plans that give up writes if a member may have the newest ones. Apache ZooKeeper reports no zxid without a leader. */
+    private List<Plan> withKnownLoss(List<Plan> plans) {
+        List<Long> unknown = members.ids(seen -> seen.report().number(Field.ZXID) == null);
+        if (unknown.isEmpty() || plans.stream().allMatch(plan -> plan.kept().isEmpty())) {
+            return plans;
+        }
+        String note = "No plan gives up writes, because the zxid of " + Plan.names(unknown)
+                + " is not known; see \"Follow a plan\" in docs/runbook.md.";
+        return plans.stream()
+                .filter(plan -> plan.kept().isEmpty())
+                .map(plan -> plan.withNote(note))
                 .toList();
     }
 
@@ -293,10 +328,12 @@ final class Planner {
                         Servers.PREVIOUS,
                         before.servers().keySet()))));
         if (isQuorum(config, members.ids()) && !members.withData().isEmpty()) {
-            plans.add(PlanBuilder.of(
-                    Remedy.APPLY_EDIT,
-                    "apply the edit without them",
-                    Map.of(Servers.ALL, members.ids(), Servers.WITH_DATA, new TreeSet<>(members.withData()))));
+            List<Long> empty = without(members.ids(), members.withData());
+            plans.add(PlanBuilder.conditional(Remedy.APPLY_EDIT, "apply the edit without them")
+                    .add(RemedyAction.CREATE_INITIALIZE, members.toInitialize(config, empty))
+                    .remedySteps(
+                            Map.of(Servers.ALL, members.ids(), Servers.WITH_DATA, new TreeSet<>(members.withData())))
+                    .build());
         } else {
             plans.addAll(data.forceNewest());
         }
@@ -313,15 +350,8 @@ final class Planner {
                 || (!empty.isEmpty() && !canBeElected)) {
             return data.forceNewest();
         }
-        // More voters than necessary could elect one of themselves, without the member that has the data.
-        List<Long> voting = new ArrayList<>(without(members.ids(), empty));
-        List<Long> needed = new ArrayList<>();
-        for (long id : empty) {
-            if (needed.isEmpty() || !isQuorum(config, voting)) {
-                needed.add(id);
-                voting.add(id);
-            }
-        }
+        List<Long> completing = members.neededVoters(config, empty);
+        List<Long> needed = completing.isEmpty() ? empty.stream().limit(1).toList() : completing;
         String source = newest.isEmpty() ? "an empty tree" : members.describeData(newest.get(0));
         return needed.isEmpty()
                 ? List.of()

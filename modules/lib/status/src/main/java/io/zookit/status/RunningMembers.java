@@ -4,11 +4,14 @@ import io.zookit.model.Zxid;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.wire.ServerLine;
 import io.zookit.wire.WaitReason;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -31,8 +34,12 @@ final class RunningMembers {
         }
     }
 
-    /** A serving shadow is an observer that no voter lists. */
+    /** Earlier releases do not report the setting. Their serving shadow is an observer that no voter lists. */
     private static boolean isShadow(Observation seen, List<Observation> all) {
+        String reported = seen.report().text(Field.SHADOW);
+        if (reported != null) {
+            return Boolean.parseBoolean(reported);
+        }
         return seen.waitsFor(WaitReason.SHADOW_WITHOUT_LEADER)
                 || (seen.hasRole("observer")
                         && all.stream()
@@ -91,6 +98,52 @@ final class RunningMembers {
                 .withVote(own.voter()));
     }
 
+    /** Returns a member's own line, if it is known to have the wildcard address. */
+    Optional<ServerLine> wildcardLine(long id) {
+        return get(id).report().config().map(own -> own.servers().get(id)).filter(line -> line.quorumAddress()
+                .isWildcard());
+    }
+
+    /**
+     * Returns those of some members that an ensemble does not list, and may have removed on purpose. A single voter is taken for the
+     * result of {@code force-quorum}, which leaves the others to be added again, unless they know of their removal.
+     */
+    List<Long> removedFrom(EnsembleConfig ensemble, Collection<Long> ids) {
+        boolean looksForced = ensemble.voters().size() == 1 && ensemble.groups().isEmpty();
+        return without(ids, ensemble.servers().keySet()).stream()
+                .filter(id -> !looksForced
+                        || membership(id)
+                                .filter(own -> own.servers().containsKey(id))
+                                .isEmpty())
+                .toList();
+    }
+
+    /** Returns whether a member is known to help to elect one with data after it has been emptied. */
+    boolean votesWhenEmptied(long id) {
+        return Boolean.parseBoolean(get(id).report().text(Field.AUTOCREATE));
+    }
+
+    /**
+     * Returns those of some empty servers whose votes complete a quorum with the other members. More than that could elect one of
+     * themselves, without a member that has the data.
+     */
+    List<Long> neededVoters(EnsembleConfig config, List<Long> empty) {
+        Set<Long> voting = new HashSet<>(without(ids(), empty));
+        List<Long> needed = new ArrayList<>();
+        for (long id : empty) {
+            if (config.voters().contains(id) && config.faultTolerance(voting).isEmpty()) {
+                needed.add(id);
+                voting.add(id);
+            }
+        }
+        return needed;
+    }
+
+    /** Like {@link #neededVoters}, but returns none if those servers vote without the file {@code initialize}. */
+    List<Long> toInitialize(EnsembleConfig config, List<Long> empty) {
+        return empty.stream().allMatch(this::votesWhenEmptied) ? List.of() : neededVoters(config, empty);
+    }
+
     private boolean isVoter(long id) {
         return line(id).filter(ServerLine::voter).isPresent();
     }
@@ -113,7 +166,7 @@ final class RunningMembers {
         return "damaged".equals(integrity) || "diverged".equals(integrity);
     }
 
-    /** Returns the end of a member's readable history, or 0 if it has no data. */
+    /** Returns the end of a member's readable history, or 0 if it has no data or reports no zxid. */
     long zxid(long id) {
         MemberStatus report = get(id).report();
         return Objects.requireNonNullElse(

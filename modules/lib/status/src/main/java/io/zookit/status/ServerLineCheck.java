@@ -42,7 +42,7 @@ final class ServerLineCheck {
         return MembershipDifferences.between(own.voterLines(), reference.voterLines());
     }
 
-    /** Returns whether two members report different voters, or different addresses for them. */
+    /** Returns whether two members report different voters, groups or weights, or different addresses for the voters. */
     static boolean differ(MemberStatus first, MemberStatus second) {
         Optional<EnsembleConfig> own = first.config();
         Optional<EnsembleConfig> other = second.config();
@@ -52,8 +52,8 @@ final class ServerLineCheck {
                     .isEmpty();
         }
         return first.membership()
-                .flatMap(ids ->
-                        second.membership().filter(others -> !others.voters().equals(ids.voters())))
+                .flatMap(ids -> second.membership()
+                        .filter(others -> !others.voterLines().hasSameQuorumAs(ids.voterLines())))
                 .isPresent();
     }
 

@@ -8,6 +8,8 @@ import static io.zookit.wire.WaitReason.MISSING_DATA;
 import static io.zookit.wire.WaitReason.NO_PREVIOUS_QUORUM;
 import static io.zookit.wire.WaitReason.NO_QUORUM;
 import static io.zookit.wire.WaitReason.REPAIR_NEEDS_LEADER;
+import static io.zookit.wire.WaitReason.REPAIR_NOT_AUTOMATIC;
+import static io.zookit.wire.WaitReason.REPAIR_WOULD_LOSE_DATA;
 import static io.zookit.wire.WaitReason.SHADOW_WITHOUT_LEADER;
 import static io.zookit.wire.WaitReason.STORAGE_STALLED;
 import static io.zookit.wire.WaitReason.VOTERS_ABSTAIN;
@@ -38,6 +40,7 @@ class PlannerTest {
     private String lines = THREE;
     private boolean reconfigEnabled;
     private boolean withheld;
+    private boolean autocreate = true;
 
     private static String lines(String... servers) {
         return Stream.of(servers)
@@ -52,6 +55,7 @@ class PlannerTest {
                 .set(Field.ZNODES, 15)
                 .set(Field.INTEGRITY, "ok")
                 .set(Field.RECONFIG_ENABLED, reconfigEnabled)
+                .set(Field.AUTOCREATE, autocreate)
                 .config(withheld ? "" : lines);
         reports.add(report);
         return report;
@@ -121,6 +125,15 @@ class PlannerTest {
                 .filter(step -> step.action() == action)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private List<String> linesOf(int plan, long id) {
+        return status().plans().get(plan).steps().stream()
+                .filter(step -> step.action() == RemedyAction.SET_LINES
+                        && step.servers().contains(id))
+                .findFirst()
+                .orElseThrow()
+                .lines();
     }
 
     private String cause(long id) {
@@ -197,7 +210,7 @@ class PlannerTest {
         serving(1_000, 10, 1);
         assertEquals(
                 "server.1=HOST:QUORUM_PORT:ELECTION_PORT:participant;0.0.0.0:2181",
-                step(0, RemedyAction.SET_LINES).lines().get(0));
+                linesOf(0, 2).get(0));
     }
 
     @Test
@@ -272,12 +285,13 @@ class PlannerTest {
         lines = "server.1=0.0.0.0:2888:3888";
         serving(1_000, 10, 1);
         assertPlans(
-                "stop 23, resync 23, stop 1, set_lines 123, start 1, start 23; keeps 1",
+                "stop 23, resync 23, stop 1, set_lines 1, set_lines 2, set_lines 3, start 1, start 23; keeps 1",
                 "stop 1, resync 1, set_lines 1, start 1; keeps 2");
+        String shared = THREE.replace("3888", "3888:participant");
+        assertEquals(shared.lines().toList(), linesOf(0, 3));
+        assertEquals(shared.replace("zk2", "0.0.0.0").lines().toList(), linesOf(0, 2));
         for (int plan = 0; plan < 2; plan++) {
-            assertEquals(
-                    THREE.replace("3888", "3888:participant").lines().toList(),
-                    step(plan, RemedyAction.SET_LINES).lines());
+            assertEquals(shared.replace("zk1", "0.0.0.0").lines().toList(), linesOf(plan, 1));
         }
     }
 
@@ -296,6 +310,98 @@ class PlannerTest {
         lines = lines("1", "2");
         serving(2, 10, 1, 2);
         assertEquals(List.of(1L), status().plans().get(0).kept());
+    }
+
+    @Test
+    void aRemovedMemberIsNotAddedAgain() {
+        MemberStatus.Builder removed = waiting(3, NO_QUORUM);
+        lines = lines("1", "2");
+        serving(2, 10, 1, 2);
+        assertEquals(List.of(3L), step(0, RemedyAction.KEEP_STOPPED).servers());
+        removed.set(Field.WAIT_REASON, REPAIR_NOT_AUTOMATIC.code()).set(Field.ZXID, 0);
+        assertPlans("stop 3, keep_stopped 3; keeps 1");
+        assertTrue(status().plans().get(0).summary().contains("The membership lacks server 3."));
+    }
+
+    @Test
+    void aMemberThatKnowsOfItsRemovalIsNotAddedToASingleVoter() {
+        lines = lines("1");
+        waiting(2, NO_QUORUM);
+        serving(2, 10, 1);
+        assertPlans("stop 2, keep_stopped 2; keeps 1");
+    }
+
+    @Test
+    void aForcedQuorumOmitsARemovedMember() {
+        waiting(3, NO_QUORUM).set(Field.ZXID, 0x100000001L);
+        lines = lines("1", "2", "5");
+        waiting(1, NO_QUORUM);
+        reports.add(reports.remove(0));
+        absent(MemberState.DOWN, 2, 5);
+        assertPlans(
+                "start 25",
+                "stop 1235, open_ports 1235, align_settings 1235, start 1235",
+                "keep_stopped 25, stop 13, force_quorum 1, start 1, keep_stopped 3; keeps 1");
+    }
+
+    @Test
+    void noWritesAreGivenUpWhileAnApacheMemberReportsNoZxid() {
+        reports.add(MemberStatus.builder().set(Field.ID, 2).set(Field.STATE, "leaderless"));
+        MemberStatus.Builder member = waiting(1, MISSING_DATA).set(Field.ZXID, 0);
+        absent(MemberState.DOWN, 3);
+        assertPlans("start 3");
+        assertTrue(status().plans().get(0).summary().contains("the zxid of server 2 is not known"));
+        member.set(Field.WAIT_REASON, REPAIR_NEEDS_LEADER.code())
+                .set(Field.INTEGRITY, "damaged")
+                .set(Field.READABLE_ZXID, 0x100000001L);
+        assertPlans("start 3");
+    }
+
+    @Test
+    void aRepairStatesItsLossUnlessAQuorumHasTheLeadersDigest() {
+        serving(1, 10, 2, 3);
+        waiting(1, REPAIR_NOT_AUTOMATIC);
+        assertPlans("stop 1, resync 1, start 1");
+        reports.get(1).set(Field.DIGEST, "mismatch");
+        assertPlans("stop 1, move_data 1, start 1; keeps 2");
+    }
+
+    @Test
+    void withoutAutocreateTheEmptyVotersThatTheQuorumNeedsAreInitialized() {
+        autocreate = false;
+        serving(1, 10, 2, 3);
+        waiting(1, CONFLICT_WITH_LEADER);
+        assertPlans(
+                "stop 1, resync 1, start 1; keeps 2",
+                "stop 123, force_quorum 1, start 1, move_data 23, create_initialize 2, stop 1, set_lines 123, start 1,"
+                        + " start 23; keeps 1");
+
+        reports.clear();
+        lines = lines("1", "4", "5");
+        waiting(1, NO_PREVIOUS_QUORUM);
+        Stream.of(4, 5).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        assertPlans("create_initialize 4, stop 145, replace_membership 1, start 145; keeps 1");
+    }
+
+    @Test
+    void membersThatWithholdTheirLinesReportTheirWeights() {
+        withheld = true;
+        lines = THREE + "\ngroup.1=1:2:3\nweight.1=0";
+        waiting(1, VOTERS_ABSTAIN);
+        Stream.of(2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
+    }
+
+    @Test
+    void aDamagedShadowNeverBecomesAMember() {
+        lines = lines("1");
+        serving(1, 10, 1);
+        lines = lines("1", "4:observer");
+        MemberStatus.Builder shadow = waiting(4, REPAIR_NOT_AUTOMATIC).set(Field.SHADOW, true);
+        assertPlans("stop 4, resync 4, start 4");
+        assertTrue(step(0, RemedyAction.RESYNC).text().endsWith("--server zk1:2181"));
+        shadow.set(Field.WAIT_REASON, REPAIR_WOULD_LOSE_DATA.code());
+        assertPlans("check_access 4", "stop 4, move_data 4, start 4");
     }
 
     @Test
@@ -343,7 +449,7 @@ class PlannerTest {
         waiting(1, CONFLICT_WITH_LEADER);
         assertPlans(
                 "stop 1, move_data 1, start 1; keeps 2",
-                "stop 123, force_quorum 1, start 1, move_data 23, stop 1, set_lines 123, start 1, start 23; keeps 1");
+                "stop 123, force_quorum 1, start 1, move_data 23, create_initialize 2, stop 1, set_lines 123, start 1, start 23; keeps 1");
     }
 
     @Test

@@ -9,7 +9,7 @@ public enum RemedyAction {
     START("start %s", "zkServer.sh start CONFIG"),
     STOP("stop %s", "zkServer.sh stop CONFIG"),
     RESTART("restart %s, one server at a time", "zkServer.sh restart CONFIG"),
-    KEEP_STOPPED("make sure that %s cannot start again"),
+    KEEP_STOPPED("stop %s if necessary, and prevent any restart"),
     STOP_DUPLICATE("stop the copy of %s at this address, and do not start it with that id again"),
     QUERY("run zkTool.sh status again, with the addresses and the TLS settings for %s"),
     OPEN_PORTS("open the election and quorum ports to and from %s"),
