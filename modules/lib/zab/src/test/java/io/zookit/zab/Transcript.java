@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
  *   server 1 of 1 2 3 link 4000 free 6000      the lag that the leader always queues, and the free memory for more
  *   server 1 of 1 2 3 +4 masters on · transfer 2 · keeps · empty-snapshot      followers serve observers; calls of the driver
+ *   server 1 of 1 2 3 4 groups 1:2,3:4 weights 1=3,3=0      a hierarchical quorum
  *   propose 2/1 5000 · bytes 7      a proposal of that size; part of a message arrives
  *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
  *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
@@ -201,7 +202,8 @@ final class Transcript implements ZabEffects, StorageEffects {
             }
         }
         long last = ends.isEmpty() ? after : ends.get(ends.size() - 1);
-        membership = Membership.parse(members(words, 3)).withVersion(zxid(options.getOrDefault("version", "0/0")));
+        membership = Membership.parse(members(words, 3) + hierarchy(options))
+                .withVersion(zxid(options.getOrDefault("version", "0/0")));
         ZabSettings settings = ZabSettings.of(number(words[1]), 200, 10, 5)
                 .withHeartbeatTimeout(Integer.parseInt(options.getOrDefault("heartbeat", "-1")))
                 .withHistory(
@@ -266,6 +268,22 @@ final class Transcript implements ZabEffects, StorageEffects {
             members.append(observer ? ":observer" : "").append('\n');
         }
         return members.toString();
+    }
+
+    private static String hierarchy(Map<String, String> options) {
+        StringBuilder lines = new StringBuilder();
+        if (options.containsKey("groups")) {
+            int id = 1;
+            for (String group : options.get("groups").split(",")) {
+                lines.append("group.").append(id++).append('=').append(group).append('\n');
+            }
+        }
+        if (options.containsKey("weights")) {
+            for (String weight : options.get("weights").split(",")) {
+                lines.append("weight.").append(weight).append('\n');
+            }
+        }
+        return lines.toString();
     }
 
     private static byte[] reconfiguration(String[] words, int zxid, int members) {

@@ -13,6 +13,10 @@ public enum ScriptedScenario {
     REPLACED_LEADER_RENEWS_NO_LEASE(SessionScripts::replacedLeaderRenewsNoLease, Mutant.LEASE_WITHOUT_A_QUORUM, "I29"),
     REPLACED_LEADER_COMPLETES_NO_SYNC(
             SessionScripts::replacedLeaderCompletesNoSync, Mutant.SYNC_WITHOUT_A_QUORUM, "I20"),
+    MINORITY_RENEWS_NO_LEASE(SessionScripts::minorityRenewsNoLease, Mutant.ANY_FOLLOWER_CONFIRMS_THE_LEADER, "I29"),
+    MINORITY_COMPLETES_NO_SYNC(SessionScripts::minorityCompletesNoSync, Mutant.ANY_FOLLOWER_CONFIRMS_THE_LEADER, "I20"),
+    MINORITY_OF_AN_EMPTY_EPOCH_COMPLETES_NO_SYNC(
+            SessionScripts::minorityOfAnEmptyEpochCompletesNoSync, Mutant.ACK_OF_NEWLEADER_CONFIRMS_A_SYNC, "I20"),
     STRANDED_WRITE_SURVIVES_AN_ELECTION(
             SessionScripts::strandedWriteSurvivesAnElection, Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION, "L5"),
     STRANDED_WRITE_ARRIVES_AFTER_A_MOVE(

@@ -3,11 +3,14 @@ package io.zookit.simulator;
 import static io.zookit.simulator.ScriptedCluster.SETTLE_MILLIS;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Zxid;
 import io.zookit.simulator.ScriptedClient.Call;
 import io.zookit.simulator.ScriptedCluster.Builder;
 import io.zookit.wire.QuorumMessage;
+import java.util.List;
+import java.util.stream.LongStream;
 
-/** Scenarios about session leases, and the order of requests across connections. Server 3 is the first leader. */
+/** Scenarios about session leases, and the order of requests across connections. The highest id is the first leader. */
 final class SessionScripts {
 
     /** Short enough that a session expires before an isolated member reaches {@code syncLimit}. */
@@ -106,6 +109,81 @@ final class SessionScripts {
         cluster.confirm("the old leader has not noticed", cluster.leads(3));
         cluster.require("I20", "the sync does not complete", !sync.isDone());
         cluster.recover();
+    }
+
+    /** A replaced leader of five voters renews no lease for the one follower that it still has. */
+    static void minorityRenewsNoLease(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.voters(5).start();
+        ScriptedClient client = cluster.connect(1, SHORT_SESSION_MILLIS);
+        client.create("/lock");
+        cluster.await("the majority has the session", () -> LongStream.of(2, 3, 4)
+                .allMatch(id -> cluster.hasZnode(id, "/lock")));
+
+        replaceLeaderOfFiveUnnoticed(cluster, 5);
+        cluster.await("the new leader expires the session", () -> !cluster.hasSession(2, client));
+        Call read = client.startRead("/lock");
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the minority has not noticed", cluster.leads(5) && cluster.hasSession(1, client));
+        cluster.require("I29", "the expired session gets no response", !read.isDone());
+        cluster.recover();
+    }
+
+    /** A replaced leader of five voters completes no sync for the one follower that it still has. */
+    static void minorityCompletesNoSync(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.voters(5).start();
+        ScriptedClient reader = cluster.connect(1);
+
+        replaceLeaderOfFiveUnnoticed(cluster, 5);
+        cluster.connect(2).create("/new");
+        ErrorCode staleRead = reader.startRead("/new").await().error();
+        cluster.confirm("the follower still serves stale reads", staleRead == ErrorCode.NO_NODE);
+        Call sync = reader.send(new ClientOperation.Sync());
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the minority has not noticed", cluster.leads(5) && cluster.serves(1));
+        cluster.require("I20", "the sync does not complete", !sync.isDone());
+        cluster.recover();
+    }
+
+    /** A leader is replaced before its first proposal. Logging that proposal completes no sync. */
+    static void minorityOfAnEmptyEpochCompletesNoSync(Builder ensemble) {
+        ScriptedCluster cluster = ensemble.voters(5).start();
+        ScriptedClient reader = cluster.connect(1);
+        ScriptedClient writer = cluster.connect(1);
+        cluster.recover();
+        cluster.kill(5);
+        cluster.await("the others elect a leader", () -> LongStream.of(2, 3, 4).anyMatch(cluster::leads));
+        cluster.recover();
+        long leader = LongStream.of(2, 3, 4).filter(cluster::leads).findAny().orElseThrow();
+        long emptyZxid = cluster.loggedZxid(leader);
+        cluster.confirm("the epoch has no transaction", Zxid.epoch(emptyZxid) < cluster.epoch(leader));
+
+        replaceLeaderOfFiveUnnoticed(cluster, leader);
+        cluster.connect(5).create("/new");
+        Call sync = reader.send(new ClientOperation.Sync());
+        cluster.runFor(SETTLE_MILLIS);
+        writer.startCreate("/lost");
+        cluster.runFor(SETTLE_MILLIS);
+
+        cluster.confirm("the old leader has logged the write", cluster.loggedZxid(leader) > emptyZxid);
+        cluster.confirm("the minority has not noticed", cluster.leads(leader) && cluster.serves(1));
+        cluster.require("I20", "the sync does not complete", !sync.isDone());
+        cluster.recover();
+    }
+
+    /** Lets three of five servers elect a leader, while server 1 keeps following the old one. */
+    private static void replaceLeaderOfFiveUnnoticed(ScriptedCluster cluster, long leader) {
+        List<Long> majority =
+                LongStream.rangeClosed(2, 5).filter(id -> id != leader).boxed().toList();
+        for (long id : majority) {
+            for (long other : List.of(1L, leader)) {
+                cluster.block(id, other);
+                cluster.block(other, id);
+            }
+        }
+        majority.forEach(cluster::restart);
+        cluster.await("the majority elects a leader", () -> majority.stream().allMatch(cluster::serves));
     }
 
     /** A write that has not reached the leader when that leader dies completes under the next one. */

@@ -64,8 +64,8 @@ public interface EnsembleConsensus extends Consensus {
 
     /**
      * Responds to the oldest pending request of a learner or of {@link #LOCAL}. {@link EnsembleReplica#responseReceived}
-     * delivers the response once a quorum has confirmed, after this call, that this server still leads. Call only on
-     * the leader. The default supports only leases, through {@link #confirmLeases} and {@link #confirmLeasesFor}.
+     * delivers the response once a quorum has confirmed that this server still led when the request was sent. Call only
+     * on the leader. The default supports only leases, through {@link #confirmLeases} and {@link #confirmLeasesFor}.
      */
     default void sendResponse(long learner, ChannelMessage response) {
         if (learner == LOCAL) {
@@ -88,8 +88,8 @@ public interface EnsembleConsensus extends Consensus {
 
     /**
      * Responds to {@link EnsembleReplica#leasesRequested}. The consensus delivers the response to the learner once a
-     * quorum has confirmed, after this call, that this server still leads. The response does not wait for log writes.
-     * Call only on the leader.
+     * quorum has confirmed that this server still led when the request was sent. The response does not wait for log
+     * writes. Call only on the leader.
      *
      * @param refused the ids of the sessions that were not renewed
      * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}

@@ -1,5 +1,6 @@
 package io.zookit.zab.leader;
 
+import io.zookit.model.Zxid;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.storage.LocalStorage;
@@ -13,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Prevents a replaced leader from completing sync requests and requests on the member channel. Both kinds of request are
  * delayed until a quorum has confirmed that this server is still the leader. A follower confirms this by responding to
  * a ping that was sent after the request arrived. Responses from a quorum prove that no later epoch had started at that
- * time. One round of pings covers all requests that arrived before the round began.
+ * time. One round of pings covers all requests that arrived before the round began. A request needs no round if it
+ * comes from a follower that forms a quorum with this server; {@code RULES.md} has the argument. Such a request still
+ * waits for the earlier ones of its kind, because learners match responses by their order.
  *
  * <p>A sync also waits until everything proposed before it is committed. A channel response does not wait for
  * commits, so a slow disk cannot cause session leases to expire.
@@ -61,23 +64,32 @@ final class SyncRounds {
     /** Adds a sync from a learner's link or from {@link ZabEffects#LOCAL}. */
     void add(long link) {
         (link == ZabEffects.LOCAL ? local : forwarded)
-                .add(new Waiting(link, storage.log().lastZxid(), begun + 1));
-        requestRound();
+                .add(new Waiting(link, storage.log().lastZxid(), requestRound(link)));
+        release();
     }
 
     /** Adds a channel response for a learner's link or for {@link ZabEffects#LOCAL}. */
     void addResponse(long link, QuorumMessage message) {
-        responses.add(new Response(link, message, begun + 1));
-        requestRound();
+        responses.add(new Response(link, message, requestRound(link)));
+        release();
     }
 
-    private void requestRound() {
+    /** Returns the round that confirms this leader for a new request, and starts it unless another round is open. */
+    private long requestRound(long link) {
+        Learner sender = learners.get(link);
+        if (sender != null && !sender.isObserver() && formsQuorumWith(sender)) {
+            return answered;
+        }
         wanted = begun + 1;
         if (begun == answered) {
             begin();
             endIfEnough();
         }
-        release();
+        return wanted;
+    }
+
+    private boolean formsQuorumWith(Learner follower) {
+        return members.quorum().holds(id -> id == members.self() || id == follower.serverId());
     }
 
     /** Returns the number of pending syncs. */
@@ -151,9 +163,13 @@ final class SyncRounds {
      * Announces the commits up to the last forwarded sync that precedes a zxid, and responds to each of those syncs in
      * its place between the commits.
      *
-     * @param zxid a proposal that a quorum has acknowledged
+     * @param zxid a zxid that a quorum has acknowledged
      */
     void releaseBefore(long zxid) {
+        if (Zxid.counter(zxid) == 0) {
+            // This is NEWLEADER, which was acknowledged before any sync arrived, although its zxid can be higher.
+            return;
+        }
         while (!forwarded.isEmpty() && forwarded.element().zxid() < zxid) {
             broadcast.announce(forwarded.element().zxid());
             learners.send(forwarded.remove().link(), new QuorumMessage.Sync());

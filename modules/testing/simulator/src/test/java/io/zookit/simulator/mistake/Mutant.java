@@ -155,6 +155,10 @@ public enum Mutant {
     RESPONSE_WITHOUT_A_LEASE,
     /** A leader renews leases without checking that it still has a quorum. */
     LEASE_WITHOUT_A_QUORUM,
+    /** The request of a follower confirms the leader, even if both together are no quorum. */
+    ANY_FOLLOWER_CONFIRMS_THE_LEADER,
+    /** In an epoch without transactions, the acknowledgements of NEWLEADER count as those of a proposal after a sync. */
+    ACK_OF_NEWLEADER_CONFIRMS_A_SYNC,
     /** Members keep a history that holds only sessions, and lock out the member with the data. */
     SESSIONS_OUTRANK_DATA,
     /** A follower expires sessions itself, by what it alone has seen. */
