@@ -47,7 +47,7 @@ final class CachedValues implements ValueStore {
     private final Consumer<StorageException> onDeferred;
 
     /**
-     * @param onOrigin receives the origin before each write of the commit floor
+     * @param onOrigin stores the origin before each write of the commit floor. If it fails, both writes are repeated
      * @param onDeferred receives the failure of a write that will be retried
      */
     CachedValues(ValueStore stored, Set<String> ignored, LongConsumer onOrigin, Consumer<StorageException> onDeferred) {
@@ -101,16 +101,21 @@ final class CachedValues implements ValueStore {
     public void put(String name, byte[] value) {
         writing.lock();
         try {
+            unsaved.remove(name);
             boolean isDeferrable = DEFERRABLE.contains(name);
             boolean isFloor = name.equals(StoredValue.COMMITTED.key());
             if (isFloor) {
                 CommitMark mark = CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE);
-                onOrigin.accept(mark.origin());
+                try {
+                    onOrigin.accept(mark.origin());
+                } catch (StorageException failure) {
+                    unsaved.put(name, value.clone());
+                    onDeferred.accept(failure);
+                }
                 // A floor of 0 precedes the removal of the history.
                 isDeferrable = mark.floor() != 0;
             }
             try {
-                unsaved.remove(name);
                 stored.put(name, value);
             } catch (StorageException failure) {
                 // No retry heals a corrupt store. A member stops instead, and is repaired at its next startup.
@@ -137,16 +142,6 @@ final class CachedValues implements ValueStore {
         try {
             new TreeMap<>(unsaved).forEach(this::put);
             return unsaved.isEmpty();
-        } finally {
-            writing.unlock();
-        }
-    }
-
-    /** Waits for a running retry, and abandons the failed writes, because the files may soon belong to another history. */
-    void abandonFailedWrites() {
-        writing.lock();
-        try {
-            unsaved.clear();
         } finally {
             writing.unlock();
         }

@@ -171,11 +171,8 @@ public final class DataRepair implements AutoCloseable {
         // A crash may have come between storing the leader's snapshot and marking it as unconfirmed.
         boolean wasCopying =
                 values.isIncomplete() && files.snapshots().zxids().stream().anyMatch(zxid -> zxid != 0);
-        if (options.isMember()) {
-            site.recordOrigin(values.origin());
-            if (wasCopying || values.problems().containsKey(StoredValue.POSITION.key())) {
-                unconfirmed(true);
-            }
+        if (options.isMember() && (wasCopying || values.problems().containsKey(StoredValue.POSITION.key()))) {
+            unconfirmed(true);
         }
         inspected = null;
     }
@@ -192,11 +189,11 @@ public final class DataRepair implements AutoCloseable {
         restored.forEach(storage.values()::assume);
         try {
             var unused = storage.values().rewriteDamaged();
+            if (options.isMember()) {
+                site.recordOrigin(values.origin());
+            }
         } catch (StorageException failure) {
-            LOG.warn(
-                    "Cannot write the values {}: {}. The background check retries",
-                    restored.keySet(),
-                    failure.getMessage());
+            saveFailed(failure);
         }
     }
 
@@ -440,8 +437,7 @@ public final class DataRepair implements AutoCloseable {
             if (withEnd && options.forceSync() && data.storage().syncsLog() && logged != 0) {
                 data.position().reached(logged);
             }
-            data.position().save();
-            if (data.values().retryFailedWrites()) {
+            if (data.position().saveAll()) {
                 savesFail.set(false);
             }
         } catch (StorageException failure) {

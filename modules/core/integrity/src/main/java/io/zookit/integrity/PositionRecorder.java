@@ -67,7 +67,13 @@ final class PositionRecorder {
         }
     }
 
-    /** Waits for a running save, and prevents later ones. */
+    /** Saves the position, repeats the failed writes of other values, and returns whether none is left. */
+    synchronized boolean saveAll() {
+        save();
+        return closed || values.retryFailedWrites();
+    }
+
+    /** Waits for a running save, and prevents later ones, because the files may soon belong to another history. */
     synchronized void close() {
         closed = true;
     }

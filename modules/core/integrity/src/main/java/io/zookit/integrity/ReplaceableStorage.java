@@ -26,7 +26,6 @@ final class ReplaceableStorage implements ForwardingStorage {
 
     void replace(ActiveData next) {
         data.position().close();
-        data.values().abandonFailedWrites();
         data = next;
         purgesFindDamage.set(false);
         log.restarted();

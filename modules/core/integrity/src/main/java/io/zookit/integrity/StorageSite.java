@@ -33,7 +33,11 @@ public interface StorageSite {
     /** Records durably that the new storage has the kept values. */
     void finishSetAside();
 
-    /** Records the origin of the history outside the storage, whose values may become unreadable. Logs a failure. */
+    /**
+     * Records the origin of the history outside the storage, whose values may become unreadable.
+     *
+     * @throws io.zookit.spi.storage.StorageException if it cannot be written
+     */
     void recordOrigin(long origin);
 
     /** Returns the recorded origin, or 0 if there is none or it is damaged. */

@@ -49,6 +49,23 @@ class CachedValuesTest {
     }
 
     @Test
+    void aFailedWriteOfTheOriginIsReportedAndRetriedLikeAValue() {
+        MemoryStorage origins = new MemoryStorage();
+        origins.failures.put("put", new StorageException("No space left on device", null));
+        CachedValues withOrigin =
+                new CachedValues(stored, Set.of(), origin -> origins.putText("origin", "" + origin), deferred::add);
+
+        withOrigin.put("committed", "5 7".getBytes(UTF_8));
+
+        assertEquals("5 7", stored.text("committed"));
+        assertEquals(1, deferred.size());
+        assertFalse(withOrigin.retryFailedWrites());
+        origins.failures.clear();
+        assertTrue(withOrigin.retryFailedWrites());
+        assertEquals("7", origins.text("origin"));
+    }
+
+    @Test
     void aReplacedStorageGetsNoPendingFloor() {
         ActiveData old = ActiveData.of(stored, Set.of(), origin -> {}, deferred::add);
         fillDisk();
@@ -57,7 +74,7 @@ class CachedValuesTest {
 
         new ReplaceableStorage(old).replace(ActiveData.empty("", Map.of()));
 
-        assertTrue(old.values().retryFailedWrites());
+        assertTrue(old.position().saveAll());
         assertNull(stored.get("committed"));
     }
 

@@ -239,6 +239,9 @@ final class FileLog implements TransactionLog, AutoCloseable {
             return;
         }
         files.releaseSpace();
+        if (links.previousOf(pendingFirst) != 0) {
+            links.dropStale(pendingFirst, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
+        }
         boolean isFirst = files.isEmpty();
         if (isFirst) {
             beforeFirstEntry.run();
@@ -246,9 +249,6 @@ final class FileLog implements TransactionLog, AutoCloseable {
             unbrokenFrom = pendingFirst;
         } else if (Zxid.epoch(pendingFirst) != Zxid.epoch(lastZxid)) {
             links.add(pendingFirst, lastZxid);
-        }
-        if (links.previousOf(pendingFirst) != 0) {
-            links.dropStale(pendingFirst, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
         }
         gapPossible = false;
         Path path = directory.resolve(FileNames.of(FileNames.LOG, pendingFirst));
@@ -407,7 +407,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     @Override
     public void preallocate() {
-        links.retrySave();
+        links.trySave();
     }
 
     @Override

@@ -53,34 +53,26 @@ final class LogLinks {
 
     /** Records that one record directly follows another. Readers assume a gap without the link, so its write may fail. */
     void add(long next, long previous) {
-        boolean replacesLink = previousOf(next) != 0;
         List<String> more = new ArrayList<>(links);
         more.add(text(next, previous));
-        try {
-            save(more);
-        } catch (StorageException failure) {
-            if (replacesLink) {
-                throw failure;
-            }
-            LOGGER.warn("Cannot save a value: {}. No data is lost; retrying later", failure.getMessage());
-            links = List.copyOf(more);
-            isUnsaved = true;
-        }
+        links = List.copyOf(more.subList(Math.max(0, more.size() - LINKS_MAX), more.size()));
+        isUnsaved = true;
+        trySave();
     }
 
-    /** Repeats a write that has failed. */
-    void retrySave() {
+    /** Writes the links that are only in memory. The server itself warns, because it saves its durable position in each new epoch too. */
+    void trySave() {
         try {
             if (isUnsaved) {
                 save(links);
             }
         } catch (StorageException failure) {
-            LOGGER.debug("Cannot save the links of the log files yet: {}", failure.getMessage());
+            LOGGER.debug("Cannot save the links of the log files: {}. Retrying later", failure.getMessage());
         }
     }
 
     /**
-     * Drops a link from before a truncation if it contradicts the record that is now logged without one.
+     * Drops a link from before a truncation if it contradicts the record that is now logged. This write must not fail.
      *
      * @param lastZxid the last record of the log
      * @param stateZxid the last transaction in the log or a snapshot
@@ -94,8 +86,7 @@ final class LogLinks {
         }
     }
 
-    private void save(List<String> more) {
-        List<String> kept = List.copyOf(more.subList(Math.max(0, more.size() - LINKS_MAX), more.size()));
+    private void save(List<String> kept) {
         values.put(NAME, String.join("\n", kept).getBytes(StandardCharsets.US_ASCII));
         links = kept;
         isUnsaved = false;

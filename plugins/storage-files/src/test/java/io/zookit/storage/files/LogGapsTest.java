@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.DiskFile;
+import io.zookit.disk.ValueFiles;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.ValueStore;
 import io.zookit.tck.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The files of a server that has received snapshots from its leader, was killed, or has lost files. */
@@ -210,6 +214,23 @@ class LogGapsTest {
         }
         disk.flip(Storages.DATA.resolve(FilesStorage.DIRECTORY).resolve("value." + LogLinks.NAME), 20);
         assertEquals(at(2, 1), unbrokenFrom());
+    }
+
+    @Test
+    void aLinkThatCannotBeSavedAppliesAndIsSavedLater() {
+        ValueStore values = new ValueFiles(disk, Storages.DATA.resolve(FilesStorage.DIRECTORY), Set.of());
+        Storages.openOn(disk).close();
+        LogLinks links = new LogLinks(values, new ArrayList<>());
+        disk.failFrom(1);
+
+        links.add(at(2, 1), at(1, 5));
+        links.trySave();
+
+        assertTrue(links.has(at(2, 1), at(1, 5)));
+        assertThrows(StorageException.class, () -> links.dropStale(at(2, 1), at(1, 6), at(1, 6)));
+        disk.stopFailing();
+        links.trySave();
+        assertTrue(new LogLinks(values, new ArrayList<>()).has(at(2, 1), at(1, 5)));
     }
 
     @Test

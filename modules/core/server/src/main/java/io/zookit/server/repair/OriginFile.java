@@ -1,5 +1,6 @@
 package io.zookit.server.repair;
 
+import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +21,7 @@ final class OriginFile {
     private static final String FILE = "history-origin";
 
     private final Path dataDir;
-    private boolean isWritten;
-    private long written;
-    private boolean hasWarned;
+    private @Nullable Long written;
 
     OriginFile(Path dataDir) {
         this.dataDir = dataDir;
@@ -40,23 +40,15 @@ final class OriginFile {
         }
     }
 
-    /** Writes the origin if it has changed, or if the last write has failed. */
+    /** Writes the origin if it has changed, and throws a {@link StorageException} if that fails. */
     synchronized void write(long origin) {
-        if (isWritten && origin == written) {
-            return;
-        }
-        isWritten = true;
-        written = origin;
         try {
-            if (read() != origin) {
+            if ((written == null || written != origin) && read() != origin) {
                 Directories.replaceFile(dataDir, FILE, HexFormat.of().toHexDigits(origin) + "\n");
             }
+            written = origin;
         } catch (IOException failure) {
-            isWritten = false;
-            if (!hasWarned) {
-                LOG.warn("Cannot write {}: {}. Retrying later", dataDir.resolve(FILE), failure.toString());
-            }
-            hasWarned = true;
+            throw new StorageException("cannot write " + dataDir.resolve(FILE) + ": " + failure, failure);
         }
     }
 }
