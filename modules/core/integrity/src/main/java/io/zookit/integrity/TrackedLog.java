@@ -138,10 +138,7 @@ final class TrackedLog implements TransactionLog {
      * @return whether the log has left the file already
      */
     synchronized boolean leaveCurrentFile(long snapshotZxid) {
-        // A leader may have replaced the history since the snapshot was verified.
-        boolean idle = log().lastZxid() <= snapshotZxid
-                && appendedZxid <= snapshotZxid
-                && data.get().storage().snapshots().zxids().contains(snapshotZxid);
+        boolean idle = isCoveredBy(snapshotZxid);
         if (idle) {
             log().leaveFile(snapshotZxid);
             restarted();
@@ -151,14 +148,18 @@ final class TrackedLog implements TransactionLog {
         return idle;
     }
 
-    /** Like {@link #leaveCurrentFile}, and empties the log of a storage that keeps the file as its newest. */
+    /** Like {@link #leaveCurrentFile}, but empties the log first, because a storage may need free space to keep its files. */
     synchronized boolean release(long snapshotZxid) {
-        boolean left = leaveCurrentFile(snapshotZxid);
-        if (left && log().lastZxid() != 0) {
+        if (isCoveredBy(snapshotZxid)) {
             log().retire(snapshotZxid, snapshotZxid);
-            restarted();
         }
-        return left;
+        return leaveCurrentFile(snapshotZxid);
+    }
+
+    /** A leader may have replaced the history since the snapshot was verified. */
+    private boolean isCoveredBy(long snapshotZxid) {
+        return Math.max(log().lastZxid(), appendedZxid) <= snapshotZxid
+                && data.get().storage().snapshots().zxids().contains(snapshotZxid);
     }
 
     @Override

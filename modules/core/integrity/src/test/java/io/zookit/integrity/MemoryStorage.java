@@ -29,7 +29,7 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     final NavigableSet<Long> snapshots = new TreeSet<>();
     final Map<String, byte[]> values = new TreeMap<>();
 
-    /** The failures, by {@code open}, {@code truncate}, {@code record ZXID}, {@code snapshot ZXID} or the name of a value. */
+    /** The failures, by {@code open}, {@code truncate}, {@code leave}, {@code record ZXID}, {@code snapshot ZXID} or the name of a value. */
     final Map<String, StorageException> failures = new HashMap<>();
 
     long precedingZxid;
@@ -99,6 +99,15 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     @Override
     public long firstZxid() {
         return records.isEmpty() ? 0 : records.first();
+    }
+
+    /** Like a byte storage, needs a write unless the log is empty. */
+    @Override
+    public void leaveFile(long snapshotZxid) {
+        if (!records.isEmpty()) {
+            access("leave");
+        }
+        retire(snapshotZxid, snapshotZxid);
     }
 
     @Override

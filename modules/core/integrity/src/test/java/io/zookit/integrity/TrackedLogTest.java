@@ -78,4 +78,16 @@ class TrackedLogTest {
         assertTrue(log.leaveCurrentFile(3));
         assertEquals(0, log.lastZxid());
     }
+
+    @Test
+    void aLogIsReleasedWithoutFreeSpace() {
+        append(1, 2, 3);
+        storage.snapshots.addAll(List.of(2L, 3L));
+        storage.failures.put("leave", new StorageException("No space left on device", null));
+
+        assertFalse(log.release(2));
+        assertEquals(3, log.lastZxid());
+        assertTrue(log.release(3));
+        assertEquals(List.of(0L, 3L), List.of(log.lastZxid(), log.baseZxid()));
+    }
 }

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A running server deletes its whole log, for an operator or because its disk is nearly full. */
@@ -150,6 +151,34 @@ class ReclaimTest {
 
             Server.await("the log to be deleted", () -> disk.usableBytes(directory) > 8 << 20);
             assertEquals(zxid, server.zxid());
+            server.stop();
+            znodes.write(server.start(), 5);
+            znodes.assertComplete(server);
+        }
+    }
+
+    /** After a restart, ZooKeeper too needs a new file for its first transaction, and then has only the last block of that file. */
+    @ParameterizedTest
+    @CsvSource({"RECORDS, false", "TABLE, false", "FILES, false", "ENCRYPTED, false", "TABLE, true", "FILES, true"})
+    void newSessionsReadIfTheDiskFillsAfterAReclaim(Layout layout, boolean restarts) throws IOException {
+        FullDisk disk = new FullDisk();
+        try (Server server = new Server(directory, layout).on(disk).start()) {
+            znodes.write(server, 5);
+            assertReclaims(server, "log from nowhere");
+            if (restarts) {
+                server.stop();
+                disk.fill();
+                server.start().awaitServing();
+                disk.free();
+                znodes.assertComplete(server);
+            }
+
+            disk.fill();
+
+            for (int session = 0; session < 5; session++) {
+                znodes.assertComplete(server);
+            }
+            disk.free();
             server.stop();
             znodes.write(server.start(), 5);
             znodes.assertComplete(server);

@@ -29,13 +29,15 @@ final class ReclaimWorkload {
     }
 
     static void reclaimAndAppend(Storage storage) {
+        reclaim(storage);
+        append(storage, SNAPSHOT_ZXID + 1);
+    }
+
+    static void reclaim(Storage storage) {
+        storage.log().retire(SNAPSHOT_ZXID, SNAPSHOT_ZXID);
         storage.log().leaveFile(SNAPSHOT_ZXID);
-        if (storage.log().lastZxid() != 0) {
-            storage.log().retire(SNAPSHOT_ZXID, SNAPSHOT_ZXID);
-        }
         storage.log().purgeBefore(storage.snapshots().retain(1) + 1);
         assertEquals(0, storage.log().firstZxid(), "the first zxid of the reclaimed log");
-        append(storage, SNAPSHOT_ZXID + 1);
     }
 
     /**

@@ -59,8 +59,18 @@ record BlobValue(BlobStore blobs, String name) {
     }
 
     private void create(long generation, byte[] value) throws Exception {
-        blobs.append(blob(generation), 0, encode(value));
-        blobs.sync(blob(generation));
+        try {
+            blobs.append(blob(generation), 0, encode(value));
+            blobs.sync(blob(generation));
+        } catch (Exception failure) {
+            // While a disk is full, the server retries every few seconds, and each attempt would leave a blob.
+            try {
+                blobs.delete(blob(generation));
+            } catch (Exception alsoFailed) {
+                failure.addSuppressed(alsoFailed);
+            }
+            throw failure;
+        }
     }
 
     private static byte[] encode(byte[] value) {
