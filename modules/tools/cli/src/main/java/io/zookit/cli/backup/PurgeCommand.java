@@ -10,15 +10,15 @@ import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageInventory;
+import io.zookit.status.Fields;
+import io.zookit.status.QueryException;
 import io.zookit.storage.StoredData;
 import io.zookit.wire.MemberQuery;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.text.DateFormat;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 /**
  * Deletes old snapshots and the log before the oldest retained one. Only snapshots that were read and found valid count
  * toward the number to retain. Like Apache ZooKeeper's PurgeTxnLog, whose output it matches, it can run while the
- * server is running. Without a data location, it has the members of an ensemble do the work ({@link EnsemblePurge}).
+ * server is running. Without a data location, it has the members of an ensemble do the work.
  */
 @Command(
         name = "purge",
@@ -59,6 +59,18 @@ import picocli.CommandLine.Parameters;
 public final class PurgeCommand extends ToolCommand {
     private static final int RETAINED_MIN = 3;
     private static final String NO_SNAPSHOT = "No snapshot was taken, so the log after the newest snapshot remains: ";
+
+    /** An earlier release ends its log file only with a write. */
+    private static final String KEEPS_LOG_FILE =
+            " keeps its current log file. Repeat the command after the next write.";
+
+    /** Stands for the {@link LocalServer} in a list of members. */
+    private static final long LOCAL = MemberQuery.CONNECTED_SERVER;
+
+    /** Runs a job on a member, and returns its output. */
+    private interface Jobs {
+        byte[] run(long member, MemberQuery query) throws InterruptedException;
+    }
 
     @Parameters(
             arity = "0..1",
@@ -95,23 +107,27 @@ public final class PurgeCommand extends ToolCommand {
     @Mixin
     private ServerOptions credentials = new ServerOptions();
 
+    private int exitCode = ExitCodes.NORMAL;
+
     @Override
     public Integer call() throws InterruptedException {
         checkOptions();
         try {
-            return place == null ? purgeEnsemble() : purgeFiles(DataLocation.parse(place, context()));
+            if (place == null) {
+                purgeEnsemble();
+            } else {
+                purgeFiles(DataLocation.parse(place, context()));
+            }
+            return exitCode;
         } finally {
             out().flush();
         }
     }
 
-    private int purgeEnsemble() throws InterruptedException {
-
+    private void purgeEnsemble() throws InterruptedException {
         Connection connection = credentials.connection(null, context().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
-            EnsemblePurge purge =
-                    new EnsemblePurge((id, query) -> session.jobs().run(id, query, Long.MAX_VALUE), out(), quiet);
             List<Long> members = session.members(member);
             boolean counted = commandLine().getParseResult().hasMatchedOption("-n");
             // Without --server, an empty variable in a script may have left PLACE out.
@@ -121,26 +137,45 @@ public final class PurgeCommand extends ToolCommand {
                         "This would delete the history of every server, which undelete and recover need. Add --yes, or choose one with --member.",
                         ExitCodes.INVALID);
             }
-            return reclaim
-                    ? purge.reclaim(members)
-                    : purge.retain(members, counted ? count : MemberQuery.CONFIGURED_RETENTION);
+            Jobs jobs = (id, query) -> session.jobs().run(id, query, Long.MAX_VALUE);
+            for (long id : members.stream().sorted().toList()) {
+                purgeMember(jobs, id, counted ? count : MemberQuery.CONFIGURED_RETENTION);
+                out().flush();
+            }
         }
     }
 
-    private int purgeFiles(DataLocation data) throws InterruptedException {
+    private void purgeFiles(DataLocation data) throws InterruptedException {
         Optional<LocalServer> running = LocalServer.of(data);
-        Integer done = purgeWithoutOpening(data, context(), out());
-        if (done != null) {
-            return done;
+        if (purgeWithoutOpening(data)) {
+            return;
         }
         if (running.isPresent()) {
-            EnsemblePurge purge = new EnsemblePurge((id, query) -> running.get().run(query), out(), quiet);
-            List<Long> local = List.of(EnsemblePurge.LOCAL);
-            return reclaim ? purge.reclaim(local) : purge.retain(local, count);
+            purgeMember((id, query) -> running.get().run(query), LOCAL, count);
+            return;
         }
         try (DataLocation.Opened opened = data.open(context())) {
             Console.printRepairs(opened, out());
-            return purgeOpened(opened.storage(), out());
+            purgeOpened(opened.storage());
+        }
+    }
+
+    /** Has a running server purge its own files. */
+    private void purgeMember(Jobs jobs, long id, int retained) throws InterruptedException {
+        MemberQuery.Kind kind = reclaim ? MemberQuery.Kind.RECLAIM : MemberQuery.Kind.PURGE;
+        MemberQuery query = new MemberQuery(kind, reclaim ? 0 : retained);
+        try {
+            Fields left = Fields.parse(jobs.run(id, query));
+            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !left.flag("configured_retention")) {
+                incomplete("Server " + id + " keeps all files, because it runs an earlier build."
+                        + " Specify -n or --reclaim, which delete history.");
+            }
+            if (left.flag("log_precedes_snapshot")) {
+                incomplete((id == LOCAL ? "The server" : "Server " + id) + KEEPS_LOG_FILE);
+            }
+            printLeft(id == LOCAL ? "" : "server " + id + " ", left.list("snapshots"), left.text("log_from"));
+        } catch (QueryException failed) {
+            incomplete("Server " + id + " has not completed the purge: " + Console.reason(failed) + ".");
         }
     }
 
@@ -156,38 +191,36 @@ public final class PurgeCommand extends ToolCommand {
         }
     }
 
-    /** Purges without opening the storage, which a running server has locked. Returns {@code null} if the storage has to be opened. */
-    private @Nullable Integer purgeWithoutOpening(DataLocation data, ToolContext context, PrintWriter out) {
+    /** Purges without opening the storage, which a running server has locked. Returns false if the storage has to be opened. */
+    private boolean purgeWithoutOpening(DataLocation data) {
         Map<Path, Long> before = new LinkedHashMap<>();
         data.files().forEach(file -> before.put(file, file.toFile().lastModified()));
         if (before.isEmpty() && !data.hasFolder()) {
-            return null;
+            return false;
         }
-        Optional<String> incomplete = Optional.empty();
-        try (Storage storage = data.load(context)) {
+        try (Storage storage = data.load(context())) {
             if (!storage.purgeBeside(retained())) {
-                return null;
+                return false;
             }
-            if (reclaim) {
-                // The first purge has made room for the snapshot.
-                incomplete = reclaim(data, storage);
-            }
+            // The first purge has made room for the snapshot.
+            Optional<String> failure = reclaim ? reclaim(data, storage) : Optional.empty();
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
                 // The file names of this storage do not show what is left.
-                printLeft(
-                        archive.get().snapshots().zxids(),
-                        logFiles(storage).stream().limit(1).toList(),
-                        out);
-                return exitCode(incomplete, out);
+                printLeft(archive.get().snapshots().zxids(), logFiles(storage));
+            } else {
+                printChanges(before, data.files());
             }
+            failure.ifPresent(this::incomplete);
+            return true;
         }
-        List<Path> after = data.files();
+    }
+
+    private void printChanges(Map<Path, Long> before, List<Path> after) {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
-        before.forEach((file, changed) -> out.println("Removing file: " + time.format(changed) + "\t" + file));
-        printLeft(zxids(after, "snapshot."), zxids(after, "log."), out);
-        return exitCode(incomplete, out);
+        before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
+        printLeft(zxids(after, "snapshot."), zxids(after, "log."));
     }
 
     /** Returns a message if the log could not be deleted. */
@@ -197,7 +230,7 @@ public final class PurgeCommand extends ToolCommand {
         storage.purgeBeside(1);
         return failure.isPresent() || Collections.disjoint(before, logFiles(storage))
                 ? failure
-                : Optional.of("The server" + EnsemblePurge.KEEPS_LOG_FILE);
+                : Optional.of("The server" + KEEPS_LOG_FILE);
     }
 
     /** Returns the first zxid of each log file, oldest first. */
@@ -212,9 +245,9 @@ public final class PurgeCommand extends ToolCommand {
         return reclaim ? 1 : count;
     }
 
-    private static int exitCode(Optional<String> incomplete, PrintWriter out) {
-        incomplete.ifPresent(out::println);
-        return incomplete.isPresent() ? ExitCodes.FINDINGS : ExitCodes.NORMAL;
+    private void incomplete(String message) {
+        out().println(message);
+        exitCode = ExitCodes.FINDINGS;
     }
 
     /** Returns the zxids in the file names, newest first. */
@@ -227,7 +260,7 @@ public final class PurgeCommand extends ToolCommand {
                 .toList();
     }
 
-    private int purgeOpened(Storage storage, PrintWriter out) {
+    private void purgeOpened(Storage storage) {
         int before = storage.snapshots().zxids().size();
         long oldest = storage.snapshots().retain(retained());
         // Delete log files only if a snapshot was deleted, which shows that enough valid snapshots remain. Without
@@ -236,18 +269,20 @@ public final class PurgeCommand extends ToolCommand {
             storage.log().purgeBefore(oldest + 1);
         }
         storage.inventory().ifPresent(StorageInventory::reclaimSpace);
-        printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()), out);
-        return exitCode(
-                reclaim
-                        ? Optional.of(NO_SNAPSHOT + "the server is not running. Start it and repeat the command")
-                        : Optional.empty(),
-                out);
+        printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
+        if (reclaim) {
+            incomplete(NO_SNAPSHOT + "the server is not running. Start it and repeat the command");
+        }
     }
 
-    private void printLeft(List<Long> snapshots, List<Long> log, PrintWriter out) {
+    private void printLeft(List<Long> snapshots, List<Long> log) {
+        String logFrom = log.isEmpty() ? "nowhere" : Zxid.text(Collections.min(log));
+        printLeft("", snapshots.stream().map(Zxid::text).toList(), logFrom);
+    }
+
+    private void printLeft(String server, List<?> snapshots, String logFrom) {
         if (!quiet) {
-            out.println("left: snapshots " + snapshots.stream().map(Zxid::text).toList() + ", log from "
-                    + (log.isEmpty() ? "nowhere" : Zxid.text(log.get(log.size() - 1))));
+            out().println(server + "left: snapshots " + snapshots + ", log from " + logFrom);
         }
     }
 }
