@@ -14,9 +14,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +53,7 @@ final class NeededFiles {
     private Optional<File> previousSnapshot = Optional.empty();
     private long renewedZxid = -1;
     private long renewedMillis;
-    private List<File> folders = List.of();
+    private final List<File> folders = new ArrayList<>();
     private List<Long> listedFolderTimes = List.of();
     private long listedZxid = -1;
     private long listedMillis;
@@ -62,9 +61,8 @@ final class NeededFiles {
     private boolean hasWarned;
 
     NeededFiles(Config config) {
-        String storage = StorageSelection.name(config);
         this.config = config;
-        this.format = storage.substring(storage.lastIndexOf('+') + 1);
+        this.format = StorageSelection.format(config).get(0);
     }
 
     /** Does nothing for a third-party storage, whose files are unknown. A failure is logged once. */
@@ -142,58 +140,45 @@ final class NeededFiles {
     /** Returns the files in the order of their new times, which ends with the epochs, the snapshot and its log. */
     private List<Path> list() throws IOException {
         List<Path> needed = new ArrayList<>(List.of(RollbackMarker.in(config.dataDir())));
-        Map<Path, List<String>> names = new LinkedHashMap<>();
+        List<Path> entries = new ArrayList<>();
+        folders.clear();
         for (Path root : Directories.of(config)) {
             Path parent = new StorageStack(config).directory(format, root);
             Path folder = StoredData.folder(parent, format);
             Path guard = root.resolve(StoredData.APACHE_FOLDER).resolve(RollbackMarker.GUARD);
             needed.addAll(Directories.list(guard));
             needed.addAll(List.of(guard, folder, parent.equals(root) ? folder : parent));
-            names.put(folder, Directories.names(folder));
+            folders.add(folder.toFile());
+            Directories.names(folder).forEach(name -> entries.add(folder.resolve(name)));
         }
-        folders = names.keySet().stream().map(Path::toFile).toList();
-        listedFiles = names.values().stream().mapToInt(List::size).sum();
-        needed.addAll(neededOf(names));
+        listedFiles = entries.size();
+        needed.addAll(neededOf(entries));
         return needed;
     }
 
-    private static List<Path> neededOf(Map<Path, List<String>> names) {
-        long snapshot = highestZxid(names, "snapshot.", Long.MAX_VALUE);
-        long firstLog = highestZxid(names, "log.", snapshot + 1);
+    private static List<Path> neededOf(List<Path> entries) {
+        NavigableMap<Long, Path> snapshots = new TreeMap<>();
+        NavigableMap<Long, Path> logs = new TreeMap<>();
         List<Path> needed = new ArrayList<>();
-        Map<Long, Path> data = new TreeMap<>();
-        names.forEach((folder, entries) -> {
-            for (String name : entries) {
-                long zxid = StoredData.zxidOf(name);
-                if (zxid >= 0) {
-                    boolean isLog = name.startsWith("log.");
-                    if (zxid >= (isLog ? firstLog : snapshot)) {
-                        data.put(isLog ? zxid : -1, folder.resolve(name));
-                    }
-                } else if (name.endsWith("Epoch")
-                        || name.startsWith("value.")
-                        || name.startsWith("lock")
-                        || name.equals(LostLog.MARKER)) {
-                    needed.add(folder.resolve(name));
-                }
+        for (Path file : entries) {
+            String name = String.valueOf(file.getFileName());
+            long zxid = StoredData.zxidOf(name);
+            if (zxid >= 0) {
+                (name.startsWith("log.") ? logs : snapshots).put(zxid, file);
+            } else if (name.endsWith("Epoch")
+                    || name.startsWith("value.")
+                    || name.startsWith("lock")
+                    || name.equals(LostLog.MARKER)) {
+                needed.add(file);
             }
-        });
+        }
         // A job that keeps the newest entries of version-2 must spare acceptedEpoch, without which a member is damaged.
         needed.sort(Comparator.comparing((Path file) -> file.toString().endsWith("Epoch"))
                 .thenComparing(file -> file.toString().endsWith("acceptedEpoch")));
-        needed.addAll(data.values());
+        long snapshot = snapshots.isEmpty() ? 0 : snapshots.lastKey();
+        Long firstLog = logs.floorKey(snapshot + 1);
+        needed.addAll(snapshots.tailMap(snapshot, true).values());
+        needed.addAll(logs.tailMap(firstLog == null ? 0 : firstLog, true).values());
         return needed;
-    }
-
-    /** Returns the highest zxid up to a limit in the names with a prefix, or 0. */
-    private static long highestZxid(Map<Path, List<String>> names, String prefix, long limit) {
-        long highest = 0;
-        for (List<String> entries : names.values()) {
-            for (String name : entries) {
-                long zxid = name.startsWith(prefix) ? StoredData.zxidOf(name) : -1;
-                highest = zxid <= limit ? Math.max(highest, zxid) : highest;
-            }
-        }
-        return highest;
     }
 }

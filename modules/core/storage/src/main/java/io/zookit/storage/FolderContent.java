@@ -15,7 +15,6 @@ import java.util.function.Predicate;
  *
  * @param root the data directory that contains it
  * @param newestName the highest zxid in the name of a log or snapshot, or -1 if there is none
- * @param hasMapdbNames whether a log or snapshot has the name of one of {@code mapdb}
  * @param hasValues whether there are values of Zookit, which are all that a member has during its repair
  * @param hasEpoch whether there is an epoch in the format of Apache ZooKeeper
  * @param isReadable false if this user cannot list the directory, which then appears empty
@@ -25,8 +24,6 @@ public record FolderContent(
         Path path,
         long newestName,
         boolean hasLog,
-        boolean hasSnapshot,
-        boolean hasMapdbNames,
         boolean hasValues,
         boolean hasEpoch,
         boolean isReadable) {
@@ -35,17 +32,15 @@ public record FolderContent(
         return of(folder.resolveSibling(""), folder);
     }
 
-    static FolderContent of(Path root, Path folder) throws IOException {
+    private static FolderContent of(Path root, Path folder) throws IOException {
         List<String> names;
         try {
             names = Directories.names(folder);
         } catch (AccessDeniedException | NoSuchFileException notOurs) {
-            return new FolderContent(root, folder, -1, false, false, false, false, false, false);
+            return new FolderContent(root, folder, -1, false, false, false, false);
         }
         long newest = -1;
         boolean hasLog = false;
-        boolean hasSnapshot = false;
-        boolean hasMapdbNames = false;
         boolean hasValues = false;
         boolean hasEpoch = false;
         for (String name : names) {
@@ -53,19 +48,12 @@ public record FolderContent(
             if (zxid >= 0) {
                 newest = Math.max(newest, zxid);
                 hasLog = hasLog || name.startsWith("log.");
-                hasSnapshot = hasSnapshot || name.startsWith("snapshot.");
-                hasMapdbNames |= isMapdbName(name);
             } else {
                 hasValues |= name.startsWith("value.");
                 hasEpoch |= name.equals("acceptedEpoch");
             }
         }
-        return new FolderContent(root, folder, newest, hasLog, hasSnapshot, hasMapdbNames, hasValues, hasEpoch, true);
-    }
-
-    /** Returns whether the zxid in the name of a log or snapshot has all 16 digits, as only {@code mapdb} writes it. */
-    static boolean isMapdbName(String name) {
-        return name.length() - name.lastIndexOf('.') - 1 == 2 * Long.BYTES;
+        return new FolderContent(root, folder, newest, hasLog, hasValues, hasEpoch, true);
     }
 
     /** Lists the folders of the standard storages in a data directory, and those named {@code ID-VERSION} with data of certain plugins. */

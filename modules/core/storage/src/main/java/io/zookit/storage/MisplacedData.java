@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 public record MisplacedData(String storage, boolean isEncoded) {
     private static final int DEPTH_MAX = 4;
 
+    /** Only {@code mapdb} writes all 16 digits of a zxid in the name of a log or snapshot. */
+    private static final Predicate<String> MAPDB_NAME = name -> name.length() - name.lastIndexOf('.') == 17;
+
     /** Returns the cause and the remedy if the directories have such files, and no other data. */
     public static Optional<String> find(Config config) throws IOException {
         List<String> format = StorageSelection.format(config);
@@ -25,40 +29,42 @@ public record MisplacedData(String storage, boolean isEncoded) {
         if (!hasKnownNames || search.hasDataInPlace(config)) {
             return Optional.empty();
         }
-        List<FolderContent> found = new ArrayList<>();
+        List<String> moves = new ArrayList<>();
+        boolean isData = false;
         for (Path root : Directories.of(config)) {
-            search.collect(root, root, 0, found);
+            for (Path folder : search.foldersWithData(root, DEPTH_MAX)) {
+                boolean ofMapdb = hasData(folder, MAPDB_NAME);
+                moves.add("in " + folder.toAbsolutePath() + " to " + search.place(root, ofMapdb));
+                // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot.
+                isData |= ofMapdb || hasData(folder, name -> name.startsWith("snapshot."));
+            }
         }
-        // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot.
-        if (found.stream().noneMatch(folder -> folder.hasMapdbNames() || folder.hasSnapshot())) {
-            return Optional.empty();
-        }
-        List<String> moves = found.stream().map(search::describeMove).toList();
-        return Optional.of(
-                "the data is in the wrong directory. Move the files " + String.join(", and ", moves)
-                        + ", or correct dataDir and dataLogDir. To start without these files, move them out of the data directories");
+        String remedy = "the data is in the wrong directory. Move the files " + String.join(", and ", moves)
+                + ", or correct dataDir and dataLogDir. To start without these files, move them out of the data directories";
+        return isData ? Optional.of(remedy) : Optional.empty();
     }
 
-    private void collect(Path root, Path folder, int depth, List<FolderContent> found) throws IOException {
-        if (depth <= DEPTH_MAX && Files.isDirectory(folder)) {
-            FolderContent content = FolderContent.of(root, folder);
-            if (content.hasData()) {
-                found.add(content);
+    private List<Path> foldersWithData(Path folder, int depth) throws IOException {
+        List<Path> found = new ArrayList<>();
+        if (depth >= 0 && Files.isDirectory(folder)) {
+            if (Files.isReadable(folder) && hasData(folder, name -> true)) {
+                found.add(folder);
             }
             List<String> names = List.of(StoredData.APACHE_FOLDER, MapdbLayout.FOLDER, storage);
             for (String name : isEncoded ? names : names.subList(0, 2)) {
-                collect(root, folder.resolve(name), depth + 1, found);
+                found.addAll(foldersWithData(folder.resolve(name), depth - 1));
             }
         }
+        return found;
     }
 
     /** The data of another standard storage is in its place too. Other checks report it. */
     private boolean hasDataInPlace(Config config) throws IOException {
         for (Path root : Directories.of(config)) {
             for (Path parent : List.of(root, root.resolve(storage))) {
-                if ((parent.equals(root) && hasData(MapdbLayout.inside(root), true))
-                        || hasData(parent.resolve(MapdbLayout.FOLDER), true)
-                        || hasData(parent.resolve(StoredData.APACHE_FOLDER), false)) {
+                if (hasData(MapdbLayout.inside(root), MAPDB_NAME)
+                        || hasData(parent.resolve(MapdbLayout.FOLDER), MAPDB_NAME)
+                        || hasData(parent.resolve(StoredData.APACHE_FOLDER), MAPDB_NAME.negate())) {
                     return true;
                 }
             }
@@ -67,23 +73,24 @@ public record MisplacedData(String storage, boolean isEncoded) {
     }
 
     /** Stops at the first match, because the folder may have tens of thousands of files. An unreadable folder may have data. */
-    private static boolean hasData(Path folder, boolean ofMapdb) throws IOException {
+    private static boolean hasData(Path folder, Predicate<String> kind) throws IOException {
         if (!Files.isDirectory(folder)) {
             return false;
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> String.valueOf(file.getFileName()))
-                    .anyMatch(name -> StoredData.zxidOf(name) >= 0 && FolderContent.isMapdbName(name) == ofMapdb);
+                    .anyMatch(name -> StoredData.zxidOf(name) >= 0 && kind.test(name));
         } catch (AccessDeniedException notOurs) {
             return true;
         }
     }
 
-    private String describeMove(FolderContent folder) {
-        Path parent = (isEncoded ? folder.root().resolve(storage) : folder.root()).toAbsolutePath();
+    private Path place(Path root, boolean ofMapdb) {
+        Path parent = (isEncoded ? root.resolve(storage) : root).toAbsolutePath();
+        if (!ofMapdb) {
+            return parent.resolve(StoredData.APACHE_FOLDER);
+        }
         boolean isBeside = isEncoded || MapdbLayout.isIn(parent);
-        Path ofMapdb = isBeside ? parent.resolve(MapdbLayout.FOLDER) : MapdbLayout.inside(parent);
-        Path place = folder.hasMapdbNames() ? ofMapdb : parent.resolve(StoredData.APACHE_FOLDER);
-        return "in " + folder.path().toAbsolutePath() + " to " + place;
+        return isBeside ? parent.resolve(MapdbLayout.FOLDER) : MapdbLayout.inside(parent);
     }
 }

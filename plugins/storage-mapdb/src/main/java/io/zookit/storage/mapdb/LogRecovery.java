@@ -92,7 +92,7 @@ final class LogRecovery {
             }
             // The server crashed after creating the segment and before syncing its first frame.
             end.tail().close();
-            removeSegment(last.path());
+            PurgedFiles.delete(disk, last.path());
             repairs.add(last.path() + ": removed the empty log file");
             segments.remove(segments.size() - 1);
             removed = last;
@@ -160,8 +160,7 @@ final class LogRecovery {
 
     /** Validates a segment without changing it. */
     private Frames scan(LogSegment segment, @Nullable LogSegment successor) {
-        DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
-        try {
+        try (DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ)) {
             Frames frames = readFrames(segment, volume);
             if (successor != null && frames.lastZxid() != successor.previousZxid()) {
                 throw successor.header().previousSegment() != segment.firstZxid()
@@ -173,8 +172,6 @@ final class LogRecovery {
             }
             segment.unverified(false);
             return frames;
-        } finally {
-            volume.close();
         }
     }
 
@@ -220,8 +217,7 @@ final class LogRecovery {
     }
 
     private End openAfter(LogSegment segment, Frames frames) {
-        DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE);
-        try {
+        try (DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE)) {
             long length = volume.length();
             long end = frames.end();
             long lastZxid = frames.lastZxid();
@@ -234,8 +230,6 @@ final class LogRecovery {
             volume.sync();
             segment.readableEnd(end);
             return new End(reopen(segment, volume, length, end), lastZxid);
-        } finally {
-            volume.close();
         }
     }
 
@@ -277,14 +271,6 @@ final class LogRecovery {
     /** Creates the exception for a corrupt segment. */
     static CorruptStorageException damaged(LogSegment segment, long offset, String problem) {
         return new CorruptStorageException(segment.path() + " is damaged at offset " + offset + ": " + problem);
-    }
-
-    /**
-     * Deletes a segment and makes the deletion durable before returning. Otherwise a later deletion could survive a
-     * power failure while this one does not, leaving a gap in the log.
-     */
-    void removeSegment(Path path) {
-        PurgedFiles.delete(disk, path);
     }
 
     /**

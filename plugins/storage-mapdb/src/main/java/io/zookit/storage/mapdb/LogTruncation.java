@@ -38,8 +38,7 @@ final class LogTruncation {
      * @throws io.zookit.spi.storage.CorruptStorageException if the record may be among corrupt ones
      */
     boolean contains(LogSegment segment, long zxid, long endZxid) {
-        DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ);
-        try {
+        try (DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ)) {
             FrameCursor cursor = cursorBefore(segment, volume, zxid);
             long lastZxid = segment.previousZxid();
             while (nextFrame(segment, cursor)) {
@@ -58,8 +57,6 @@ final class LogTruncation {
                         segment, cursor.offset(), "records are missing after zxid " + Zxid.text(lastZxid));
             }
             return false;
-        } finally {
-            volume.close();
         }
     }
 

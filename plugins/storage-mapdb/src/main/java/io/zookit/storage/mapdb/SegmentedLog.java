@@ -2,6 +2,7 @@ package io.zookit.storage.mapdb;
 
 import io.zookit.disk.DiskCalls;
 import io.zookit.disk.LogPlace;
+import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
 import io.zookit.disk.internal.LogFailure;
 import io.zookit.disk.internal.LogFiles;
@@ -389,7 +390,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         List<LogSegment> kept = new ArrayList<>(all.subList(0, keptCount));
         segments.replace(kept);
         for (int i = all.size() - 1; i >= keptCount; i--) {
-            recovery.removeSegment(all.get(i).path());
+            // Each deletion is durable before the next, so that a power failure leaves no gap in the log.
+            PurgedFiles.delete(disk, all.get(i).path());
         }
         if (!kept.isEmpty()) {
             LogSegment last = kept.get(keptCount - 1);
