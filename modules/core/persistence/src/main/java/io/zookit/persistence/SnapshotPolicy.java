@@ -20,6 +20,9 @@ public record SnapshotPolicy(
     /** The ratio of log size to data size at which the log has outgrown the data. */
     private static final int GROWTH = 2;
 
+    /** A snapshot that has waited for the log waits up to this much longer, so that members do not all write one at once. */
+    private static final double DELAY_SHARE_MAX = 0.25;
+
     private static final long LOG_BYTES_MIN = 256L << 20;
     private static final long OBSOLETE_BYTES_MIN = 1L << 20;
 
@@ -67,13 +70,17 @@ public record SnapshotPolicy(
 
     /**
      * Returns whether a snapshot is due because of the {@link ReplayBudget}. An explicit {@code snapCount} takes
-     * precedence over the budget.
+     * precedence over the budget. ZooKeeper takes no snapshot before half of that count, so until then the budget causes
+     * none that is larger than the log. The first four parameters are those of {@link #isDue}.
      *
-     * @param transactionsWanted the randomly chosen transaction threshold
      * @param usedShare the share of the budget needed to replay the log written since the last snapshot
      */
-    public boolean isReplayTooLong(int transactionsWanted, double usedShare) {
-        return outgrowsData && ReplayBudget.isDue(usedShare, 2.0 * transactionsWanted / transactions - 1);
+    public boolean isReplayTooLong(
+            int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes, double usedShare) {
+        double jitter = 2.0 * transactionsWanted / transactions - 1;
+        double delay = 1 + Math.max(0, jitter) * DELAY_SHARE_MAX;
+        boolean isWorthWriting = transactionsLogged >= delay * transactions / 2 || bytesLogged >= delay * dataBytes;
+        return outgrowsData && isWorthWriting && ReplayBudget.isDue(usedShare, jitter);
     }
 
     /**

@@ -1,9 +1,12 @@
 package io.zookit.persistence;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotPolicyTest {
     private static final long MEGABYTE = 1 << 20;
@@ -24,6 +27,24 @@ class SnapshotPolicyTest {
         assertFalse(policy.isDue(60_000, 1_000_000, 399 * MEGABYTE, 200 * MEGABYTE), "the data is too large");
         assertTrue(policy.isDue(60_000, 1_000_000, 400 * MEGABYTE, 200 * MEGABYTE));
         assertTrue(policy.isDue(60_000, 1_000_000, SnapshotPolicy.LOG_BYTES_MAX, 1L << 40), "there is an end");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // drawn threshold, logged transactions, logged megabytes, used share of the budget, due
+        "50000, 49999, 199, 9,   false",
+        "50000, 50000, 1,   9,   true",
+        "50000, 1,     200, 9,   true",
+        "50000, 50000, 200, 0.5, false",
+        "99999, 62000, 249, 9,   false",
+        "99999, 62500, 1,   9,   true",
+        "99999, 1,     250, 9,   true"
+    })
+    void theReplayBudgetWaitsForHalfOfSnapCountOrALogAsLargeAsTheSnapshot(
+            int wanted, long transactions, long megabytes, double usedShare, boolean due) {
+        SnapshotPolicy policy = SnapshotPolicy.byGrowth(100_000);
+        assertEquals(
+                due, policy.isReplayTooLong(wanted, transactions, megabytes * MEGABYTE, 200 * MEGABYTE, usedShare));
     }
 
     @Test

@@ -88,11 +88,14 @@ final class SnapshotSchedule {
 
     /** Like {@link #reason}, but considers only the log since the start of the newest snapshot. */
     Reason reasonFromLog() {
-        if (policy.isDue(transactionsWanted, loggedTransactions(), loggedBytes(), state.snapshotBytes())) {
+        long transactions = loggedTransactions();
+        long dataBytes = state.snapshotBytes();
+        if (policy.isDue(transactionsWanted, transactions, loggedBytes(), dataBytes)) {
             return Reason.LOG_GROWTH;
         } else if (wasLogReopened && policy.afterReplay() && disk.hasRoomForEarlySnapshot()) {
             return Reason.LOG_REOPENED;
-        } else if (policy.isReplayTooLong(transactionsWanted, usedBudgetShare()) && disk.hasRoomForEarlySnapshot()) {
+        } else if (policy.isReplayTooLong(transactionsWanted, transactions, loggedBytes(), dataBytes, usedBudgetShare())
+                && disk.hasRoomForEarlySnapshot()) {
             return Reason.REPLAY_BUDGET;
         }
         return Reason.NONE;

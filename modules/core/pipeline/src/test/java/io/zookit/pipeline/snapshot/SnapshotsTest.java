@@ -111,9 +111,39 @@ class SnapshotsTest {
     @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
-        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 3_000, 20, 2_000);
+        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 6_000, 20, 2_000);
 
-        assertWithinBudget(100, 3_000);
+        assertWithinBudget(100, 6_000);
+    }
+
+    @Test
+    void multisCauseNoSnapshotLargerThanTheLogBeforeHalfOfSnapCount() {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
+        Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
+        // The replay takes the whole budget, but the log has only 10 MB, and the tree 56 MB.
+        write(snapshots, multi, 400, 20, 1_250);
+        assertTrue(snapshots.isIdle() && completed == 0);
+
+        // The log before a restart counts too.
+        snapshots.restart(25_000, 10_000_000);
+        write(snapshots, multi, 400, 0, 10);
+        assertTrue(snapshots.isIdle() && completed == 0);
+        snapshots.restart(25_000, 75_000_000);
+        write(snapshots, multi, 400, 0, 5_000);
+        assertEquals(1, completed);
+    }
+
+    @Test
+    void aGrowingTreeIsComparedAtItsCurrentSize() {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
+        Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
+        for (int number = 1; number <= 100; number++) {
+            write(snapshots, new Txn.SetData(OpCode.SET_DATA, "/" + number, new byte[400_000], 1), 400_000, 1, 1);
+        }
+        // The log has 80 MB. The tree has grown from 56 to 96 MB.
+        write(snapshots, multi, 2_000, 20, 1_000);
+
+        assertTrue(snapshots.isIdle() && completed == 0);
     }
 
     @Test
