@@ -22,7 +22,7 @@ enum FileCopy {
     /**
      * The states of one directory.
      *
-     * @param start when the copy begins
+     * @param start when the copy starts
      * @param soon a few writes later
      * @param later after the server has recorded further writes as durable
      * @param restarted after a snapshot, a restart and further writes

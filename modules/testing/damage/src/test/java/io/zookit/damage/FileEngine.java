@@ -15,7 +15,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 
-/** A byte storage in plain files, without fsync. Like a database, it can report damage that only it knows of. */
+/** A byte storage in plain files, without fsync. Like a database, it can report corruption that only it can detect. */
 final class FileEngine implements ByteStorage {
     static final String ID = "engine";
 

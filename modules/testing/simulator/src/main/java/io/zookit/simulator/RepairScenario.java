@@ -36,7 +36,7 @@ final class RepairScenario {
     private final boolean diverges;
     private final DamageInjector damage;
 
-    /** Whether a server is left alone until it has a snapshot, which frequent repairs would delay. */
+    /** Whether a server is exempt from tampering until it has a snapshot, which frequent repairs would delay. */
     private final boolean awaitsSnapshot;
 
     RepairScenario(World world) {

@@ -19,7 +19,7 @@ final class YoungLeaderWipe {
     private final RandomStream chance;
     private final Predicate<SimulatedServer> mayBeWiped;
 
-    /** The voter that is cut off before its first transaction. */
+    /** The voter that is partitioned before its first transaction. */
     private @Nullable SimulatedServer lagging;
 
     private boolean reconnected;

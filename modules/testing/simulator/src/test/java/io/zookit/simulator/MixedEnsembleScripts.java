@@ -76,7 +76,7 @@ final class MixedEnsembleScripts {
     }
 
     /** An Apache follower gets its revalidation responses in order, although the later one needs no commit. */
-    static void revalidationOfAClosedSessionWaitsItsTurn(Builder ensemble) {
+    static void revalidationOfAClosedSessionKeepsItsOrder(Builder ensemble) {
         ScriptedCluster cluster = ensemble.apacheMember(1).start();
         ScriptedClient moving = cluster.connect(2);
         ScriptedClient closed = cluster.connect(2);

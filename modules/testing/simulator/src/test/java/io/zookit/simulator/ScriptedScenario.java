@@ -37,7 +37,7 @@ public enum ScriptedScenario {
     SLOW_MOVE_TO_AN_APACHE_FOLLOWER(
             MixedEnsembleScripts::slowMoveToAnApacheFollower, Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED, "L12"),
     REVALIDATION_OF_A_CLOSED_SESSION_WAITS_ITS_TURN(
-            MixedEnsembleScripts::revalidationOfAClosedSessionWaitsItsTurn,
+            MixedEnsembleScripts::revalidationOfAClosedSessionKeepsItsOrder,
             Mutant.REJECTED_REVALIDATION_OVERTAKES,
             "I31"),
     LOG_IS_PURGED_WHILE_IT_IS_SENT(RecoveryScripts::logIsPurgedWhileItIsSent, Mutant.PURGE_NOT_NOTICED, "I9"),

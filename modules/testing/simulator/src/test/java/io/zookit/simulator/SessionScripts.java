@@ -18,7 +18,7 @@ final class SessionScripts {
 
     private SessionScripts() {}
 
-    /** A follower that is cut off stops responding before the leader expires the session of its client. */
+    /** A partitioned follower stops responding before the leader expires the session of its client. */
     static void isolatedFollowerStopsResponding(Builder ensemble) {
         ScriptedCluster cluster = ensemble.start();
         ScriptedClient client = cluster.connect(1, SHORT_SESSION_MILLIS);

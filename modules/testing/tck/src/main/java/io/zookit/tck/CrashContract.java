@@ -47,7 +47,7 @@ public abstract class CrashContract {
     }
 
     @Test
-    void everythingPromisedIsThereAfterThePowerFailedAtAnyCall() {
+    void durableDataSurvivesPowerLossAtAnyCall() {
         int states = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             int calls = callsOf(seed);

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 final class PrimaryOrderChecker implements Checker {
     private final Map<Long, byte[]> proposed = new HashMap<>();
-    /** The last zxid of the history that each epoch's leader began with. */
+    /** The last zxid of the history with which each epoch's leader started. */
     private final TreeMap<Long, Long> beginnings = new TreeMap<>();
 
     private long delivered;

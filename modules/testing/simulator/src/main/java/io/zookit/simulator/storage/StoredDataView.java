@@ -138,7 +138,7 @@ public final class StoredDataView {
         return value == null ? 0 : Long.parseLong(new String(value, StandardCharsets.US_ASCII).split(" ", -1)[0], 16);
     }
 
-    /** The newest zxid of the log alone, 0 for none. */
+    /** Returns the newest zxid in the log, ignoring snapshots, or 0 if there is none. */
     public long loggedZxid() {
         return storage.log().lastZxid();
     }

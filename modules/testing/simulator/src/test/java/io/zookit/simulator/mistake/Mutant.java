@@ -1,6 +1,6 @@
 package io.zookit.simulator.mistake;
 
-/** A mistake that a server can have, each an edit of classes that ship: to see whether the checkers notice. */
+/** A bug that is injected by editing production classes, to verify that the checkers detect it. */
 public enum Mutant {
     // The disk.
 
@@ -8,88 +8,91 @@ public enum Mutant {
     APPENDED_WITHOUT_SYNC,
     /** The epochs are replaced by a file that was not synced. */
     EPOCHS_WITHOUT_SYNC,
-    /** The epochs are replaced, and the new name is not synced. */
+    /** The epochs are replaced, and the directory is not synced. */
     EPOCHS_WITHOUT_DIRECTORY_SYNC,
-    /** A learner takes part in an epoch before it has the history that the epoch begins with. */
+    /** A learner enters an epoch before it has the epoch's initial history. */
     EPOCHS_BEFORE_HISTORY,
     /** The accepted epoch is never written. */
     ACCEPTED_EPOCH_NOT_SAVED,
-    /** A restarted server goes by its current epoch and forgets what it had promised. */
+    /** A restarted server uses its current epoch in place of its accepted epoch. */
     ACCEPTED_EPOCH_FORGOTTEN_AT_RESTART,
-    /** A new segment of the log is filled before its name is synced. */
+    /** A new log segment is written before its directory entry is synced. */
     NEW_SEGMENT_WITHOUT_DIRECTORY_SYNC,
     /** A truncation is reported before it is durable. */
     TRUNCATION_WITHOUT_SYNC,
-    /** A truncation leaves the segments after the one it cuts. */
+    /** A truncation keeps the segments after the truncated one. */
     TRUNCATION_KEEPS_LATER_SEGMENTS,
-    /** A truncation is reported and not done. */
+    /** A truncation is reported but not performed. */
     TRUNCATION_NOT_DONE,
-    /** A truncation cuts one transaction too many. */
+    /** A truncation removes one transaction too many. */
     TRUNCATION_CUTS_ONE_TOO_MANY,
-    /** A snapshot counts as written before it is synced. */
+    /** A snapshot is reported as complete before it is synced. */
     SNAPSHOT_WITHOUT_SYNC,
-    /** A torn record at the end of the log is left there. */
+    /** A torn record at the end of the log is not removed. */
     RECOVERY_LEAVES_THE_TORN_TAIL,
-    /** A torn record is skipped, and what comes after it is taken as the log's continuation. */
+    /** A torn record is skipped, and the log continues with the next record. */
     RECOVERY_SKIPS_A_TORN_RECORD,
-    /** A damaged record in the middle of the log is taken for the torn end of it. */
+    /** A corrupt record in the middle of the log is treated as a torn tail. */
     DAMAGE_TAKEN_FOR_A_TORN_TAIL,
-    /** Records are read whatever their checksums say. */
+    /** Record checksums are not verified. */
     CHECKSUMS_NOT_LOOKED_AT,
-    /** A failed sync is tried again, and the second success is believed. */
+    /** A failed sync is retried, and the success of the retry is trusted. */
     FAILED_SYNC_TRIED_AGAIN,
-    /** A failed write is passed over in silence. */
+    /** A failed write is silently ignored. */
     FAILED_WRITE_IGNORED,
-    /** A hole in the log, where a leader's snapshot stands between two files, is taken for history that a learner can be told. */
+    /**
+     * A gap in the log, which a leader's snapshot covers, is treated as contiguous history that can be sent to a
+     * learner.
+     */
     HOLE_TAKEN_FOR_HISTORY,
-    /** The lock on a directory is given away while a server goes on using it. */
+    /** A server releases the lock on a directory that it is still using. */
     DIRECTORY_LOCK_GIVEN_AWAY,
-    /** A server that has lost its data, and was given a part of it, votes after a crash like one that has all of it. */
+    /** After a crash, a wiped server that is only partly synchronized votes as if it had all data. */
     UNSYNCED_NOT_NOTED,
     /** A wiped server leads again, because its former followers still report it as their leader. */
     ABSTAINING_MEMBER_LEADS,
 
-    /** A server does not know any more after a restart how much of its history is committed. */
+    /** A server forgets at a restart how much of its history is committed. */
     COMMIT_FLOOR_FORGOTTEN,
 
-    // What a leader sends and hears.
+    // Messages between a leader and its learners.
 
     /** A leader continues to send its log to a learner after the next transactions have been purged. */
     PURGE_NOT_NOTICED,
     /** A transaction is left out of a synchronization. */
     SYNC_LEAVES_OUT_A_TRANSACTION,
-    /** The snapshot sent to a learner misses what was applied last. */
+    /** The snapshot sent to a learner lacks the last transaction that its zxid covers. */
     SNAPSHOT_TOO_OLD_FOR_ITS_NAME,
-    /** A leader's acknowledgements are counted as soon as its proposals are sent. */
+    /** A leader treats its proposals as acknowledged as soon as they are sent. */
     ACKNOWLEDGED_AS_SOON_AS_SENT,
-    /** A reconfiguration is committed without those who leave: the quorum of the new members is enough. */
+    /** A reconfiguration is committed by a quorum of the new membership only. */
     RECONFIGURATION_COUNTED_BY_NEW_MEMBERS,
-    /** The state of a leader that a reconfiguration has removed is not told that it leads no more. */
+    /** A leader that a reconfiguration has removed does not step down. */
     REMOVED_LEADER_GOES_ON,
-    /** Voters that are away are counted, so that a quorum is too small. */
+    /** Disconnected voters are counted toward the quorum. */
     QUORUM_TOO_SMALL,
-    /** An answer to NEWLEADER is made up before the learner has the history. */
+    /** A learner acknowledges NEWLEADER before it has the history. */
     NEW_LEADER_ANSWERED_AT_ONCE,
-    /** A learner says that its history is shorter than it is. */
+    /** A learner reports a shorter history than it has. */
     LEARNER_UNDERSTATES_ITS_HISTORY,
-    /** A commit overtakes its proposal on the way. */
+    /** A commit is sent ahead of its proposal. */
     COMMIT_OVERTAKES_PROPOSAL,
-    /** A learner is told to serve before it has said that it has the history. */
+    /** A learner is allowed to serve before it has acknowledged the history. */
     UP_TO_DATE_WITH_NEW_LEADER,
-    /** A leader is told that its log goes on when it stands still. */
+    /** A leader does not step down when its log is stalled. */
     STUCK_LOG_CALLED_ALIVE,
-    /** A server that loses one election link gives up all links with learners. */
+    /** A leader that loses one election link starts an election, which closes all links with learners. */
     LOST_ELECTION_LINK_ENDS_ALL,
-    /** A link with a leader that is no longer followed is kept. */
+    /** The link to a former leader stays open. */
     LINK_OF_FORMER_LEADER_KEPT,
-    /** A learner that was cut off in the middle of a snapshot believes it was whole. */
+    /** A learner treats an interrupted snapshot as complete. */
     BROKEN_SNAPSHOT_BELIEVED,
 
     // The recipes and the lease.
 
     /** The client renews its lease whenever it receives a frame. */
     LEASE_COUNTED_FROM_RECEIPT,
-    /** A lock or a lead is still certain after it was released. */
+    /** A lock or a leadership is still certain after it was released. */
     LOCK_CERTAIN_AFTER_CLOSE,
     /** The znode of a lock has a name that other libraries do not recognize. */
     LOCK_HIDDEN_FROM_OTHER_LIBRARIES,
@@ -105,14 +108,14 @@ public enum Mutant {
     RETRIES_WITHOUT_LIMIT,
     /** A listener receives its first value on the subscribing thread, concurrently with the second. */
     LISTENER_CALLED_DURING_ITS_FIRST_CALL,
-    /** After a lost response, publish takes another client's equal update for its own. */
+    /** After a lost response, publish mistakes another client's equal update for its own. */
     PUBLISH_TAKES_AN_EQUAL_WRITE_FOR_ITS_OWN,
 
     // The replicated state.
 
     /** The state is kept as it is when the log was truncated. */
     TRUNCATION_KEEPS_MEMORY,
-    /** A transaction is logged with other bytes than it was proposed with, by all servers alike. */
+    /** All servers log a transaction with different bytes than were proposed. */
     LOGGED_OTHERWISE_THAN_PROPOSED,
     /** Transactions are applied when they are logged, not when they are committed. */
     APPLIED_BEFORE_COMMIT,
@@ -122,26 +125,26 @@ public enum Mutant {
     FAILED_MULTI_HALF_DONE,
     /** Ephemerals outlive their session. */
     EPHEMERALS_OUTLIVE_THEIR_SESSION,
-    /** A server that loads a snapshot lets every client do everything. */
+    /** A server that loads a snapshot grants all permissions to every client. */
     ACLS_LOST_BY_SNAPSHOTS,
-    /** Snapshots are taken with what is not yet committed. */
+    /** Snapshots include uncommitted transactions. */
     SNAPSHOT_OF_UNCOMMITTED_STATE,
     /** A snapshot is completed before the log has reached its zxid. */
     SNAPSHOT_AHEAD_OF_THE_LOG,
 
     // Clients.
 
-    /** A write is answered when it is proposed. */
+    /** A write gets its response as soon as it is proposed. */
     ANSWERED_BEFORE_COMMIT,
     /** A read does not wait for the writes of the same session before it. */
     READ_OVERTAKES_WRITE,
-    /** A sync is answered without a request to the leader. */
+    /** A sync completes without a request to the leader. */
     SYNC_ANSWERED_AT_ONCE,
-    /** A leader answers a sync without asking whether it still leads. */
+    /** A leader completes a sync without confirming that it is still the leader. */
     SYNC_WITHOUT_A_QUORUM,
-    /** A client may go on at a server that is behind what it has seen. */
+    /** A client can resume on a server that is behind the client's last seen zxid. */
     CLIENT_TAKEN_BACK_IN_TIME,
-    /** A write that a former leader has not decided is never asked for again, though its client waits. */
+    /** A write that a former leader left undecided is never retried, although its client is waiting. */
     WRITE_FORGOTTEN_BY_AN_ELECTION,
     /** A member ignores that a session has moved, keeps the old connection across an election and retries its writes. */
     OLD_WRITE_RETRIED_AFTER_A_MOVE,
@@ -161,25 +164,31 @@ public enum Mutant {
     ACK_OF_NEWLEADER_CONFIRMS_A_SYNC,
     /** Members keep a history that holds only sessions, and lock out the member with the data. */
     SESSIONS_OUTRANK_DATA,
-    /** A follower expires sessions itself, by what it alone has seen. */
+    /** A follower expires sessions itself, based only on the activity that it has seen. */
     FOLLOWER_EXPIRES_SESSIONS,
-    /** A new leader goes by the times at which it last heard of a session itself. */
+    /** A new leader does not restart the session timeouts. */
     EXPIRY_NOT_RESTARTED_BY_NEW_LEADER,
     /** A watch fires after the reply that shows the change. */
     WATCH_AFTER_REPLY,
     /** A watch fires again after it has fired. */
     WATCH_FIRES_TWICE,
-    /** Watches stay when their client's connection has gone. */
+    /** Watches outlive their client's connection. */
     WATCH_OUTLIVES_ITS_CONNECTION,
     /** A watch is forgotten. */
     WATCH_LOST,
-    /** The thread that fills the ring of the log waits inside it while it is full: the server stands still for as long as its disk is slow. */
+    /**
+     * The producer blocks inside the log's ring buffer while it is full, so the server stalls for as long as its disk
+     * is slow.
+     */
     LOG_SLOTS_CLAIMED_BY_BLOCKING,
-    /** Each client may leave as much unread as one may, however many there are. */
+    /** Unread responses are limited for each client, but not in total. */
     UNREAD_ANSWERS_WITHOUT_COMMON_BOUND,
-    /** A server does not notice that it has forgotten old changes: a client that was away is not told that some are missing. */
+    /**
+     * A server does not detect that it has discarded old changes, so a reconnecting client is not notified that it
+     * missed some.
+     */
     CHANGES_FORGOTTEN_SILENTLY,
-    /** A client that was cut off in the midst of a transaction is told of all its changes again. */
+    /** A client that was disconnected in the middle of a transaction receives all its changes again. */
     CHANGES_OF_A_CUT_TRANSACTION_TOLD_TWICE,
     /** A change stream resumed from a zxid ahead of its server reports that it is up to date. */
     STREAM_AHEAD_OF_ITS_SERVER_GOES_LIVE,
@@ -187,7 +196,7 @@ public enum Mutant {
     STREAM_TAKES_LAG_FOR_ANOTHER_HISTORY,
     /** A server replays changes after a zxid that its history has skipped. */
     CHANGES_REPLAYED_AFTER_A_SKIPPED_ZXID,
-    /** Versions are not looked at. */
+    /** Versions are not checked. */
     VERSION_IGNORED,
     /** The suffix of a sequential znode is the number of children. */
     SUFFIX_FROM_CHILD_COUNT,
@@ -222,7 +231,7 @@ public enum Mutant {
     COMMIT_FLOOR_SAVED_BY_THE_LOG_THREAD,
     /** A leader with a stalled disk steps down even if all other disks are stalled too. */
     STALLED_LEADER_ALWAYS_STEPS_DOWN,
-    /** A learner takes the history of a leader without a quorum for committed. */
+    /** A learner treats the history of a leader without a quorum as committed. */
     REPLAY_COUNTS_AS_A_COMMIT,
     /** Commits never wait for a lagging member. */
     LAGGING_MEMBER_DROPPED_AT_ONCE,
@@ -295,7 +304,7 @@ public enum Mutant {
     REPAIR_LOSES_THE_ACCEPTED_EPOCH,
     /** A damaged member falls back to the configured membership. */
     REPAIR_LOSES_THE_MEMBERSHIP,
-    /** A member that has set its data aside counts as synchronized. */
+    /** A member that has set its data aside is treated as synchronized. */
     REPAIR_LEAVES_NO_SYNC_MARK,
     /** One member with another digest makes a member give up its data. */
     DIVERGENCE_DECIDED_WITHOUT_A_QUORUM,
@@ -323,13 +332,13 @@ public enum Mutant {
     NEW_VOTERS_DO_NOT_HELP,
     /** The hash of the lines is forgotten at a restart. */
     UNCHANGED_LINES_UNDO_A_RECONFIGURATION,
-    /** Edited lines count as unchanged. */
+    /** Edited lines are treated as unchanged. */
     EDITED_LINES_IGNORED,
     /** The fork marker is kept only in memory. */
     CONFLICT_FORGOTTEN_AT_RESTART,
     /** A copy of a standalone server refuses the leader that continues it. */
     BRANCHES_IGNORED,
-    /** Any leader with a branch counts as continuing a forked history. */
+    /** Any leader with a branch is treated as continuing a forked history. */
     BRANCHES_NOT_COMPARED,
     /** A candidate whose supporters have left waits for voters that are down. */
     DESERTED_CANDIDATE_WAITS,

@@ -5,7 +5,7 @@ import static java.util.Map.entry;
 import java.util.List;
 import java.util.Map;
 
-/** The mistakes in operations, the pipeline and the tree: what has to be written otherwise in which file. Nothing of them is in production code. */
+/** The source edits of the mutants of operations, the pipeline and the tree. Production code contains none of them. */
 final class ServerMistakes {
     private static final String OPERATION = "operation";
     private static final String MEMBER = "member";
@@ -252,7 +252,7 @@ final class ServerMistakes {
 
     private ServerMistakes() {}
 
-    /** What has to be edited, by mistake. */
+    /** Returns the edits of each mutant. */
     static Map<Mutant, List<Edit>> edits() {
         return EDITS;
     }
