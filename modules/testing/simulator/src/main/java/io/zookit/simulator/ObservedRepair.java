@@ -1,5 +1,6 @@
 package io.zookit.simulator;
 
+import io.zookit.ensemble.MemberSettings;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.Scrubber;
@@ -11,11 +12,14 @@ import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.wire.ElectionNotification;
+import io.zookit.wire.MembershipRules;
+import io.zookit.wire.MembershipText;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.StoredValue;
 import io.zookit.zab.membership.Membership;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -182,20 +186,58 @@ final class ObservedRepair {
         }
     }
 
-    /** Does what {@code zkTool.sh resync} does. */
+    /** Does what {@code zkTool.sh resync} does. Where that refuses or waits, the operator tries again later. */
     private void resync() {
         if (process.isDead() || !repair.state().awaitsRepair()) {
             return;
         }
+        long acceptedEpoch = process.storage().epochs().accepted();
+        ServerProcess leader = world.servers.stream()
+                .filter(SimulatedServer::leads)
+                .map(each -> Objects.requireNonNull(each.process()))
+                .filter(each -> mayJoin(each, acceptedEpoch))
+                .findFirst()
+                .orElse(null);
+        if (leader == null) {
+            world.agenda.in(RESTART_MICROS_MAX, this::resync);
+            return;
+        }
         world.trace(server.id(), "is resynchronized by an operator", 0, 0);
+        long epoch = Math.min(acceptedEpoch, leader.storage().epochs().current());
+        MemberSettings settings = server.settings();
+        MembershipText members = leader.node().status().membership().toText();
+        String membership = MembershipRules.valueAfterResync(
+                server.id(),
+                settings.configured().toText(),
+                process.storage().value(StoredValue.MEMBERSHIP.key()),
+                settings.zab().reconfigEnabled() ? members : members.withVersion(0));
         server.setsDataAside();
         server.crash(CrashMode.KEEPS_ALL);
         SimulatedSite site = server.site(chance);
         try (DataRepair tool = new DataRepair(site.newStorage(), site, options(world))) {
             tool.open();
-            var unused = tool.setAside();
+            var unused = tool.resync(epoch, membership);
         }
+        world.checkers.dispatch(checker -> checker.resynchronized(server, epoch));
         server.start();
+    }
+
+    /** A quorum of the other voters must serve in the leader's epoch, and all of them if this server has accepted a later one. */
+    private boolean mayJoin(ServerProcess leader, long acceptedEpoch) {
+        long epoch = leader.storage().epochs().current();
+        Set<Long> serving = new TreeSet<>();
+        for (SimulatedServer other : world.servers) {
+            ServerProcess running = other.process();
+            if (running != null
+                    && running.replica().isServing()
+                    && running.storage().epochs().accepted() == epoch) {
+                serving.add(other.id());
+            }
+        }
+        Membership members = leader.node().status().membership();
+        return members.quorum().contains(serving)
+                && (acceptedEpoch <= epoch
+                        || members.voters().stream().allMatch(id -> id == server.id() || serving.contains(id)));
     }
 
     /** Runs the replica's call that sets the data aside, and sometimes crashes the server before that is durable. */

@@ -66,6 +66,9 @@ public interface Checker {
     /** A server replaces data that it cannot trust with an empty history. */
     default void setsDataAside(ServerView server) {}
 
+    /** An operator has run {@code resync}, which withdraws a server's promises above an epoch. */
+    default void resynchronized(ServerView server, long acceptedEpoch) {}
+
     /** A server was started from its disk. */
     default void started(ServerView server) {}
 

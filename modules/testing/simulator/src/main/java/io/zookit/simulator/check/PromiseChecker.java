@@ -47,6 +47,11 @@ final class PromiseChecker implements Checker {
     }
 
     @Override
+    public void resynchronized(ServerView server, long acceptedEpoch) {
+        promised.computeIfPresent(server.id(), (id, epoch) -> Math.min(epoch, acceptedEpoch));
+    }
+
+    @Override
     public void started(ServerView server) {
         long accepted = server.storage().epochs().accepted();
         if (accepted < promised.getOrDefault(server.id(), 0L)) {
