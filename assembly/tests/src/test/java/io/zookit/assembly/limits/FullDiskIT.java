@@ -2,6 +2,7 @@ package io.zookit.assembly.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -41,8 +42,8 @@ class FullDiskIT {
     /** Covers two attempts to save the commit floor and the durable position. */
     private static final Duration FULL = Duration.ofSeconds(5);
 
-    /** The load logs 1 MB/s. */
-    private static final int WRITE_BYTES = 20_000;
+    /** The load logs 3 MB/s. The reserve of {@code mapdb} is meant for up to 4 MB/s. */
+    private static final int WRITE_BYTES = 60_000;
 
     private static final int WRITE_PAUSE_MILLIS = 20;
 
@@ -120,6 +121,7 @@ class FullDiskIT {
                 if (servesWhileFull(round)) {
                     served.add(round);
                 } else {
+                    assertNotEquals("mapdb", storage, () -> round + " has failed\n" + ensemble.text());
                     restart();
                 }
                 write();
@@ -169,9 +171,8 @@ class FullDiskIT {
                             () -> submitWrite(writer), 0, WRITE_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
                     Waiting.until(() -> acknowledged.size() > before + 20, () -> "the load has started");
                 }
-                for (Path volume : mountPoints(round.volumes())) {
-                    volumes.fill(volume);
-                }
+                // The load waits, because the members that still have space would exhaust the reserve of the others.
+                timer.submit(() -> fill(round)).get();
                 boolean fails = Waiting.within(FULL, Duration.ofSeconds(1), () -> !servesNewSession());
                 timer.shutdownNow();
                 for (Path volume : mountPoints(round.volumes())) {
@@ -181,6 +182,13 @@ class FullDiskIT {
             } finally {
                 timer.shutdownNow();
             }
+        }
+
+        private Void fill(Round round) throws IOException {
+            for (Path volume : mountPoints(round.volumes())) {
+                volumes.fill(volume);
+            }
+            return null;
         }
 
         private void submitWrite(Client writer) {
