@@ -20,6 +20,12 @@ public record SnapshotPolicy(
     /** The ratio of log size to data size at which the log has outgrown the data. */
     private static final int GROWTH = 2;
 
+    /**
+     * The same ratio for the {@link ReplayBudget}, while few transactions are logged. It exceeds 1 because the log of an import is
+     * about as large as its data, so that the first writes after the import would cause a snapshot.
+     */
+    private static final double REPLAY_GROWTH = 1.5;
+
     /** A snapshot that has waited for the log waits up to this much longer, so that members do not all write one at once. */
     private static final double DELAY_SHARE_MAX = 0.25;
 
@@ -71,7 +77,7 @@ public record SnapshotPolicy(
     /**
      * Returns whether a snapshot is due because of the {@link ReplayBudget}. An explicit {@code snapCount} takes
      * precedence over the budget. ZooKeeper takes no snapshot before half of that count, so until then the budget causes
-     * none that is larger than the log. The first four parameters are those of {@link #isDue}.
+     * one only if the log is clearly larger than the data. The first four parameters are those of {@link #isDue}.
      *
      * @param usedShare the share of the budget needed to replay the log written since the last snapshot
      */
@@ -79,7 +85,8 @@ public record SnapshotPolicy(
             int transactionsWanted, long transactionsLogged, long bytesLogged, long dataBytes, double usedShare) {
         double jitter = 2.0 * transactionsWanted / transactions - 1;
         double delay = 1 + Math.max(0, jitter) * DELAY_SHARE_MAX;
-        boolean isWorthWriting = transactionsLogged >= delay * transactions / 2 || bytesLogged >= delay * dataBytes;
+        boolean isWorthWriting =
+                transactionsLogged >= delay * transactions / 2 || bytesLogged >= delay * REPLAY_GROWTH * dataBytes;
         return outgrowsData && isWorthWriting && ReplayBudget.isDue(usedShare, jitter);
     }
 

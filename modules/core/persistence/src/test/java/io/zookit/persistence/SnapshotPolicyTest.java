@@ -32,15 +32,15 @@ class SnapshotPolicyTest {
     @ParameterizedTest
     @CsvSource({
         // drawn threshold, logged transactions, logged megabytes, used share of the budget, due
-        "50000, 49999, 199, 9,   false",
+        "50000, 49999, 299, 9,   false",
         "50000, 50000, 1,   9,   true",
-        "50000, 1,     200, 9,   true",
-        "50000, 50000, 200, 0.5, false",
-        "99999, 62000, 249, 9,   false",
+        "50000, 1,     300, 9,   true",
+        "50000, 50000, 300, 0.5, false",
+        "99999, 62000, 374, 9,   false",
         "99999, 62500, 1,   9,   true",
-        "99999, 1,     250, 9,   true"
+        "99999, 1,     375, 9,   true"
     })
-    void theReplayBudgetWaitsForHalfOfSnapCountOrALogAsLargeAsTheSnapshot(
+    void theReplayBudgetWaitsForHalfOfSnapCountOrALogThatExceedsTheData(
             int wanted, long transactions, long megabytes, double usedShare, boolean due) {
         SnapshotPolicy policy = SnapshotPolicy.byGrowth(100_000);
         assertEquals(

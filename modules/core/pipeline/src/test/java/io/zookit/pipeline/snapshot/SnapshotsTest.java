@@ -111,9 +111,9 @@ class SnapshotsTest {
     @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
-        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 6_000, 20, 2_000);
+        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 8_000, 20, 2_000);
 
-        assertWithinBudget(100, 6_000);
+        assertWithinBudget(100, 8_000);
     }
 
     @Test
@@ -128,7 +128,7 @@ class SnapshotsTest {
         snapshots.restart(25_000, 10_000_000);
         write(snapshots, multi, 400, 0, 10);
         assertTrue(snapshots.isIdle() && completed == 0);
-        snapshots.restart(25_000, 75_000_000);
+        snapshots.restart(25_000, 110_000_000);
         write(snapshots, multi, 400, 0, 5_000);
         assertEquals(1, completed);
     }
@@ -138,9 +138,9 @@ class SnapshotsTest {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
         for (int number = 1; number <= 100; number++) {
-            write(snapshots, new Txn.SetData(OpCode.SET_DATA, "/" + number, new byte[400_000], 1), 400_000, 1, 1);
+            write(snapshots, new Txn.SetData(OpCode.SET_DATA, "/" + number, new byte[700_000], 1), 700_000, 1, 1);
         }
-        // The log has 80 MB. The tree has grown from 56 to 96 MB.
+        // The log has 110 MB. The tree has grown from 56 to 126 MB.
         write(snapshots, multi, 2_000, 20, 1_000);
 
         assertTrue(snapshots.isIdle() && completed == 0);
