@@ -32,7 +32,7 @@ class ConfigTest {
     }
 
     @Test
-    void theSampleFileOfApacheZooKeeperIsFine() {
+    void theSampleFileOfApacheZooKeeperIsValid() {
         Config config = parse("tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/tmp/zookeeper\nclientPort=2181\n");
         assertEquals(List.of(), config.problems());
         assertEquals(List.of(), config.unusedKeys(Set.of()));
@@ -69,7 +69,7 @@ class ConfigTest {
     }
 
     @Test
-    void valuesAreReadInTheirForms() {
+    void valuesAreParsedByType() {
         Config config = parse(BASE
                 + "skipACL=yes\njute.maxbuffer=0x9fffff\nsnapCount=0\nautopurge.snapRetainCount=1\n"
                 + "4lw.commands.whitelist=ruok, mntr\nminSessionTimeout=-1\nmaxSessionTimeout=90000\ntickTime=0010\n");
@@ -97,7 +97,7 @@ class ConfigTest {
     }
 
     @Test
-    void numbersWithAFractionAreReadAndHeldToTheirRange() {
+    void decimalsAreParsedAndRangeChecked() {
         Config config = parse(BASE + "connection_throttle_drop_increase=5e-1\nconnection_throttle_decrease_ratio=1\n");
         assertEquals(0.5, config.decimal("connection_throttle_drop_increase"));
         assertEquals(0.002, config.decimal("connection_throttle_drop_decrease"));
@@ -111,7 +111,7 @@ class ConfigTest {
     }
 
     @Test
-    void aStarAllowsAllFourLetterWords() {
+    void anAsteriskAllowsAllFourLetterCommands() {
         assertTrue(parse(BASE + "4lw.commands.whitelist=*").fourLetterWordAllowed("stmk"));
     }
 
@@ -169,7 +169,7 @@ class ConfigTest {
     }
 
     @Test
-    void sessionTimeoutsMustNotCross() {
+    void theMinimumSessionTimeoutMustNotExceedTheMaximum() {
         assertEquals(
                 List.of(
                         Problem.error(
@@ -179,7 +179,7 @@ class ConfigTest {
     }
 
     @Test
-    void ofTwoLinesTheLastWinsAndBothAreNamed() {
+    void theLastDuplicateKeyWinsAndBothLinesAreReported() {
         Config config = parse(BASE + "tickTime=1000\n\ntickTime=2000\n");
         assertEquals(2000, config.tickTimeMillis());
         assertEquals(
@@ -214,7 +214,7 @@ class ConfigTest {
     }
 
     @Test
-    void aKeyOfTheFileAloneHasNoEffectAsASystemProperty() {
+    void aFileOnlyKeyHasNoEffectAsASystemProperty() {
         Config config = Config.parse("zoo.cfg", BASE, Map.of("zookeeper.tickTime", "5", "java.version", "17"));
         assertEquals(3000, config.tickTimeMillis());
         assertEquals(
@@ -325,10 +325,10 @@ class ConfigTest {
         assertEquals(key + "=***", new ConfigEntry(key, "hunter2", new Origin.Application()).shown());
     }
 
-    /** Settings of plugins are known only to those who know the plugins. */
+    /** Only a caller that has loaded the plugins can recognize their settings. */
     @SuppressWarnings("deprecation")
     @Test
-    void aSecretIsNotShownWhenAKeyOfOneWasMeant() {
+    void aMisspelledSecretKeyIsMasked() {
         ConfigEntry entry = new ConfigEntry("metrics.console.usres", "ann:hunter2", new Origin.Application());
         assertEquals(
                 "metrics.console.usres=***",
@@ -346,7 +346,7 @@ class ConfigTest {
     }
 
     @Test
-    void theOnlySchemeThatClientsMayAuthenticateByIsNotSwitchedOff() {
+    void theOnlyRequiredSchemeMustNotBeDisabled() {
         String digest = "enforce.auth.enabled=true\nenforce.auth.schemes=digest\nDigestAuthenticationProvider.enabled=";
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "true\n")));
         assertEquals(1, Problem.errorsOf(problems(digest + "false\n")).size());
@@ -376,7 +376,7 @@ class ConfigTest {
     }
 
     @Test
-    void theSchemesThatClientsMustAuthenticateByAreAList() {
+    void theRequiredSchemesAreAList() {
         assertEquals(Set.of(), parse("enforce.auth.schemes=digest\n").requiredAuthSchemes());
         assertEquals(
                 Set.of("digest", "x509"),
@@ -428,7 +428,7 @@ class ConfigTest {
         assertEquals(
                 List.of(Problem.error("my.cfg:3 tickTime=x: expected a whole number, at least 1 (ms).")),
                 config.problems());
-        // The operator who changes the file has to know it.
+        // An operator needs the path to change the file.
         assertEquals(
                 file.toAbsolutePath().toString(), config.text("config.file").orElseThrow());
     }
@@ -445,7 +445,7 @@ class ConfigTest {
     }
 
     @Test
-    void aMissingFileIsTheOnlyComplaint(@TempDir Path directory) {
+    void aMissingFileIsTheOnlyError(@TempDir Path directory) {
         Path file = directory.resolve("none.cfg");
         assertEquals(
                 List.of(Problem.error(file + ": there is no such file. Check the path.")),
@@ -469,7 +469,7 @@ class ConfigTest {
     }
 
     @Test
-    void twoConfigurationsDoNotSeeEachOther() {
+    void twoConfigurationsAreIndependent() {
         assertEquals(1, Config.of(Map.of("dataDir", "/a", "tickTime", "1")).tickTimeMillis());
         assertEquals(3000, Config.of(Map.of("dataDir", "/a")).tickTimeMillis());
     }
