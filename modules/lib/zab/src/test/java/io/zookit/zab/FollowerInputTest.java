@@ -26,6 +26,14 @@ class FollowerInputTest {
         accepted.then("from -1 DIFF 1/3").assertEffect("from -1 NEWLEADER 3", "close -1: NEWLEADER of epoch 3");
     }
 
+    /** A leader that has lost its saved floor reports no origin, and a voter with another history would wait for it forever. */
+    @Test
+    void reportsItsOriginToALeaderThatWasElectedWithoutCommittedData() {
+        acceptedFollower("committed 1/3 origin 5")
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2", "saved 2 2")
+                .assertEffect("from -1 UPTODATE", "vote to 3");
+    }
+
     @Test
     void aTruncationEndsWithinTheLog() {
         accepted.assertEffect("from -1 TRUNC 1/4", "close -1: the leader requests a truncation after");

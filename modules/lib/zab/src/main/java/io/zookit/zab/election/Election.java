@@ -317,7 +317,6 @@ public final class Election {
                     .filter(voter -> voter != members.self() && linkMonitor.isLinked(voter))
                     .forEach(voter -> sendNotification(voter, round, VoteFlag.PROBE));
         } else if (storage.floor().origin() != HistoryOrigin.UNKNOWN
-                && peers.hasCommitted(leader)
                 && peers.originOf(leader) == HistoryOrigin.UNKNOWN
                 && linkMonitor.isLinked(leader)) {
             sendNotification(leader);
