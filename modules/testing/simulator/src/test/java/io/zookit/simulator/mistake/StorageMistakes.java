@@ -38,7 +38,7 @@ public final class StorageMistakes {
                             "file.truncate(end);"))),
             entry(
                     Mutant.TRUNCATION_KEEPS_LATER_SEGMENTS,
-                    List.of(new Edit(MAPDB, "SegmentedLog", "recovery.removeSegment(all.get(i).path());", ""))),
+                    List.of(new Edit(MAPDB, "SegmentedLog", "PurgedFiles.delete(disk, all.get(i).path());", ""))),
             entry(
                     Mutant.SNAPSHOT_WITHOUT_SYNC,
                     List.of(new Edit(
