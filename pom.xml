@@ -714,6 +714,7 @@
                 <module>modules/tools/maven-plugin</module>
                 <module>modules/testing/fuzz</module>
                 <module>modules/testing/damage</module>
+                <module>modules/testing/growth</module>
                 <module>modules/testing/architecture-tests</module>
                 <module>assembly/embedded</module>
                 <module>assembly/repository</module>

@@ -33,6 +33,7 @@ import io.zookit.watch.WatchTable;
 import io.zookit.wire.Wait;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -272,7 +273,8 @@ record PipelineFacts(
 
     @Override
     public Set<Long> ephemeralOwners() {
-        return Set.copyOf(state().tree().ephemeralsBySession().keySet());
+        // Set.copyOf would take quadratic time, because the ids of each server have consecutive hash codes.
+        return new LinkedHashSet<>(state().tree().ephemeralsBySession().keySet());
     }
 
     @Override
