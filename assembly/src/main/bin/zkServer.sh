@@ -404,7 +404,9 @@ start() {
   else
     rm -f "$ZOOPIDFILE"
     echo "FAILED TO START"
-    tail -n 20 "$output" >&2
+    # The cause follows the routine messages of the startup.
+    grep -avE '^[0-9].* (TRACE|DEBUG|INFO) +\[' "$output" | tail -n 20 >&2
+    echo "See $output for the complete output." >&2
     exit 1
   fi
 }

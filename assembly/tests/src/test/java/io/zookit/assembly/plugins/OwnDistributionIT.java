@@ -68,6 +68,7 @@ class OwnDistributionIT {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         String first = tool(kit, "plugin", "install", "storage-journal");
         assertTrue(first.contains("installed storage journal: com.example.zookit.journal@1.0.0"), first);
+        assertTrue(first.contains("to use it, select it with plugin.storage in zoo.cfg"), first);
         Path installed = kit.plugins().resolve("storage-journal");
         Files.writeString(installed.resolve("left-behind"), "");
 

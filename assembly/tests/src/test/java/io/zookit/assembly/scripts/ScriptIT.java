@@ -146,6 +146,12 @@ class ScriptIT {
         String output = assertRun(1, "FAILED TO START", "start", configuration.toString());
         assertTrue(output.contains("notANumber"), output);
         assertFalse(Files.exists(pidFiles.get(0)));
+
+        try (ServerSocket taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
+            Files.writeString(configuration, "clientPort=" + taken.getLocalPort() + "\n", StandardOpenOption.APPEND);
+            output = assertRun(1, "the port is in use", "start", configuration.toString());
+            assertFalse(output.contains("INFO"), output);
+        }
     }
 
     @Test

@@ -29,6 +29,7 @@ final class CommandGroups implements IHelpSectionRenderer {
               restore       Write a backup to an ensemble
               purge         Delete old snapshots and logs
               check-config  Check whether a server would start
+              plugin        Create, install or list plugins
 
             Without --server, commands use ZK_SERVER, or else the local zoo.cfg.
             "zkTool.sh help" lists all commands, and "zkTool.sh help COMMAND" the options.

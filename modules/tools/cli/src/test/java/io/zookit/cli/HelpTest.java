@@ -31,6 +31,7 @@ class HelpTest {
         lines.stream()
                 .filter(line -> line.startsWith("  "))
                 .forEach(line -> assertTrue(commands.containsKey(line.strip().split(" ", 2)[0]), line));
+        assertTrue(lines.stream().anyMatch(line -> line.startsWith("  plugin ")), lines::toString);
         assertTrue(run(0, "help").toString().contains("force-quorum"));
         assertFalse(run(0, "help").toString().contains("doctor"));
     }

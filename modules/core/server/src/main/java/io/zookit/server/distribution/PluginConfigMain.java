@@ -1,6 +1,8 @@
 package io.zookit.server.distribution;
 
 import io.zookit.config.Config;
+import io.zookit.config.ConfigEntry;
+import io.zookit.config.KeyCatalogue;
 import io.zookit.model.Escapes;
 import io.zookit.storage.StorageSelection;
 import java.io.File;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The entry point of {@code zkPluginConfig.sh}. */
@@ -59,6 +62,14 @@ final class PluginConfigMain {
         new PluginConfig(plugins.source(), added).writeTo(file);
 
         List<String> messages = new ArrayList<>();
+        for (ConfigEntry entry : Config.read(List.of(plugins.source().toString()), homeProperties)
+                .entries()) {
+            if (hasWrongCase(entry.key())) {
+                messages.add(
+                        entry.key() + " in " + plugins.source()
+                                + " has no effect, because keys are case-sensitive. Correct it there, and generate this configuration again.");
+            }
+        }
         plugins.entries().forEach((key, value) -> {
             if (!added.containsKey(key) && !own.text(key).orElse("").equals(value)) {
                 messages.add(key + " keeps its own value, which differs from that in " + plugins.source());
@@ -79,6 +90,11 @@ final class PluginConfigMain {
             }
         });
         return messages;
+    }
+
+    /** Returns whether a key would select or configure a plugin if its prefix were in lowercase. */
+    private static boolean hasWrongCase(String key) {
+        return !KeyCatalogue.isOwn(key) && KeyCatalogue.isOwn(key.toLowerCase(Locale.ROOT));
     }
 
     /** Returns whether the plugins for a superuser are installed, and the selection does not provide one. */

@@ -68,6 +68,16 @@ class PluginConfigTest {
     }
 
     @Test
+    void reportsKeysInAnotherLetterCaseWithoutTheirValues() throws IOException {
+        String messages = copy("PLUGIN.AUTH=ldap", "Auth.ldap.password=secret", "sessionRequireClientSASLAuth=true");
+        assertEquals(Map.of(), copied());
+        assertEquals(2, messages.lines().count(), messages);
+        assertTrue(messages.startsWith("PLUGIN.AUTH in " + source + " has no effect"), messages);
+        assertTrue(messages.contains("Auth.ldap.password"), messages);
+        assertFalse(messages.contains("secret"), messages);
+    }
+
+    @Test
     void valuesSurviveAnySyntaxAndEncoding() throws IOException {
         Files.writeString(
                 source,

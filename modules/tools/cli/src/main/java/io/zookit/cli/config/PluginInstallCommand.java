@@ -95,8 +95,7 @@ final class PluginInstallCommand extends ToolCommand {
             Directories.delete(root.resolve("." + old.getFileName() + ".old"));
         }
         plugins.forEach(plugin -> out.println("installed " + PluginCommand.describe(plugin) + " in " + target));
-        out.println("zoo.cfg selects it with plugin." + first.kind().word()
-                + "; restart a running server to load the plugin");
+        out.println("to use it, select it with plugin." + first.kind().word() + " in zoo.cfg, and restart the server");
     }
 
     /**

@@ -99,8 +99,10 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
         Report plan = listing(action -> verbose || !isKept(action), out);
         List<String> notes = recovery.run(true, plan);
-        out.println("Dry run on " + servers() + ": " + summary(plan, "to create", "to update", "to delete"));
-        if (dryRun || !yes) {
+        boolean confirmed = yes && !dryRun;
+        out.println((confirmed ? "Writing to " : "Dry run on ") + servers() + ": "
+                + summary(plan, "to create", "to update", "to delete"));
+        if (!confirmed) {
             int exitCode = printNotes(notes, out);
             if (dryRun) {
                 return exitCode;
