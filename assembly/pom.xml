@@ -18,6 +18,8 @@
         <!-- Selects one of plugins/*.list; mvn package -Ddistribution=mine uses plugins/mine.list. -->
         <distribution>standard</distribution>
         <distribution.directory>${project.build.directory}/zookit</distribution.directory>
+        <!-- The files that a build or a server's log puts there. No build deletes any other, such as a zoo.cfg or data. -->
+        <distribution.files>bin,bin/*,conf,conf/logback.xml,conf/zoo_sample.cfg,conf/zoo_production.cfg,deploy/**,docs/**,image/**,lib/**,lists/**,logs/**,plugins/**,*.jsa*,*.md,LICENSE,NOTICE,optional-parts.txt</distribution.files>
         <!-- The assembler's input: all parts, without plugins. -->
         <base.directory>${project.build.directory}/base</base.directory>
     </properties>
@@ -311,6 +313,28 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-clean-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-clean</id>
+                        <configuration>
+                            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                            <filesets>
+                                <fileset>
+                                    <directory>${project.build.directory}/zookit</directory>
+                                    <includes>${distribution.files}</includes>
+                                </fileset>
+                                <fileset>
+                                    <directory>${project.build.directory}</directory>
+                                    <excludes>zookit/**</excludes>
+                                </fileset>
+                            </filesets>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <!-- Removes stale jars of earlier builds. Runs in the same phase as lib below, so the order in this file matters. -->
@@ -322,6 +346,13 @@
                         </goals>
                         <configuration>
                             <target>
+                                <fileset id="user.files" dir="${distribution.directory}" excludes="${distribution.files}" erroronmissingdir="false"/>
+                                <pathconvert property="user.file" setonempty="false">
+                                    <first>
+                                        <resources refid="user.files"/>
+                                    </first>
+                                </pathconvert>
+                                <fail if="user.file" message="The build would delete ${user.file}, which it has not created. Stop any server there, and move ${distribution.directory} elsewhere, or delete it. If you move it to run/zookit, assembly/quickstart.sh updates and starts it."/>
                                 <delete dir="${distribution.directory}"/>
                                 <delete dir="${distribution.directory}.unfinished"/>
                                 <delete dir="${base.directory}"/>
@@ -387,7 +418,7 @@
                                     <arg value="&quot;$0&quot; || echo 'so starts of this directory are slower'"/>
                                     <arg value="${distribution.directory}/bin/zkArchive.sh"/>
                                 </exec>
-                                <echo message="The server is in ${distribution.directory}: bin/zkServer.sh start-foreground starts it on port 2181."/>
+                                <echo message="The distribution is in ${distribution.directory}. To start a server, use a copy of it, or run assembly/quickstart.sh."/>
                             </target>
                         </configuration>
                     </execution>

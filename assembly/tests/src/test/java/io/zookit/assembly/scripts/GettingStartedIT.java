@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the README and docs/start/get-started.md in a copy of the distribution, with free ports. */
+/** Follows the README's transcript and docs/start/get-started.md in a copy of the distribution, with free ports. */
 @Timeout(600)
 class GettingStartedIT {
     @TempDir
@@ -45,14 +45,16 @@ class GettingStartedIT {
     @Test
     @Tag("premerge")
     void theReadmeWorksInTheArchive() throws Exception {
-        Transcript page = startServer("README.md");
+        startServer();
+        Transcript page = new Transcript(
+                "README.md", command -> shell("PATH=$PWD/bin:$PATH; " + command.replace("cd run/zookit", "cd .")));
         page.runThrough("undelete");
         page.assertComplete();
     }
 
     @Test
     void theGuideWorksInTheArchive() throws Exception {
-        Transcript page = startServer("docs/start/get-started.md");
+        Transcript page = startServer();
         exports = page.runThrough("zkCluster.sh start").text().replaceFirst("(?s).*(export [^\n]*).*", "$1");
         page.run("kill", 0);
         await("bin/zkTool.sh status | grep 'DEGRADED: 2 of 3'");
@@ -78,7 +80,7 @@ class GettingStartedIT {
     @Test
     @Tag("premerge")
     void theFirstServerIsNotReportedAsAMemberOfTheLocalEnsemble() throws Exception {
-        startServer("README.md");
+        startServer();
         shell("mkdir -p run/cluster/1; cp conf/zoo_sample.cfg run/cluster/1/zoo.cfg; bin/zkCluster.sh status")
                 .expect(1, "does not serve clients");
         // A member that was started by hand has no pid file in that directory.
@@ -87,8 +89,8 @@ class GettingStartedIT {
         await("bin/zkCluster.sh status");
     }
 
-    private Transcript startServer(String name) throws Exception {
-        Transcript page = new Transcript(name, this::shell);
+    private Transcript startServer() throws Exception {
+        Transcript page = new Transcript("docs/start/get-started.md", this::shell);
         page.run("zkServer.sh start", 0);
         await("bin/zkServer.sh status");
         return page;

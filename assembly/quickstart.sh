@@ -1,0 +1,155 @@
+#!/usr/bin/env bash
+# Usage: assembly/quickstart.sh
+#
+# Builds Zookit, installs it in run/zookit, and starts a server there. It needs JDK 17 or later, and Maven 3.8 or later.
+#
+# Run it again after a change of the sources: it then builds, updates the installation and restarts the server. The data, the configuration,
+# and the plugins that you have installed remain. If the sources are unchanged, it only starts the server, unless that is running.
+#
+# Exit codes: 0 the server is running, 1 failure, 2 invalid invocation.
+
+# Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
+if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi
+set -euo pipefail
+
+if [ $# -gt 0 ]; then
+  sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "$0"
+  case "$1" in -h | --help) exit 0 ;; *) exit 2 ;; esac
+fi
+
+root="$(CDPATH='' cd "$(dirname "$0")/.." && pwd -P)"
+built="$root/assembly/target/zookit"
+home="$root/run/zookit"
+config="$home/conf/zoo.cfg"
+checksum_file="$home/.sources-checksum"
+
+# These may be set for another server, which this script must not touch.
+unset ZOOCFGDIR ZOOCFG ZOOPIDFILE ZOOLIBDIR ZOOPLUGINDIR ZOO_LOG_DIR ZOO_LOG_FILE ZOO_LOG4J_PROP ZOO_DATADIR_AUTOCREATE_DISABLE
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# Calls a function of zkEnv.sh for the installation, which need not be complete. The subshell keeps its variables from reaching the server twice.
+with_environment() (
+  set +eu
+  # shellcheck source=/dev/null
+  ZOOBINDIR="$home/bin" needs_no_java=yes . "$root/assembly/src/main/bin/zkEnv.sh" >&2
+  "$@"
+)
+
+create_config() {
+  local sample="$home/conf/zoo_sample.cfg"
+  [ -f "$sample" ] || sample="$root/conf/zoo_sample.cfg"
+  mkdir -p "$home/conf"
+  [ -e "$config" ] || sed 's/^\(# A standalone server\.\).*/\1/' "$sample" > "$config"
+}
+
+has_process() {
+  local pid
+  pid="$(cat "$(with_environment property dataDir)/zookeeper_server.pid")" && kill -0 "$pid"
+} 2> /dev/null
+
+require_free_port() {
+  if (exec 3<> "/dev/tcp/${address:-localhost}/$port") 2> /dev/null; then
+    fail "Port $port is in use. Stop the process that listens there, or change clientPort in $config. Then run this script again."
+  fi
+}
+
+sources_checksum() {
+  cd "$root"
+  find pom.xml .mvn assembly conf deploy docs modules plugins templates ./*.md LICENSE NOTICE -name target -prune -o -type f -exec cksum {} + |
+    LC_ALL=C sort | cksum
+}
+
+build() {
+  type -P "${JAVA_HOME:+$JAVA_HOME/bin/}javac" > /dev/null ||
+    fail "There is no JDK in ${JAVA_HOME:-the PATH}. Install JDK 17 or later, and set JAVA_HOME to its directory."
+  with_environment find_java
+  type -P mvn > /dev/null || fail "There is no mvn in the PATH. Install Maven 3.8 or later."
+  mkdir -p "$home/logs"
+  local log="$home/logs/build.log" line
+  echo "Building Zookit. The first build downloads its dependencies and takes a few minutes. Log: $log"
+  # The profile "release" adds the source jars.
+  if ! (cd "$root" && mvn --batch-mode package -pl assembly/repository -am -Prelease -Dmaven.javadoc.skip -Dmaven.test.skip) < /dev/null 2>&1 |
+    tee "$log" | while IFS= read -r line; do
+      [[ ! "$line" =~ Building\ (Zookit.*\[[0-9]+/[0-9]+\]) ]] || echo "  ${BASH_REMATCH[1]}"
+    done; then
+    grep -F -m 20 '[ERROR]' "$log" >&2 || tail -n 20 "$log" >&2
+    fail "The build failed, and the installation was not changed. See $log"
+  fi
+}
+
+# Copies a file or a directory into a directory. It does not overwrite in place, because other processes may have the old jars open.
+replace() {
+  rm -rf "${2:?}/${1##*/}"
+  cp -R "$1" "$2"
+}
+
+install() {
+  local source
+  rm -f "$checksum_file" "$home"/lib/zookit-*.jar "$home"/*.jsa
+  mkdir -p "$home/lib" "$home/plugins"
+  for source in "$built"/* "$root"/assembly/repository/target/{repository,optional-plugins}; do
+    case "${source##*/}" in
+      conf | lib | plugins | logs | *.jsa*) ;;
+      *) replace "$source" "$home" ;;
+    esac
+  done
+  # The user may have added files to these directories.
+  for source in "$built"/{conf/zoo_*.cfg,lib/*,plugins/*}; do
+    replace "$source" "$home/$(basename "${source%/*}")"
+  done
+  # The user may have edited these.
+  [ -e "$home/conf/logback.xml" ] || cp "$built/conf/logback.xml" "$home/conf"
+  [ -e "$home/examples" ] || cp -R "$root/assembly/repository/target/examples" "$home"
+}
+
+start() {
+  local output deadline=$((SECONDS + 120))
+  if output="$(bin/zkServer.sh start 2>&1)"; then
+    echo "Started the server."
+  elif [[ "$output" == *"already running"* ]]; then
+    echo "The server is already running. After a change of zoo.cfg, run zkServer.sh restart."
+  else
+    fail "$output"
+  fi
+  until output="$(bin/zkServer.sh status 2>&1)"; do
+    if ! has_process || [ "$SECONDS" -ge "$deadline" ]; then
+      fail "$output"$'\n'"The server does not serve clients. See $home/logs"
+    fi
+    sleep 0.5
+  done
+}
+
+print_next_steps() {
+  echo "It listens on port ${port:-$(with_environment property secureClientPort)} of ${address:-all addresses}. Settings: $config"
+  # The server also runs if the console's port is in use.
+  { cat logs/*.out 2> /dev/null || true; } |
+    sed -n -e 's/.* - \(Web console at .*\)/\1/p' -e 's/.* - Cannot serve admin commands; retrying\(.*\)/There is no console\1/p' | tail -n 1
+  cat << END
+
+Try next:
+  cd $(printf %q "$home")
+  export PATH="\$PWD/bin:\$PATH"
+  zkCli.sh create /hello world
+  zkCli.sh get /hello
+  zkServer.sh stop
+END
+}
+
+create_config
+cd "$home"
+port="$(with_environment property clientPort)"
+address="$(with_environment property clientPortAddress)"
+has_process || require_free_port
+checksum="$(sources_checksum)"
+if [ ! -f "$checksum_file" ] || [ "$(< "$checksum_file")" != "$checksum" ]; then
+  build
+  ! has_process || "$built/bin/zkServer.sh" --config "$home/conf" stop
+  install
+  echo "$checksum" > "$checksum_file"
+fi
+start
+print_next_steps
