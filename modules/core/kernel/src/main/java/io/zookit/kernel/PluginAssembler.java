@@ -236,8 +236,7 @@ final class PluginAssembler {
             throw new IllegalStateException("a reloadable grant must not publish metrics or readiness checks");
         }
         return new ReloadableGrant(first, key -> values.reads(declared, key), changed -> {
-            // The server validates the whole configuration first, which reports these problems.
-            PluginSettings settings = new PluginSettings(plugin, declared, changed, new ArrayList<>());
+            PluginSettings settings = values.reloaded(declared, changed);
             return (IdentityGrant) new PluginAssembler(changed, surroundings, kinds)
                     .make(plugin, settings, new SplittableRandom(surroundings.randomSeed()));
         });

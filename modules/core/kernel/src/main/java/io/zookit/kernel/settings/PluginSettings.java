@@ -26,11 +26,13 @@ import java.util.stream.Collectors;
 
 /** The settings of one plugin, each with its origin. The values are immutable and may be read by any thread. */
 public final class PluginSettings implements Settings {
+    private final DiscoveredPlugin owner;
     private final PluginName plugin;
     private final Map<String, ConfigEntry> values = new LinkedHashMap<>();
     private final Config config;
     private final List<Problem> problems;
     private final Set<String> declared;
+    private final ConfPaths paths;
     private final List<Setting> publicSettings = new ArrayList<>();
 
     /**
@@ -40,13 +42,20 @@ public final class PluginSettings implements Settings {
      * @param problems receives a warning if two keys give a setting different values, or if a value is clamped
      */
     public PluginSettings(DiscoveredPlugin owner, List<Setting> settings, Config config, List<Problem> problems) {
+        this(owner, settings, config, problems, new ConfPaths(config));
+    }
+
+    private PluginSettings(
+            DiscoveredPlugin owner, List<Setting> settings, Config config, List<Problem> problems, ConfPaths paths) {
+        this.owner = owner;
         this.plugin = owner.name();
+        this.paths = paths;
         this.config = config;
         this.problems = problems;
         Map<String, Setting> byName = new LinkedHashMap<>();
         for (Setting setting : settings) {
             byName.put(setting.name(), setting);
-            if (isPublic(owner, setting)) {
+            if (isPublic(setting)) {
                 publicSettings.add(setting);
             }
             ConfigEntry found = null;
@@ -70,10 +79,33 @@ public final class PluginSettings implements Settings {
             }
         }
         this.declared = Set.copyOf(byName.keySet());
+        values.replaceAll((name, entry) -> withResolvedPath(entry));
+    }
+
+    /** Returns the plugin that declares these settings. */
+    public DiscoveredPlugin owner() {
+        return owner;
+    }
+
+    /** Returns the settings of the same plugin in a reloaded configuration, whose problems the server has already reported. */
+    public PluginSettings reloaded(List<Setting> settings, Config changed) {
+        return new PluginSettings(owner, settings, changed, new ArrayList<>(), paths);
+    }
+
+    /** A path in a standard key is always relative to the working directory, as in ZooKeeper. */
+    private ConfigEntry withResolvedPath(ConfigEntry entry) {
+        String resolved = paths.resolve(entry.value());
+        if (resolved.equals(entry.value()) || KeyCatalogue.find(entry.key()).isPresent()) {
+            return entry;
+        }
+        problems.add(new Problem(
+                Problem.Severity.NOTE,
+                shown(entry) + ": not in the working directory; using the installation's file."));
+        return new ConfigEntry(entry.key(), resolved, entry.origin());
     }
 
     /** A setting with a standard key as an alias is as public as that key. */
-    private boolean isPublic(DiscoveredPlugin owner, Setting setting) {
+    private boolean isPublic(Setting setting) {
         for (String alias : setting.aliases()) {
             if (ConfigEntry.isPublicKey(alias)) {
                 return true;
