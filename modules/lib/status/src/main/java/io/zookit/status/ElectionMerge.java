@@ -2,6 +2,7 @@ package io.zookit.status;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,7 +10,8 @@ import java.util.TreeMap;
 /**
  * Merges the election records of all members into one entry for each epoch. An epoch can have many records, because a
  * member also records an election when it rejoins an existing leader. This class uses the winner's record if it is
- * available, and otherwise the record that ended first.
+ * available, and otherwise the earliest record of a member that was also running in an earlier epoch. Any other record may be
+ * that of a restart.
  */
 final class ElectionMerge {
     private static final int ELECTIONS_MAX = 20;
@@ -31,10 +33,14 @@ final class ElectionMerge {
                     .ifPresent(merged::add);
         }
         Map<Long, Election> byEpoch = new TreeMap<>(Comparator.<Long>reverseOrder());
+        Map<Long, Long> lastEpochs = new HashMap<>();
         for (Election election : all) {
-            if (election.result() != null) {
-                byEpoch.merge(
-                        election.result().epoch(), election, (one, other) -> rank(one) <= rank(other) ? one : other);
+            Election.Result result = election.result();
+            if (result != null) {
+                Long previous = lastEpochs.put(election.member(), result.epoch());
+                if (result.won() || (previous != null && previous < result.epoch())) {
+                    byEpoch.merge(result.epoch(), election, (one, other) -> rank(one) <= rank(other) ? one : other);
+                }
             }
         }
         merged.addAll(byEpoch.values());

@@ -486,7 +486,7 @@ class StatusCollectorTest {
         Election won = new Election(2, 100, "transfer, as requested", new Election.Result(20, 5, true));
         zookit("zk1:2181", serving(1, "follower").elections(List.of(first, rejoin)));
         zookit("zk2:2181", serving(2, "leader").elections(List.of(won)));
-        assertEquals(List.of(won, first), collect("zk1").elections());
+        assertEquals(List.of(won), collect("zk1").elections());
     }
 
     /** Returns the report of a member that withholds its details. */
