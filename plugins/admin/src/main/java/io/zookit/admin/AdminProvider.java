@@ -67,10 +67,13 @@ public final class AdminProvider implements ManagementProvider {
                 remoteProbes ? "0.0.0.0" : host,
                 (int) settings.number("port", 0, PORT_MAX),
                 settings.number("requestMillis", 1, Integer.MAX_VALUE));
-        PluginPort port =
-                new PluginPort(place, encryption(settings), TLS, context, LoggerFactory.getLogger(AdminServer.class));
+        Encryption encryption = encryption(settings);
+        PluginPort port = new PluginPort(place, encryption, TLS, context, LoggerFactory.getLogger(AdminServer.class));
         context.measure("insecure_admin_count", port::plainClients);
-        return new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path, remoteProbes);
+        AdminServer server = new AdminServer(port, commands(context), CrossSiteGuard.of(settings), path, remoteProbes);
+        context.measure(
+                encryption == Encryption.NONE ? "console_http_port" : "console_https_port", server::consolePort);
+        return server;
     }
 
     private static StateCommands commands(PluginContext context) {

@@ -22,6 +22,7 @@ final class AdminServer implements ManagementPlugin {
     private final String path;
     private final boolean remoteProbes;
     private final HistoryPages history;
+    private volatile boolean hasConsole;
 
     /**
      * Creates the admin server.
@@ -49,7 +50,8 @@ final class AdminServer implements ManagementPlugin {
     public void start(WatchedServer server) {
         history.serve(server);
         AdminPages pages = new AdminPages(server, commands, guard, path, this::isLocal);
-        if (pages.hasConsole()) {
+        hasConsole = pages.hasConsole();
+        if (hasConsole) {
             port.announce("Web console", AdminPages.CONSOLE);
         }
         // Container tests wait for this message of Apache ZooKeeper.
@@ -79,6 +81,12 @@ final class AdminServer implements ManagementPlugin {
     private boolean isLocal() {
         InetSocketAddress address = port.address();
         return remoteProbes || address == null || address.getAddress().isLoopbackAddress();
+    }
+
+    /** Returns the port on which the console is being served, or NaN if there is none. */
+    double consolePort() {
+        InetSocketAddress address = port.address();
+        return hasConsole && address != null ? address.getPort() : Double.NaN;
     }
 
     /** Returns the bound address, or {@code null} if the port is not listening. */

@@ -85,6 +85,11 @@ export function watchesView(box) {
   return new Report(box, async filter => {
     const {rows, total, incomplete} = await get('watches', {filter});
     const warning = 'This server has too many watches, so the table and the filter omit some. The wchp command lists all.';
-    return [incomplete && element('p', {class: 'callout warn'}, warning), gaps({missing: [], truncated: total > rows.length}), table.show(rows)];
+    return [
+      element('p', {class: 'kind'}, "Only the watches of this server's clients are listed. Each member's console lists its own."),
+      incomplete && element('p', {class: 'callout warn'}, warning),
+      gaps({missing: [], truncated: total > rows.length}),
+      table.show(rows),
+    ];
   }, 'Path or session');
 }

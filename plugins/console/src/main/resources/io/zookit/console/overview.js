@@ -1,7 +1,8 @@
-// The overview: health, members, fault tolerance and recent elections.
+// The overview: health, members, fault tolerance, recent elections and plugins.
 
 import {element, render} from './dom.js';
 import {NONE, bytes, compact, count, dateTime, duration, plural, sentence} from './format.js';
+import {PluginTable} from './plugins.js';
 import {healthOf} from './status.js';
 import {numberColumn, Table, textColumn} from './table.js';
 
@@ -37,9 +38,25 @@ function digest(member) {
   return member.digest === 'mismatch' ? element('span', {class: 'badge bad'}, 'Mismatch') : member.digest === 'ok' ? 'OK' : NONE;
 }
 
+/**
+ * Returns the URL of another member's console. A proxy, a tunnel or a container may map the addresses, so there is none unless this page was
+ * loaded from the URL that its own member reports.
+ */
+function consoleUrl(member, status) {
+  const normalized = url => url.toLowerCase().replace('//localhost:', '//127.0.0.1:');
+  const page = `${location.protocol}//${location.hostname}:${location.port || (location.protocol === 'https:' ? 443 : 80)}/console`;
+  const own = status.members.find(each => each.id === status.self)?.console_url;
+  return member.id !== status.self && own && normalized(own) === normalized(page) ? member.console_url : null;
+}
+
+function id(member, status) {
+  const text = element('strong', {}, String(member.id ?? NONE));
+  const href = consoleUrl(member, status);
+  return href ? element('a', {href}, text, element('small', {}, ' console')) : [text, member.id === status.self && element('small', {}, ' this server')];
+}
+
 const MEMBER_COLUMNS = [
-  textColumn('Id', 'id', {cell: (member, status) => [
-    element('strong', {}, String(member.id ?? NONE)), member.id === status.self && element('small', {}, ' this server')]}),
+  textColumn('Id', 'id', {cell: id}),
   textColumn('State', 'state', {cell: state}),
   textColumn('Role', 'role', {cell: role}),
   textColumn('Address', 'address', {cell: member => member.address ?? member.quorum_address ?? NONE, class: 'mono'}),
@@ -105,7 +122,8 @@ export class Overview {
     this.memberSection = element('section', {hidden: true}, element('div', {class: 'heading'}, element('h2', {}, 'Members')), this.members.box);
     this.electionSection = element('section', {hidden: true},
       element('div', {class: 'heading'}, element('h2', {}, 'Recent elections'), this.more), this.elections.box);
-    box.append(this.summary, this.memberSection, charts, this.electionSection);
+    this.plugins = new PluginTable();
+    box.append(this.summary, this.memberSection, charts, this.electionSection, this.plugins.section);
   }
 
   show(feed) {
@@ -130,5 +148,6 @@ export class Overview {
     this.more.hidden = status.elections.length <= ELECTIONS_SHOWN;
     this.more.textContent = this.all ? 'Show fewer' : `Show all ${status.elections.length}`;
     this.elections.show(this.all ? status.elections : status.elections.slice(0, ELECTIONS_SHOWN));
+    this.plugins.show(status);
   }
 }

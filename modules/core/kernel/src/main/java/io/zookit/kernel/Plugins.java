@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -536,6 +537,16 @@ public final class Plugins {
      */
     public List<InstalledPlugin> installed() {
         return installed;
+    }
+
+    /** Returns the version of each selected plugin of a kind, by id. An unknown version is an empty string. */
+    public Map<String, String> versions(PluginKind kind) {
+        Map<String, String> versions = new TreeMap<>();
+        settings.stream()
+                .map(PluginSettings::owner)
+                .filter(plugin -> plugin.name().kind() == kind)
+                .forEach(plugin -> versions.put(plugin.name().id(), plugin.version()));
+        return versions;
     }
 
     private <T> T only(PluginKind kind, Class<T> type) {

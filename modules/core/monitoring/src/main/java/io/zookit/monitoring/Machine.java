@@ -2,6 +2,7 @@ package io.zookit.monitoring;
 
 import io.zookit.monitoring.words.MachineFacts;
 import io.zookit.spi.metrics.Metric;
+import io.zookit.status.ActivePlugin;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,16 @@ public interface Machine {
     /** Returns the values measured by plugins, by metric name. Several plugins may report the same metric. */
     default Map<String, List<Double>> plugins() {
         return Map.of();
+    }
+
+    /** Returns the loaded plugins. Returns immediately. */
+    default List<ActivePlugin> activePlugins() {
+        return List.of();
+    }
+
+    /** Returns the configured listen address of the admin server. Returns immediately. */
+    default String adminHost() {
+        return "127.0.0.1";
     }
 
     /** Returns the metrics that plugins define themselves. */

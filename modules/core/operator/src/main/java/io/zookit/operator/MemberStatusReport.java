@@ -14,6 +14,7 @@ import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
 import io.zookit.tree.Znode;
+import io.zookit.wire.Endpoint;
 import io.zookit.wire.StoredValue;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
@@ -111,6 +112,9 @@ record MemberStatusReport(
         status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
         facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
         status.set(Field.PURGE_FAILING, facts.snapshots().isPurgeFailing() ? true : null);
+        status.plugins(options.machine().activePlugins())
+                .set(Field.CONSOLE_HTTP_ADDRESS, adminAddress(measured, "console_http_port"))
+                .set(Field.CONSOLE_HTTPS_ADDRESS, adminAddress(measured, "console_https_port"));
         long heapLimit = heap.dataLimitBytes();
         if (heapLimit != 0) {
             status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
@@ -120,6 +124,13 @@ record MemberStatusReport(
                     .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
             ensemble.describe(options.machine().serverId(), status);
         }
+    }
+
+    private @Nullable Endpoint adminAddress(Map<String, List<Double>> measured, String portMetric) {
+        List<Double> port = measured.get(portMetric);
+        return port == null
+                ? null
+                : new Endpoint(options.machine().adminHost(), port.get(0).intValue());
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */

@@ -8,6 +8,7 @@ import io.zookit.monitoring.Machine;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.Metric;
+import io.zookit.status.ActivePlugin;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
@@ -71,6 +72,7 @@ final class ServerMachine implements Machine {
     private final Supplier<List<Metric>> pluginMetrics;
     private final Supplier<List<String>> readinessFailures;
     private final Supplier<List<String>> pluginWarnings;
+    private final List<ActivePlugin> activePlugins;
 
     /**
      * @param identity the id and addresses of this server
@@ -92,7 +94,8 @@ final class ServerMachine implements Machine {
             Supplier<Map<String, List<Double>>> plugins,
             Supplier<List<Metric>> pluginMetrics,
             Supplier<List<String>> readinessFailures,
-            Supplier<List<String>> pluginWarnings) {
+            Supplier<List<String>> pluginWarnings,
+            List<ActivePlugin> activePlugins) {
         this.config = running.get();
         this.running = running;
         this.sizes = new DirectorySize.Cache(clock::monotonicMillis);
@@ -106,6 +109,7 @@ final class ServerMachine implements Machine {
         this.pluginMetrics = pluginMetrics;
         this.readinessFailures = readinessFailures;
         this.pluginWarnings = pluginWarnings;
+        this.activePlugins = List.copyOf(activePlugins);
     }
 
     @Override
@@ -259,6 +263,16 @@ final class ServerMachine implements Machine {
     @Override
     public Map<String, List<Double>> plugins() {
         return plugins.get();
+    }
+
+    @Override
+    public List<ActivePlugin> activePlugins() {
+        return activePlugins;
+    }
+
+    @Override
+    public String adminHost() {
+        return config.adminHost();
     }
 
     @Override

@@ -220,6 +220,13 @@ public record EnsembleStatus(
         fields.put("write", report.text(Field.WRITE));
         fields.put("certificate_seconds_left", report.number(Field.CERTIFICATE_SECONDS));
         fields.put("quorum_certificate_seconds_left", report.number(Field.QUORUM_CERTIFICATE_SECONDS));
+        List<ActivePlugin> plugins = report.plugins();
+        fields.put(
+                "plugins",
+                plugins.isEmpty()
+                        ? null
+                        : plugins.stream().map(ActivePlugin::fields).toList());
+        fields.put("console_url", ConsoleUrl.of(report, line).orElse(null));
         return fields;
     }
 

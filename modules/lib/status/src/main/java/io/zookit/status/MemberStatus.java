@@ -26,6 +26,7 @@ public final class MemberStatus {
 
     private static final String CONFIG = "config.";
     private static final String ELECTION = "election.";
+    private static final Pattern PLUGIN_KEY = Pattern.compile("plugin\\.([a-z]+)\\.([a-z0-9-]+)");
     private static final Pattern MEMBER_ID = Pattern.compile("(?m)^(-?[0-9]+)");
     private static final Pattern ELECTION_FORM =
             Pattern.compile("(-?[0-9]{1,18}),(?:running|([0-9]{1,18}),([0-9]{1,18}),(won|lost)),(.*)");
@@ -120,6 +121,10 @@ public final class MemberStatus {
         HISTORY_SECONDS,
         /** Present while the member repeatedly fails to delete old snapshots or log files. */
         PURGE_FAILING,
+        /** The listen address of the console, if it is being served without TLS. */
+        CONSOLE_HTTP_ADDRESS,
+        /** The same with TLS. */
+        CONSOLE_HTTPS_ADDRESS,
         /** The result of the last leader transfer that was requested from this member, or {@code pending}. */
         TRANSFER,
         /** The keys that must be equal on all members and are not, with the members that differ from this one. */
@@ -272,6 +277,18 @@ public final class MemberStatus {
         return elections;
     }
 
+    /** Returns the member's plugins, or an empty list if it does not report them. */
+    public List<ActivePlugin> plugins() {
+        List<ActivePlugin> plugins = new ArrayList<>();
+        values.forEach((key, version) -> {
+            Matcher name = PLUGIN_KEY.matcher(key);
+            if (name.matches()) {
+                plugins.add(new ActivePlugin(name.group(1), name.group(2), version));
+            }
+        });
+        return plugins;
+    }
+
     /** Returns a builder with the fields of this status. */
     public Builder toBuilder() {
         Builder builder = new Builder();
@@ -341,6 +358,12 @@ public final class MemberStatus {
                         : result.durationMillis() + "," + result.epoch() + "," + (result.won() ? "won" : "lost");
                 put(ELECTION + i, election.startMillis() + "," + outcome + "," + election.reason());
             }
+            return this;
+        }
+
+        /** Sets the loaded plugins. */
+        public Builder plugins(List<ActivePlugin> plugins) {
+            plugins.forEach(plugin -> put("plugin." + plugin.kind() + "." + plugin.id(), plugin.version()));
             return this;
         }
 

@@ -2,6 +2,7 @@ package io.zookit.kernel.loading;
 
 import io.zookit.spi.PluginProvider;
 import java.lang.module.ModuleDescriptor;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +21,13 @@ public record DiscoveredPlugin(PluginName name, PluginProvider<?> provider, Stri
                 : provider.getClass().getName();
     }
 
-    /** Returns the module version preceded by a space, or an empty string if there is none. */
-    String version() {
-        ModuleDescriptor descriptor = provider.getClass().getModule().getDescriptor();
-        return descriptor == null
-                ? ""
-                : descriptor.rawVersion().map(version -> " " + version).orElse("");
+    /** Returns the module version of the provider's jar, or an empty string if it is unknown. */
+    public String version() {
+        Class<?> type = provider.getClass();
+        Optional<ModuleDescriptor> descriptor = type.getClassLoader() instanceof PluginClassPath classPath
+                ? classPath.descriptor(type.getPackageName())
+                : Optional.ofNullable(type.getModule().getDescriptor());
+        return descriptor.flatMap(ModuleDescriptor::rawVersion).orElse("");
     }
 
     // Each provider is discovered once, so identity suffices. Written by hand for startup time, as in PluginName.

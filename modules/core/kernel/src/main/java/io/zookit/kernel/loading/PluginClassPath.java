@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -25,9 +26,11 @@ final class PluginClassPath extends URLClassLoader {
     }
 
     private final Map<String, Module> serverPackages = new HashMap<>();
+    private final PluginDirectory directory;
 
-    private PluginClassPath(String name, URL[] jars, ModuleLayer server) {
-        super(name, jars, ClassLoader.getPlatformClassLoader());
+    private PluginClassPath(PluginDirectory directory, URL[] jars, ModuleLayer server) {
+        super(directory.place(), jars, ClassLoader.getPlatformClassLoader());
+        this.directory = directory;
         addPackages(server);
     }
 
@@ -51,7 +54,15 @@ final class PluginClassPath extends URLClassLoader {
                     });
         }
         return new PluginClassPath(
-                directory.place(), jars.stream().map(PluginClassPath::url).toArray(URL[]::new), server);
+                directory, jars.stream().map(PluginClassPath::url).toArray(URL[]::new), server);
+    }
+
+    /** Returns the descriptor of the jar that contains a package. */
+    Optional<ModuleDescriptor> descriptor(String packageName) {
+        return directory.modules().values().stream()
+                .map(ModuleReference::descriptor)
+                .filter(descriptor -> descriptor.packages().contains(packageName))
+                .findFirst();
     }
 
     private static URL url(URI jar) {

@@ -105,7 +105,7 @@ public final class PortConflicts {
         Optional<ConfigEntry> entry = written(portKey, "admin.serverPort");
         listeners.add(new Listener(
                 source("the admin port", entry, "the default of admin.serverPort"),
-                value(adminKey("host"), "admin.serverAddress"),
+                config.adminHost(),
                 number(value(portKey, "admin.serverPort")),
                 false));
     }

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show the members, health and fault tolerance of an ensemble.",
             "A member needs attention if it is not serving, is drained, fails a test write, lags by more than"
-                    + " 10,000 transactions, or differs in its data or in a setting. The same applies to a damaged file,"
+                    + " 10,000 transactions, or differs in its data, a setting, its auth schemes, or its authorization or"
+                    + " protocol plugins. The same applies to a damaged file,"
                     + " a stalled log, an expiring certificate, less than 64 MiB of disk space, and less than a tenth of"
                     + " the data limit left.",
             "The fault tolerance is the number of further voters that can fail in the worst case."
@@ -67,6 +68,9 @@ public final class StatusCommand extends EnsembleCommand {
             description = "Do not test each member with a transaction that changes nothing.")
     private boolean noWrite;
 
+    @Option(names = "--plugins", description = "Also list each member's plugins and their versions.")
+    private boolean plugins;
+
     @Option(names = "--watch", description = "Repeat until interrupted.")
     private boolean watch;
 
@@ -98,7 +102,7 @@ public final class StatusCommand extends EnsembleCommand {
                 out.println(JsonWriter.text(status.fields(), JsonWriter.Style.ASCII));
             } else {
                 out.print(redraws ? CLEAR_SCREEN : "");
-                StatusText.lines(status, watch).forEach(out::println);
+                StatusText.lines(status, watch, plugins).forEach(out::println);
             }
             // checkError flushes, and detects that the reader of a pipe has exited.
             if (out.checkError() || !watch) {

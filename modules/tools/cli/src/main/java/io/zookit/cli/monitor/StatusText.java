@@ -41,8 +41,11 @@ final class StatusText {
 
     private StatusText() {}
 
-    /** @param timed whether to begin with the time of the status */
-    static List<String> lines(EnsembleStatus status, boolean timed) {
+    /**
+     * @param timed whether to begin with the time of the status
+     * @param withPlugins whether to add the table of plugins
+     */
+    static List<String> lines(EnsembleStatus status, boolean timed, boolean withPlugins) {
         List<String> lines = new ArrayList<>();
         if (timed) {
             lines.add(TextTable.time(status.timeMillis()));
@@ -50,6 +53,10 @@ final class StatusText {
         lines.addAll(TextTable.lines(Stream.concat(
                         Stream.of(HEADINGS), status.members().stream().map(member -> row(member, status.members())))
                 .toList()));
+        if (withPlugins) {
+            lines.add("");
+            lines.addAll(PluginMatrix.lines(status.members()));
+        }
         if (!status.elections().isEmpty()) {
             lines.add("");
             lines.add("Recent elections:");

@@ -35,7 +35,7 @@ class StatusTextTest {
                   1. Start servers 2 and 3: zkServer.sh start "$CONFIG"
                   Writes that are not on server 1 are lost.
                 """.lines().toList(),
-                StatusText.lines(status, false).stream().skip(2).toList());
+                StatusText.lines(status, false, false).stream().skip(2).toList());
     }
 
     @Test
