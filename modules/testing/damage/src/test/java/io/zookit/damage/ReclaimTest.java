@@ -185,6 +185,22 @@ class ReclaimTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TABLE", "ENCRYPTED"})
+    void newSessionsReadIfAnotherProgramTakesAllSpaceThatBecomesFree(Layout layout) throws IOException {
+        FullDisk disk = new FullDisk();
+        try (Server server = new Server(directory, layout).on(disk).start()) {
+            znodes.write(server, 5);
+            assertReclaims(server, "log from nowhere");
+
+            // One block has room for about 20 sessions.
+            for (int session = 0; session < 50; session++) {
+                disk.fill();
+                znodes.assertComplete(server);
+            }
+        }
+    }
+
     /** Reports the free space of a volume that holds only one directory. */
     private static final class SmallDisk extends FailingDisk {
         private final Path root;

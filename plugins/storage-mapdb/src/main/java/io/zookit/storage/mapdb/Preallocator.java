@@ -85,7 +85,8 @@ final class Preallocator {
         if (length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2) || extended <= length) {
             return false;
         }
-        if (!space.hasFree(2L * RESERVE_BYTES)) {
+        // A new segment claims its first step before another program takes the space that was freed for it.
+        if (!space.hasFree(2L * (extended < STEP_BYTES ? STEP_BYTES : RESERVE_BYTES))) {
             pausedUntil = end + DiskBlocks.BYTES;
             return false;
         }

@@ -137,6 +137,17 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"511, 4", "512, 252", "8191, 252"})
+    void onANearlyFullDiskANewSegmentGetsOnlyItsFirstStep(long freeKilobytes, int expectedKilobytes) {
+        try (Storage storage = open()) {
+            disk.usableBytes(freeKilobytes << 10);
+            syncEach(storage, 1, 100);
+            preallocateAfterAPause(storage);
+            assertEquals(expectedKilobytes << 10, disk.content(Storages.logFile(1)).length);
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "60000, 252, 4092"})
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
