@@ -42,10 +42,11 @@ static const char ROUTES[] = "ip link set lo up"
 struct control {
     volatile int64_t delay_nanos;
     volatile int64_t delivered_packets;
+    volatile int64_t total_held_nanos;
 };
 
 struct packet {
-    int64_t due_nanos;
+    int64_t received_nanos;
     ssize_t length;
     char *bytes;
 };
@@ -117,7 +118,7 @@ static void request_precise_wakeups(void) {
 }
 
 /* Returns whether a packet was available. */
-static int receive(int device, struct packet *packet, int64_t delay_nanos) {
+static int receive(int device, struct packet *packet) {
     static char buffer[PACKET_BYTES_MAX];
     packet->length = read(device, buffer, sizeof buffer);
     if (packet->length < 0 && errno == EAGAIN) {
@@ -127,7 +128,7 @@ static int receive(int device, struct packet *packet, int64_t delay_nanos) {
         err(1, "cannot receive a packet");
     }
     memcpy(packet->bytes, buffer, packet->length);
-    packet->due_nanos = now_nanos() + delay_nanos;
+    packet->received_nanos = now_nanos();
     return 1;
 }
 
@@ -141,12 +142,14 @@ static void deliver(int device, struct packet *packet) {
 static _Noreturn void relay(int device, struct control *control) {
     static struct packet held[HELD_PACKETS_MAX];
     for (int64_t first = 0, end = 0;;) {
-        while (end - first < HELD_PACKETS_MAX && receive(device, &held[end % HELD_PACKETS_MAX], control->delay_nanos)) {
+        while (end - first < HELD_PACKETS_MAX && receive(device, &held[end % HELD_PACKETS_MAX])) {
             end++;
         }
         struct packet *oldest = &held[first % HELD_PACKETS_MAX];
-        int64_t left_nanos = oldest->due_nanos - now_nanos();
+        int64_t held_nanos = now_nanos() - oldest->received_nanos;
+        int64_t left_nanos = control->delay_nanos - held_nanos;
         if (first < end && left_nanos <= 0) {
+            control->total_held_nanos += held_nanos;
             control->delivered_packets = ++first;
             deliver(device, oldest);
         } else {

@@ -31,8 +31,8 @@ final class DelayTrial {
     /** The intended times of a one-way trip and of a file sync. */
     private record Deployment(String title, int tripMicros, int syncMicros) {}
 
-    /** The result of one row on one server, with the median trip and the mean file sync during it. */
-    record Measurement(SummaryRow row, double throughput, double tripMicros, double syncMicros) {}
+    /** The result of one row on one server, with the delays that were achieved during it. */
+    record Measurement(SummaryRow row, double throughput, double heldMicros, double tripMicros, double syncMicros) {}
 
     DelayTrial(BenchmarkOptions options, InjectedDelays delays, PrintStream progress) {
         this.options = options;
@@ -105,15 +105,17 @@ final class DelayTrial {
         if (totals.packets() == 0 || totals.syncs() == 0) {
             throw new IOException("the delays do not apply to %s: %s".formatted(group.name(), totals));
         }
-        Measurement measurement = new Measurement(row, result.throughput(), probe.result(), totals.meanSyncMicros());
+        Measurement measurement = new Measurement(
+                row, result.throughput(), totals.meanHeldMicros(), probe.result(), totals.meanSyncMicros());
         progress.printf(
                 Locale.ROOT,
-                "%s, %s: %,.0f op/s, p50 %,.0f us, %,.0f CPU us/op, trip %,.0f us, fsync %,.0f us; %,d fsyncs and %,d packets with the setup%n",
+                "%s, %s: %,.0f op/s, p50 %,.0f us, %,.0f CPU us/op, held %,.0f us, trip %,.0f us, fsync %,.0f us; %,d fsyncs and %,d packets with the setup%n",
                 row.name(),
                 group.name(),
                 result.throughput(),
                 result.p50Micros(),
                 result.serverCpuMicros(),
+                measurement.heldMicros,
                 measurement.tripMicros,
                 measurement.syncMicros,
                 totals.syncs(),
@@ -126,6 +128,7 @@ final class DelayTrial {
         for (Measurement each : round) {
             table.add(each.row.title(), Figure.THROUGHPUT.label(), server, each.throughput);
         }
+        addDelay(table, server, "achieved packet delay", round, Measurement::heldMicros);
         addDelay(table, server, "achieved one-way trip", round, Measurement::tripMicros);
         addDelay(table, server, "achieved fsync", round, Measurement::syncMicros);
     }

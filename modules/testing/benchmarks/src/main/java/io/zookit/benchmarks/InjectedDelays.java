@@ -24,23 +24,31 @@ import java.util.function.IntPredicate;
  * the servers preload {@code slow-disk.c}. Both are controlled through files in one directory.
  */
 final class InjectedDelays {
-    private static final int FIELDS = 2;
+    private static final int NETWORK_FIELDS = 3;
     private static final int DELAY_NANOS_FIELD = 0;
     private static final int PACKETS_FIELD = 1;
+    private static final int HELD_NANOS_FIELD = 2;
+    private static final int SYNC_FIELDS = 2;
     private static final int SYNCS_FIELD = 0;
     private static final int SYNC_MICROS_FIELD = 1;
-    private static final int CALIBRATIONS = 3;
-    private static final int CALIBRATION_PROBES = 25;
     private static final long PROBE_INTERVAL_MILLIS = 10;
     private static final int PROBE_TIMEOUT_MILLIS = 10_000;
 
     private final Path directory;
     private final LongBuffer network;
 
-    /** The packets of all processes, and the number and duration of one ensemble's file syncs. */
-    record Totals(long packets, long syncs, long syncMicros) {
+    /** The number and the total delay of all processes' packets, and of one ensemble's file syncs. */
+    record Totals(long packets, long heldNanos, long syncs, long syncMicros) {
         Totals since(Totals earlier) {
-            return new Totals(packets - earlier.packets, syncs - earlier.syncs, syncMicros - earlier.syncMicros);
+            return new Totals(
+                    packets - earlier.packets,
+                    heldNanos - earlier.heldNanos,
+                    syncs - earlier.syncs,
+                    syncMicros - earlier.syncMicros);
+        }
+
+        double meanHeldMicros() {
+            return heldNanos / 1_000.0 / packets;
         }
 
         double meanSyncMicros() {
@@ -52,7 +60,7 @@ final class InjectedDelays {
     InjectedDelays(Path directory) throws IOException {
         this.directory = directory.toAbsolutePath();
         try (FileChannel file = FileChannel.open(directory.resolve("network"), READ, WRITE)) {
-            network = file.map(FileChannel.MapMode.READ_WRITE, 0, FIELDS * Long.BYTES)
+            network = file.map(FileChannel.MapMode.READ_WRITE, 0, NETWORK_FIELDS * Long.BYTES)
                     .order(ByteOrder.nativeOrder())
                     .asLongBuffer();
         }
@@ -62,7 +70,7 @@ final class InjectedDelays {
     /** Returns a command whose file syncs are replaced with the delay, and which otherwise never waits for the disk. */
     ServerCommand applyTo(ServerCommand command) throws IOException {
         String name = command.name();
-        Path totals = Files.write(totalsFile(name), new byte[FIELDS * Long.BYTES]);
+        Path totals = Files.write(totalsFile(name), new byte[SYNC_FIELDS * Long.BYTES]);
         ServerCommand delayed = command.with(
                         name, "LD_PRELOAD", directory.resolve("slow-disk.so").toString())
                 .with(name, "SYNC_MILLIS_FILE", syncMillisFile().toString())
@@ -76,15 +84,9 @@ final class InjectedDelays {
         Files.move(next, syncMillisFile(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Sets the time of a one-way trip. Packets are held for less than that, because handling them also takes time. */
-    void setTripMicros(int micros) throws IOException, InterruptedException {
-        double heldMicros = micros;
-        network.put(DELAY_NANOS_FIELD, Math.round(heldMicros * 1_000));
-        for (int step = 0; step < CALIBRATIONS; step++) {
-            double excess = probeTripMicros(probes -> probes < CALIBRATION_PROBES) - micros;
-            heldMicros = Math.max(0, Math.min(micros, heldMicros - excess));
-            network.put(DELAY_NANOS_FIELD, Math.round(heldMicros * 1_000));
-        }
+    /** Sets the time for which each packet is held. */
+    void setTripMicros(int micros) {
+        network.put(DELAY_NANOS_FIELD, micros * 1_000L);
     }
 
     /**
@@ -116,7 +118,11 @@ final class InjectedDelays {
         LongBuffer syncs = ByteBuffer.wrap(Files.readAllBytes(totalsFile(server)))
                 .order(ByteOrder.nativeOrder())
                 .asLongBuffer();
-        return new Totals(network.get(PACKETS_FIELD), syncs.get(SYNCS_FIELD), syncs.get(SYNC_MICROS_FIELD));
+        return new Totals(
+                network.get(PACKETS_FIELD),
+                network.get(HELD_NANOS_FIELD),
+                syncs.get(SYNCS_FIELD),
+                syncs.get(SYNC_MICROS_FIELD));
     }
 
     private Path syncMillisFile() {

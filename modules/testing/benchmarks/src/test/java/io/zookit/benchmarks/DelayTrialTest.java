@@ -19,6 +19,7 @@ class DelayTrialTest {
             "echo '#include <linux/if_tun.h>' | cc -E - > /dev/null && unshare -Urn ip tuntap add mode tun"
                     + " && unshare -Urn ip rule delete priority 0";
     private static final int SYNC_MICROS = 1_500;
+    private static final int TRIP_MICROS = 700;
     private static final int PROBES = 5;
 
     @Test
@@ -29,15 +30,17 @@ class DelayTrialTest {
                 table,
                 "zookit",
                 List.of(
-                        new Measurement(rows.get(0), 900, 110, 530),
-                        new Measurement(rows.get(1), 300, 100, 520),
-                        new Measurement(rows.get(2), 8_000, 190, 510)));
+                        new Measurement(rows.get(0), 900, 104, 110, 530),
+                        new Measurement(rows.get(1), 300, 100, 100, 520),
+                        new Measurement(rows.get(2), 8_000, 150, 190, 510)));
         assertEquals("""
                 | workload | figure | zookit |
                 |---|---|---:|
                 | sync and get, one in flight, three servers | op/s | 900 |
                 | open and close a session, one at a time, three servers | op/s | 300 |
                 | set 100 B, 64 clients with one in flight, three servers | op/s | 8,000 |
+                | achieved packet delay | us, median row | 104 |
+                |  | us, highest row | 150 |
                 | achieved one-way trip | us, median row | 110 |
                 |  | us, highest row | 190 |
                 | achieved fsync | us, median row | 520 |
@@ -63,9 +66,10 @@ class DelayTrialTest {
                 directory.toString());
 
         String[] totals = output.substring(output.lastIndexOf(':') + 1).trim().split(" ", -1);
-        assertTrue(Long.parseLong(totals[0]) >= 3 * PROBES, "a handshake has three packets: " + output);
+        assertTrue(Long.parseLong(totals[0]) >= 2 * PROBES, "each probe is a round trip: " + output);
         assertEquals("1", totals[1], output);
         assertTrue(Long.parseLong(totals[2]) >= SYNC_MICROS, output);
+        assertTrue(Long.parseLong(totals[3]) >= 2_000L * PROBES * TRIP_MICROS, output);
     }
 
     private static String run(String... command) throws IOException, InterruptedException {
@@ -82,13 +86,15 @@ class DelayTrialTest {
         public static void main(String[] arguments) throws Exception {
             InjectedDelays delays = new InjectedDelays(Path.of(arguments[0]));
             delays.setSyncMicros(SYNC_MICROS);
+            delays.setTripMicros(TRIP_MICROS);
             ProcessBuilder sync = new ProcessBuilder("sync", arguments[0]).inheritIO();
             sync.environment()
                     .putAll(delays.applyTo(ServerCommand.parse("server=unused")).environment());
             sync.start().waitFor();
             InjectedDelays.probeTripMicros(probes -> probes < PROBES);
             InjectedDelays.Totals totals = delays.totals("server");
-            System.out.println("totals: " + totals.packets() + " " + totals.syncs() + " " + totals.syncMicros());
+            System.out.println("totals: " + totals.packets() + " " + totals.syncs() + " " + totals.syncMicros() + " "
+                    + totals.heldNanos());
         }
     }
 }
