@@ -2,6 +2,7 @@ package io.zookit.benchmarks;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -36,6 +37,7 @@ final class FootprintTrial {
     private final SummaryTable table;
 
     private final List<ServerGroup> groups = new ArrayList<>();
+    private final List<InetSocketAddress> sessionAddresses = new ArrayList<>();
     private final List<ClientSocket> clients = new ArrayList<>();
     private final List<IdleRow> rows = new ArrayList<>();
 
@@ -60,6 +62,7 @@ final class FootprintTrial {
                     client.close();
                 }
                 groups.clear();
+                sessionAddresses.clear();
                 clients.clear();
                 rows.clear();
             }
@@ -72,6 +75,10 @@ final class FootprintTrial {
         for (ServerCommand command : commands) {
             progress.printf("round %d: starting %s%n", round, command.name());
             deployments.add(start(command));
+        }
+        // Starting all processes may take longer than a session timeout.
+        for (InetSocketAddress address : sessionAddresses) {
+            clients.add(ClientSocket.open(address));
         }
         progress.printf("round %d: measuring the idle processes%n", round);
         IdleUsage.idle(clients, Objects.requireNonNullElse(options.warmUp(), SETTLING));
@@ -113,7 +120,7 @@ final class FootprintTrial {
         watch("idle follower", ensemble, (leader + 1) % 3);
         ServerGroup withSessions = start(command, 3);
         for (int session = 0; session < IDLE_SESSIONS; session++) {
-            clients.add(ClientSocket.open(withSessions.address(session)));
+            sessionAddresses.add(withSessions.address(session));
         }
         rows.add(new IdleRow(
                 "three members with 300 idle sessions, in total", command.name(), withSessions.processes()));
@@ -132,15 +139,11 @@ final class FootprintTrial {
     private ServerGroup start(ServerCommand command, int size) throws IOException, InterruptedException {
         ServerGroup group = ServerGroup.start(command, options.directory(), size);
         groups.add(0, group);
-        // Starting all processes may take longer than a session timeout.
-        for (ClientSocket client : clients) {
-            client.ping();
-        }
         return group;
     }
 
-    private void watch(String title, ServerGroup group, int place) throws IOException {
-        clients.add(ClientSocket.open(group.address(place)));
+    private void watch(String title, ServerGroup group, int place) {
+        sessionAddresses.add(group.address(place));
         rows.add(new IdleRow(title, group.name(), List.of(group.processes().get(place))));
     }
 
