@@ -8,6 +8,7 @@ import io.zookit.kernel.StartException;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.operator.ConfigReloader;
 import io.zookit.spi.consensus.Role;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -259,7 +260,9 @@ public final class ZookitServer implements AutoCloseable {
             // The allocation that fails is rarely the one that has used up the memory.
             return Optional.of(" because the JVM is out of memory");
         }
-        return running.blamedFor(failure).map(" because of a fault in the plugin "::concat);
+        // A storage reports conditions such as a full disk in this way.
+        String phrase = failure instanceof StorageException ? " in the plugin " : " because of a fault in the plugin ";
+        return running.blamedFor(failure).map(phrase::concat);
     }
 
     /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */

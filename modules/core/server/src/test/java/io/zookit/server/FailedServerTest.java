@@ -13,6 +13,7 @@ import io.zookit.spi.session.SessionExpiryProvider;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
@@ -66,6 +67,15 @@ class FailedServerTest {
             log.await(
                     "Startup failed because of a fault in the plugin storage/breaking in ",
                     ": java.lang.IllegalStateException: the pool is closed");
+        }
+    }
+
+    @Test
+    void aFullDiskIsNotCalledAFaultOfThePlugin() throws Exception {
+        opening.set(new StorageException("No space left on device", null));
+        try (ServerLog log = new ServerLog()) {
+            assertThrows(StorageException.class, () -> start("plugin.storage", "breaking"));
+            log.await("Startup failed in the plugin storage/breaking in ", "No space left on device");
         }
     }
 
