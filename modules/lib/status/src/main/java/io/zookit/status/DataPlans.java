@@ -139,10 +139,10 @@ record DataPlans(RunningMembers members) {
     }
 
     /**
-     * Adds stopped servers without data to an ensemble, and returns its new membership. A majority of empty servers starts an ensemble of
-     * its own unless a member with data contacts it. They therefore start one at a time, or after the members know their addresses.
+     * Adds stopped servers without data to an ensemble, and returns its new membership. No majority of empty servers starts together,
+     * because it could form an ensemble of its own.
      *
-     * @param areEmptied false after {@code resync}, whose servers vote regardless of {@code db.autocreate}
+     * @param areEmptied false after {@code resync}, whose servers vote only for a member with data
      */
     private EnsembleConfig enlarge(
             PlanBuilder plan, EnsembleConfig before, List<Long> added, boolean areEmptied, boolean reconfigEnabled) {
@@ -162,11 +162,9 @@ record DataPlans(RunningMembers members) {
             List<Long> all =
                     members.ids().stream().filter(after.servers()::containsKey).toList();
             List<Long> present = without(all, added);
-            plan.add(RemedyAction.CREATE_INITIALIZE, areEmptied ? members.toInitialize(after, added) : List.of())
-                    .add(RemedyAction.STOP, present)
+            plan.add(RemedyAction.STOP, present)
                     .setLines(all, after, members)
-                    .add(RemedyAction.START, present)
-                    .add(RemedyAction.START, added);
+                    .startInOrder(present, areEmptied ? members.neededVoters(after, added) : List.of(), added);
         }
         return after;
     }

@@ -88,6 +88,21 @@ final class PlanBuilder {
         return lines;
     }
 
+    /**
+     * Starts servers with and without data. A start ends before a large tree is loaded, and a majority of empty servers would meanwhile
+     * form an ensemble of its own. Most of them therefore wait until the others serve.
+     *
+     * @param needed those of the empty servers without which there is no quorum
+     */
+    PlanBuilder startInOrder(List<Long> withData, List<Long> needed, List<Long> empty) {
+        List<Long> later = RunningMembers.without(empty, needed);
+        return add(RemedyAction.CREATE_INITIALIZE, needed)
+                .add(RemedyAction.START, withData)
+                .add(RemedyAction.START, needed)
+                .add(RemedyAction.WAIT, later.isEmpty() ? List.of() : needed)
+                .add(RemedyAction.START, later);
+    }
+
     /** Adds a step whose command takes a server line. */
     PlanBuilder reconfigure(RemedyAction action, ServerLine line) {
         steps.add(new Plan.Step(action, List.of(line.id()), command(action, text(line)), List.of()));

@@ -327,12 +327,14 @@ final class Planner {
                         members.ids(),
                         Servers.PREVIOUS,
                         before.servers().keySet()))));
-        if (isQuorum(config, members.ids()) && !members.withData().isEmpty()) {
+        if (isQuorum(config, members.ids()) && members.withData().stream().anyMatch(config.voters()::contains)) {
             List<Long> empty = without(members.ids(), members.withData());
+            List<Long> withData = without(members.ids(), empty);
             plans.add(PlanBuilder.conditional(Remedy.APPLY_EDIT, "apply the edit without them")
-                    .add(RemedyAction.CREATE_INITIALIZE, members.toInitialize(config, empty))
-                    .remedySteps(
-                            Map.of(Servers.ALL, members.ids(), Servers.WITH_DATA, new TreeSet<>(members.withData())))
+                    .keeping(withData)
+                    .add(RemedyAction.STOP, members.ids())
+                    .add(RemedyAction.REPLACE_MEMBERSHIP, withData)
+                    .startInOrder(withData, members.neededVoters(config, empty), empty)
                     .build());
         } else {
             plans.addAll(data.forceNewest());

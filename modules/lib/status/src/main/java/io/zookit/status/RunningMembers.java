@@ -139,11 +139,6 @@ final class RunningMembers {
         return needed;
     }
 
-    /** Like {@link #neededVoters}, but returns none if those servers vote without the file {@code initialize}. */
-    List<Long> toInitialize(EnsembleConfig config, List<Long> empty) {
-        return empty.stream().allMatch(this::votesWhenEmptied) ? List.of() : neededVoters(config, empty);
-    }
-
     private boolean isVoter(long id) {
         return line(id).filter(ServerLine::voter).isPresent();
     }

@@ -168,7 +168,8 @@ class PlannerTest {
         assertPlans(
                 "start 345",
                 "stop 12345, open_ports 12345, align_settings 12345, start 12345",
-                "keep_stopped 345, stop 12, force_quorum 2, start 2, move_data 1, stop 2, set_lines 12, start 2, start 1; keeps 2");
+                "keep_stopped 345, stop 12, force_quorum 2, start 2, move_data 1, stop 2, set_lines 12, create_initialize 1,"
+                        + " start 2, start 1; keeps 2");
         assertEquals("No write is lost.", status().plans().get(0).loss());
         assertEquals(
                 "If no majority with intact data can start, continue with server 2 (zxid 0x100000011, 10 znodes).",
@@ -367,20 +368,29 @@ class PlannerTest {
     }
 
     @Test
-    void withoutAutocreateTheEmptyVotersThatTheQuorumNeedsAreInitialized() {
+    void noMajorityOfEmptyVotersStartsBeforeTheDataIsServed() {
         autocreate = false;
         serving(1, 10, 2, 3);
         waiting(1, CONFLICT_WITH_LEADER);
         assertPlans(
                 "stop 1, resync 1, start 1; keeps 2",
-                "stop 123, force_quorum 1, start 1, move_data 23, create_initialize 2, stop 1, set_lines 123, start 1,"
-                        + " start 23; keeps 1");
+                "stop 123, force_quorum 1, start 1, move_data 23, stop 1, set_lines 123, create_initialize 2, start 1,"
+                        + " start 2, wait 2, start 3; keeps 1");
 
         reports.clear();
+        autocreate = true;
         lines = lines("1", "4", "5");
         waiting(1, NO_PREVIOUS_QUORUM);
         Stream.of(4, 5).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
-        assertPlans("create_initialize 4, stop 145, replace_membership 1, start 145; keeps 1");
+        assertPlans("stop 145, replace_membership 1, create_initialize 4, start 1, start 4, wait 4, start 5; keeps 1");
+    }
+
+    @Test
+    void anEditIsNotAppliedIfNoNewVoterHasData() {
+        lines = lines("1:observer", "4", "5", "6");
+        waiting(1, NO_PREVIOUS_QUORUM);
+        Stream.of(4, 5, 6).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
+        assertEquals(List.of(1L), step(0, RemedyAction.FORCE_QUORUM).servers());
     }
 
     @Test
@@ -414,12 +424,12 @@ class PlannerTest {
     }
 
     @Test
-    void emptyVotersAreNotInitializedIfAnObserverHasTheData() {
+    void anObserverWithTheOnlyDataForcesAQuorum() {
         lines = WITH_OBSERVER;
         Stream.of(1, 2, 3).forEach(id -> waiting(id, MISSING_DATA).set(Field.ZXID, 0));
         waiting(4, VOTERS_ABSTAIN);
-        assertPlans("stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, start 4, start 123,"
-                + " wait 1234, stop 1234, set_lines 1234, start 1234; keeps 4");
+        assertPlans("stop 1234, force_quorum 4, start 4, move_data 123, stop 4, set_lines 1234, create_initialize 12,"
+                + " start 4, start 12, wait 12, start 3, wait 1234, stop 1234, set_lines 1234, start 1234; keeps 4");
     }
 
     @Test
@@ -449,7 +459,8 @@ class PlannerTest {
         waiting(1, CONFLICT_WITH_LEADER);
         assertPlans(
                 "stop 1, move_data 1, start 1; keeps 2",
-                "stop 123, force_quorum 1, start 1, move_data 23, create_initialize 2, stop 1, set_lines 123, start 1, start 23; keeps 1");
+                "stop 123, force_quorum 1, start 1, move_data 23, stop 1, set_lines 123, create_initialize 2, start 1,"
+                        + " start 2, wait 2, start 3; keeps 1");
     }
 
     @Test
@@ -480,7 +491,9 @@ class PlannerTest {
         MemberStatus.Builder old = waiting(1, NO_PREVIOUS_QUORUM).memberIds(Field.PREVIOUS_MEMBER_IDS, THREE);
         waiting(4, NO_PREVIOUS_QUORUM).set(Field.ZXID, 0);
         absent(MemberState.DOWN, 5);
-        assertPlans("stop 14, restore_lines 123, start 123", "stop 14, replace_membership 1, start 14; keeps 1");
+        assertPlans(
+                "stop 14, restore_lines 123, start 123",
+                "stop 14, replace_membership 1, create_initialize 4, start 1, start 4; keeps 1");
         old.memberIds(Field.PREVIOUS_MEMBER_IDS, lines("1", "2", "5"));
         assertEquals(Remedy.START_VOTERS, status().plans().get(0).remedy());
     }
