@@ -139,6 +139,11 @@ Try next:
 END
 }
 
+# A failed first run leaves $home, so "mv assembly/target/zookit run/zookit" moves the user's data into a subdirectory.
+if [ ! -d "$home/bin" ] && [ -d "$home/zookit" ]; then
+  fail "An installation was moved to $home/zookit instead of $home. Run this command, and then this script again:
+  (cd $(printf %q "$root/run") && mv zookit unused && mv unused/zookit .)"
+fi
 create_config
 cd "$home"
 port="$(with_environment property clientPort)"

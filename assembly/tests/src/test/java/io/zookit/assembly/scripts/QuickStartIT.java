@@ -127,7 +127,11 @@ class QuickStartIT {
                 .expect(0);
         run("bin/zkServer.sh start && bin/zkCli.sh create /app v1; bin/zkServer.sh stop")
                 .expect(0, "Created /app");
-        run("cd \"$SOURCES\" && mkdir run && mv assembly/target/zookit run/zookit && " + QUICK_START)
+        run("cd \"$SOURCES\" && BREAK=yes assembly/quickstart.sh").expect(1, "The build failed");
+        String refusal = run("mv assembly/target/zookit run/zookit && " + QUICK_START)
+                .expect(1, "An installation was moved")
+                .text();
+        run(refusal.substring(refusal.lastIndexOf('\n') + 1) + " && " + QUICK_START)
                 .expect(0);
         run("run/zookit/bin/zkCli.sh get /app").expect(0, "v1");
     }
