@@ -46,13 +46,24 @@ final class SharedKeys {
         values.put(DIGEST_ALGORITHM, List.of(algorithm.toUpperCase(Locale.ROOT).replace("-", "")));
         values.put("enforce.auth.schemes", set(config.requiredAuthSchemes()));
         // ACLs and clients name a scheme, whichever plugin provides it.
-        values.put(
-                "plugin.auth",
-                set(plugins.authSchemes().stream().map(AuthScheme::scheme).toList()));
+        List<String> schemes =
+                plugins.authSchemes().stream().map(AuthScheme::scheme).toList();
+        values.put("plugin.auth", set(enabledSchemes(config, schemes)));
         values.put("plugin.authorization", set(plugins.authorizers().keySet()));
         values.put("plugin.protocol", set(enabledProtocols(config, plugins)));
         values.put("session.secretFile", passwords.fingerprints());
         return values;
+    }
+
+    /** The digest plugin also provides its scheme while it is disabled, and then denies every login. */
+    static List<String> enabledSchemes(Config config, List<String> schemes) {
+        boolean hasDigest = config.text("auth.digest.enabled")
+                .or(() -> config.entry("DigestAuthenticationProvider.enabled").map(config::meaning))
+                .flatMap(ValueText::flag)
+                .orElse(true);
+        return schemes.stream()
+                .filter(scheme -> hasDigest || !scheme.equals("digest"))
+                .toList();
     }
 
     /** A plugin such as {@code keeper} is always selected, and its setting {@code enabled} turns it off. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.config.Config;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +13,20 @@ class SharedKeysTest {
     @Test
     void aSetListsItsSortedNames() {
         assertEquals(List.of("[a,b]"), SharedKeys.set(List.of("b", "a")));
+    }
+
+    @Test
+    void aDisabledDigestSchemeIsOmitted() {
+        List<String> schemes = List.of("digest", "world");
+        assertEquals(schemes, SharedKeys.enabledSchemes(Config.builder().build(), schemes));
+        for (String key : List.of("auth.digest.enabled", "DigestAuthenticationProvider.enabled")) {
+            assertEquals(
+                    schemes,
+                    SharedKeys.enabledSchemes(Config.builder().set(key, true).build(), schemes));
+            assertEquals(
+                    List.of("world"),
+                    SharedKeys.enabledSchemes(Config.builder().set(key, false).build(), schemes));
+        }
     }
 
     @Test
