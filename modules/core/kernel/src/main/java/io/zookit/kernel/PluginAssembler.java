@@ -177,16 +177,15 @@ final class PluginAssembler {
     }
 
     /** Returns whether a plugin's error concerns an entry that the configuration has already rejected. */
-    private boolean isAlreadyRejected(String message) {
-        List<String> errors = Problem.errorsOf(config.problems());
+    private boolean isAlreadyRejected(Problem rejection) {
+        List<Problem> errors =
+                config.problems().stream().filter(Problem::isError).toList();
         String myid = config.myidFile().toString();
-        if (message.contains(myid) && errors.stream().anyMatch(error -> error.contains(myid))) {
+        if (rejection.namesFile(myid) && errors.stream().anyMatch(error -> error.namesFile(myid))) {
             return true;
         }
-        return config.entries().stream()
-                .map(entry -> entry.shown() + ": ")
-                .filter(message::startsWith)
-                .anyMatch(prefix -> errors.stream().anyMatch(error -> error.startsWith(prefix)));
+        return config.entries().stream().filter(rejection::isAbout).anyMatch(entry -> errors.stream()
+                .anyMatch(error -> error.isAbout(entry)));
     }
 
     private Map<DiscoveredPlugin, Object> makeAll(Map<DiscoveredPlugin, List<Setting>> settings) {
@@ -212,10 +211,10 @@ final class PluginAssembler {
                         candidate,
                         reloadable ? reloadable(candidate, declared, values, (IdentityGrant) product) : product);
             } catch (SettingException invalid) {
-                String message = String.valueOf(invalid.getMessage());
-                if (!isAlreadyRejected(message)) {
+                Problem rejection = Problem.error(String.valueOf(invalid.getMessage()));
+                if (!isAlreadyRejected(rejection)) {
                     refused = invalid;
-                    problems.add(Problem.error(message));
+                    problems.add(rejection);
                 }
             } catch (RuntimeException | Error broken) {
                 LOG.debug("Plugin {} failed", candidate.name(), broken);
