@@ -159,8 +159,9 @@ record DataPlans(RunningMembers members) {
             lines.forEach(line ->
                     plan.add(RemedyAction.START, List.of(line.id())).reconfigure(RemedyAction.ADD_MEMBER, line));
         } else if (!lines.isEmpty()) {
-            List<Long> all =
-                    members.ids().stream().filter(after.servers()::containsKey).toList();
+            List<Long> all = members.ids().stream()
+                    .filter(after.servers().keySet()::contains)
+                    .toList();
             List<Long> present = without(all, added);
             plan.add(RemedyAction.STOP, present)
                     .setLines(all, after, members)
