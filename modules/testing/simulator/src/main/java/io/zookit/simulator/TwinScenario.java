@@ -27,7 +27,10 @@ final class TwinScenario {
 
     private static final long SYNC_LIMIT_MICROS = 1_000L * Ensemble.TICK_MILLIS * Ensemble.SYNC_LIMIT_TICKS;
     private static final long SLOW_FORCE_MICROS_MAX = SYNC_LIMIT_MICROS * 2 / 5;
-    private static final long MIXED_FORCE_MICROS = 20_000;
+
+    /** The five syncs that start a log file must take less than half a tick, after which a leader with a full backlog steps down. */
+    private static final long MIXED_FORCE_MICROS = 1_000L * Ensemble.TICK_MILLIS / 12;
+
     private static final int MIXED_RESPONSES = 100;
 
     /** The outages, of which a run without random faults draws one. */
