@@ -55,7 +55,9 @@ public final class CloseSessionOperation implements WriteOperation<RequestBody> 
         if (pending.ephemeralCount(sessionId) > LISTED_PATHS_MAX) {
             return new Txn.CloseSession(null);
         }
-        List<String> paths = pending.ephemerals(sessionId);
+        // After a snapshot was loaded, the tree has them in hash order, which must not determine the order of the
+        // events.
+        List<String> paths = pending.ephemerals(sessionId).stream().sorted().toList();
         long bytes = 0;
         for (String path : paths) {
             if (hasChildren(pending, path)) {

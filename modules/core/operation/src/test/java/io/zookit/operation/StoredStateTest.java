@@ -47,7 +47,8 @@ class StoredStateTest {
             paths.add(name + i);
             apply(create(name + i, true, i + 1));
         }
-        assertEquals(new Txn.CloseSession(paths), CloseSessionOperation.end(pending, SESSION));
+        assertEquals(
+                new Txn.CloseSession(paths.stream().sorted().toList()), CloseSessionOperation.end(pending, SESSION));
         for (int i = 100; i < 200; i++) {
             apply(create(name + i, true, i + 1));
         }

@@ -228,8 +228,7 @@ final class FollowingClient {
     private final class Listener implements ChangeListener {
         @Override
         public void changed(WatchEvent change) {
-            // The path is not traced: a session's ephemerals are deleted in an unspecified order, which after a restart
-            // is the hash order of the snapshot.
+            // The path is not traced, because the order in which a session's ephemerals are deleted is unspecified.
             world.trace(NUMBER, "is told", change.type().name().hashCode(), change.zxid());
             check(() ->
                     checker.received(new ChangesChecker.Change(change.type().name(), change.path(), change.zxid())));
