@@ -4,7 +4,8 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <!-- No parent, because the rules of Zookit's own build do not apply to plugins. -->
+    <!-- No parent, because the rules of Zookit's own build do not apply to plugins.
+         A generated project has a copy of this file in .mvn, because Maven cannot locate a parent by a property. -->
     <groupId>io.zookit</groupId>
     <artifactId>zookit-plugin-parent</artifactId>
     <version>1.3.0</version>

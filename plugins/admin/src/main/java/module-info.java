@@ -1,4 +1,6 @@
-/** Serves the commands of ZooKeeper's admin server over HTTP. */
+/**
+ * Serves the commands of ZooKeeper's admin server over HTTP. It binds to loopback by default, because most commands need no credentials.
+ */
 module io.zookit.admin {
     requires io.zookit.http;
     requires io.zookit.model;

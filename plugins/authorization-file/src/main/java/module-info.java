@@ -1,4 +1,7 @@
-/** Authorization by the rules in a file. */
+/**
+ * Authorization by the rules in a file. A rule that never matches can leave a subtree open, so {@code Rule} accepts few characters outside
+ * quotes, and rejects identities that no client can have.
+ */
 module io.zookit.authorization.file {
     requires io.zookit.spi;
     requires static org.jspecify;

@@ -1,4 +1,8 @@
-/** The {@code netty} transport plugin, which moves bytes between clients and the request pipeline. */
+/**
+ * The {@code netty} transport plugin, which moves bytes between clients and the request pipeline. Reads share one buffer, so an idle
+ * connection holds none. Large responses are not copied, and a write quota for each cycle keeps them from delaying small ones. TLS
+ * handshakes have their own pool, so that mass reconnects do not delay connected clients.
+ */
 module io.zookit.transport.netty {
     requires io.netty.buffer;
     requires io.netty.common;

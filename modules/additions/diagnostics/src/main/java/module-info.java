@@ -1,4 +1,7 @@
-/** Reports load, slow requests and sessions. */
+/**
+ * Reports load, slow requests and sessions. Load is sampled and aggregated in bounded memory, so the cost does not grow with the request
+ * rate or the number of paths.
+ */
 module io.zookit.diagnostics {
     requires transitive io.zookit.operator;
     requires org.slf4j;

@@ -1,4 +1,7 @@
-/** Moves sessions between members for gateways and for Zookit's client. */
+/**
+ * Moves sessions between members for gateways and for Zookit's client. Every member keeps the recent moves and write outcomes, because a
+ * relay may arrive with writes that another member has forwarded. {@code RelayMoves} explains why a move is safe.
+ */
 module io.zookit.moves {
     requires transitive io.zookit.node;
     requires static org.jspecify;

@@ -1,4 +1,8 @@
-/** An asynchronous client for ZooKeeper's protocol, with a blocking view. */
+/**
+ * An asynchronous client for ZooKeeper's protocol, with a blocking view. The session is a state machine without a thread, clock or socket,
+ * so that the simulator can drive it. The modules {@code tls} and {@code sasl} are optional. A process that loads plugins omits them,
+ * because plugins bundle their own copies.
+ */
 @SuppressWarnings("module") // Some modules named here may be compiled after this one.
 module io.zookit.client {
     requires transitive io.zookit.model;

@@ -1,4 +1,8 @@
-/** The plugin kernel, which discovers, selects, configures and creates plugins, and closes them in order. */
+/**
+ * The plugin kernel, which discovers, selects, configures and creates plugins, and closes them in order. Each plugin directory gets its own
+ * module layer. The directory name {@code KIND-ID} is trusted, so that unselected plugins do not run. If a directory has another name, or a
+ * selected plugin is missing, the kernel runs plugin code to learn the id.
+ */
 @SuppressWarnings("module") // The server and the gateway are compiled later.
 module io.zookit.kernel {
     requires transitive io.zookit.spi;

@@ -1,4 +1,7 @@
-/** Server statistics and operator interfaces: four-letter commands, admin commands, metrics and the audit log. */
+/**
+ * Server statistics and operator interfaces: four-letter commands, admin commands, metrics and the audit log. Commands read the server
+ * through {@code ServerFacts}, so that they can be tested without a server.
+ */
 module io.zookit.monitoring {
     requires transitive io.zookit.operation;
     requires transitive io.zookit.status;

@@ -1,4 +1,6 @@
-/** Wires the modules of one server. */
+/**
+ * Wires the modules of one server. The server process and the simulator both use it, so the simulator runs the production wiring.
+ */
 module io.zookit.node {
     requires transitive io.zookit.operator;
     requires static org.jspecify;

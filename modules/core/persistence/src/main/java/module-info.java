@@ -1,4 +1,7 @@
-/** Writes snapshots, recovers the state from a storage, and purges old snapshots and logs. */
+/**
+ * Writes snapshots, recovers the state from a storage, and purges old snapshots and logs. Nothing here runs on the request path. The
+ * pipeline supplies the background jobs, so that a simulation can order them.
+ */
 module io.zookit.persistence {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.tree;

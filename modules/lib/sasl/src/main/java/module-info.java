@@ -1,4 +1,7 @@
-/** JAAS logins and SASL exchanges for authenticating clients and servers. */
+/**
+ * JAAS logins and SASL exchanges for authenticating clients and servers. A Kerberos ticket is renewed on demand by logging in again, which
+ * needs no renewal thread and no {@code kinit}.
+ */
 module io.zookit.sasl {
     requires java.security.jgss;
     requires transitive java.security.sasl;

@@ -1,4 +1,7 @@
-/** JUnit 5 extensions that run a standalone server or an ensemble for application tests. */
+/**
+ * JUnit 5 extensions that run a standalone server or an ensemble for application tests. They wrap the transport, session expiry and
+ * consensus plugins under their original ids, so the server has no test hooks.
+ */
 module io.zookit.junit {
     requires transitive io.zookit.spi;
     requires transitive org.junit.jupiter.api;

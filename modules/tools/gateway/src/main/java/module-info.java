@@ -1,4 +1,7 @@
-/** The session gateway, which keeps clients connected while members restart or fail. */
+/**
+ * The session gateway, which keeps clients connected while members restart or fail. All connections share one event loop, so a request
+ * crosses no thread. Home members rotate from a random start, which also balances many gateways with one session each.
+ */
 module io.zookit.gateway {
     requires info.picocli;
     requires io.zookit.client;

@@ -1,4 +1,8 @@
-/** Launchers with Apache ZooKeeper's class names, for existing scripts, service units and monitoring. */
+/**
+ * Launchers with Apache ZooKeeper's class names, for existing scripts, service units and monitoring. On the class path, a launcher creates
+ * a module layer from {@code lib/}, because plugins depend on the server's modules. An unmodified {@code logback.xml} is applied in code,
+ * because parsing it slows the startup. No package is exported, so that Apache's client in a plugin causes no conflict.
+ */
 module io.zookit.launchers {
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;

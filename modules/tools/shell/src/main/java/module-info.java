@@ -1,4 +1,8 @@
-/** The command-line client, which {@code bin/zkCli.sh} starts from the class path. */
+/**
+ * The command-line client, which {@code bin/zkCli.sh} starts from the class path. For a short startup, it loads picocli only for the
+ * commands that ZooKeeper lacks, and JLine only on a terminal. All terminal output passes through {@code TerminalOutput}, because other
+ * clients' data must not control the terminal.
+ */
 module io.zookit.shell {
     requires io.zookit.client;
     requires io.zookit.config;

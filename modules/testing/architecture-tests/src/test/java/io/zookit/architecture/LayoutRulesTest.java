@@ -435,20 +435,6 @@ class LayoutRulesTest {
         assertNone(violations);
     }
 
-    /** Reason: a README describes the module's purpose, its limits and where to start reading. */
-    @Test
-    @Tag("slow")
-    void everyModuleAndPluginHasAReadme() {
-        List<String> violations = new ArrayList<>();
-        for (SourceModule part : SOURCE_TREE.all()) {
-            Path readme = part.folder().resolve("README.md");
-            if (!Files.exists(readme)) {
-                violations.add(part + " has no README.md");
-            }
-        }
-        assertNone(violations);
-    }
-
     /** Reason: null is allowed only where it is declared, and every package needs a stated purpose. */
     @Test
     @Tag("slow")

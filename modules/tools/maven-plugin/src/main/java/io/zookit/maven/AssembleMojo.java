@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds a distribution with exactly the listed plugins: Zookit's own by id, and others by
  * {@code group:artifact:version}. This goal resolves the artifacts, and then runs {@code zkAssemble.sh} from the
- * standard distribution.
+ * standard distribution. A parent POM could not do this, because it cannot resolve each plugin's dependencies separately.
  */
 @Mojo(name = "assemble", defaultPhase = LifecyclePhase.PACKAGE, threadSafe = true)
 public final class AssembleMojo extends AbstractMojo {
