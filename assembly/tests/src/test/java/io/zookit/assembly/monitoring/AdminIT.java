@@ -83,7 +83,7 @@ class AdminIT {
             assertTrue(HttpPage.get(port, "/commands/wchp").body().contains("\"/own \\\"name\\\"\" : [ "));
             List<String> numbers =
                     all(FIELD, HttpPage.get(port, "/commands/monitor").body());
-            List<String> mntrNames = WordsIT.metrics(Server.word(server.port(), "mntr")).keySet().stream()
+            List<String> mntrNames = FourLetterCommandsIT.metrics(Server.word(server.port(), "mntr")).keySet().stream()
                     .map(name -> name.substring("zk_".length()))
                     .toList();
             assertEquals(mntrNames, numbers.subList(0, numbers.size() - 2));

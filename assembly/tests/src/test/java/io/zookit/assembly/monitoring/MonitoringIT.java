@@ -48,8 +48,8 @@ class MonitoringIT {
                 Client client = Client.connect(server)) {
             client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String scrape = HttpPage.get(port, "/metrics").body();
-            Set<String> mntrNames =
-                    WordsIT.metrics(Server.word(server.port(), "mntr")).keySet();
+            Set<String> mntrNames = FourLetterCommandsIT.metrics(Server.word(server.port(), "mntr"))
+                    .keySet();
             Set<String> missing = new TreeSet<>();
             int count = 0;
             for (Matcher type = TYPE.matcher(scrape); type.find(); count++) {

@@ -3,7 +3,7 @@ package io.zookit.moves;
 import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.zookit.fixtures.EmptySite;
+import io.zookit.fixtures.EmptyStorageLocation;
 import io.zookit.fixtures.ExactExpiry;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.QueuedTransport;
@@ -17,7 +17,7 @@ import io.zookit.member.state.MoveLog;
 import io.zookit.member.state.MoveRecords;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.node.GatewayTrust;
 import io.zookit.node.RelayParts;
@@ -75,7 +75,7 @@ final class RelayFixture {
             false,
             new ReaperPolicy(60_000, 10_000, 0),
             Limits.none(),
-            Machine.UNKNOWN);
+            RuntimeInfo.UNKNOWN);
 
     final RecordingConsensus consensus = new RecordingConsensus();
 
@@ -91,7 +91,7 @@ final class RelayFixture {
     private final ApplyStage apply;
 
     RelayFixture() {
-        DataRepair repair = EmptySite.open();
+        DataRepair repair = EmptyStorageLocation.open();
         PipelineParts parts = new PipelineParts(
                 new QueuedTransport(),
                 consensus,

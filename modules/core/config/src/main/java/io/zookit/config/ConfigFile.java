@@ -29,7 +29,7 @@ final class ConfigFile {
                             + ": it is a symbolic link that was checked out as text. Replace the link with the file."));
             return Optional.empty();
         }
-        List<ConfigEntry> entries = new ArrayList<>(PropertiesText.read(nameOf(file), text.get(), problems));
+        List<ConfigEntry> entries = new ArrayList<>(PropertiesParser.read(nameOf(file), text.get(), problems));
         entries.replaceAll(entry -> withSampleDirectory(entry, file));
         Optional<ConfigEntry> dynamic = entries.stream()
                 .filter(entry -> entry.key().equals("dynamicConfigFile"))
@@ -64,7 +64,7 @@ final class ConfigFile {
         if (text.isEmpty()) {
             return;
         }
-        for (ConfigEntry entry : PropertiesText.read(nameOf(file), text.get(), problems)) {
+        for (ConfigEntry entry : PropertiesParser.read(nameOf(file), text.get(), problems)) {
             if (Ensemble.isMembership(entry.key())) {
                 entries.add(entry);
             } else if (entry.key().equals("version")) {

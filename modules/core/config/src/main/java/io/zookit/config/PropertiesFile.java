@@ -17,7 +17,7 @@ public final class PropertiesFile {
      */
     public static Map<String, ConfigEntry> read(Path file, List<Problem> problems) {
         List<ConfigEntry> written = ConfigFile.text(file, file.toString(), problems)
-                .map(text -> PropertiesText.read(file.toString(), TextFile.withUtf8Lines(text), problems))
+                .map(text -> PropertiesParser.read(file.toString(), TextFile.withUtf8Lines(text), problems))
                 .orElse(List.of());
         return Entries.merged(written, Map.of(), problems);
     }

@@ -35,7 +35,7 @@ public final class DataRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataRepair.class);
     private static final Wait NO_LEADER = WaitReason.REPAIR_NEEDS_LEADER.with("the other members have no leader");
 
-    private final StorageSite site;
+    private final StorageLocation location;
     private final IntegrityOptions options;
     private final ReplaceableStorage storage = new ReplaceableStorage(ActiveData.empty("", Map.of()));
     private final AtomicLong repairs = new AtomicLong();
@@ -62,9 +62,9 @@ public final class DataRepair implements AutoCloseable {
     private volatile Wait obstacle = NO_LEADER;
 
     /** @param files the plugin's storage, not yet open */
-    public DataRepair(Storage files, StorageSite site, IntegrityOptions options) {
+    public DataRepair(Storage files, StorageLocation location, IntegrityOptions options) {
         this.files = files;
-        this.site = site;
+        this.location = location;
         this.options = options;
     }
 
@@ -84,7 +84,7 @@ public final class DataRepair implements AutoCloseable {
      * @throws StorageException if the storage cannot be opened for a reason other than damage
      */
     public synchronized void open() {
-        Optional<Map<String, byte[]>> unfinished = site.unfinishedSetAside();
+        Optional<Map<String, byte[]>> unfinished = location.unfinishedSetAside();
         if (unfinished.isPresent() && resume(unfinished.get())) {
             return;
         }
@@ -102,23 +102,23 @@ public final class DataRepair implements AutoCloseable {
     }
 
     private ActiveData activeData(Storage open, StoredValues values) {
-        return ActiveData.of(open, values.problems().keySet(), site::recordOrigin, this::saveFailed);
+        return ActiveData.of(open, values.problems().keySet(), location::recordOrigin, this::saveFailed);
     }
 
     /** Completes an interrupted repair. Returns false if the files are to be checked as usual. */
     private boolean resume(Map<String, byte[]> kept) {
         LOG.warn("Resuming an interrupted repair of {}", files.location());
         try {
-            var unused = site.setAside(kept);
+            var unused = location.setAside(kept);
             files.open();
             if (IntegrityCheck.lastZxid(files) == 0) {
                 startEmpty(kept);
                 return true;
             }
             // An operator has restored data in the meantime.
-            site.finishSetAside();
+            location.finishSetAside();
             files.close();
-            files = site.newStorage();
+            files = location.newStorage();
             return false;
         } catch (StorageException failure) {
             if (!options.isMember()) {
@@ -190,7 +190,7 @@ public final class DataRepair implements AutoCloseable {
         try {
             var unused = storage.values().rewriteDamaged();
             if (options.isMember()) {
-                site.recordOrigin(values.origin());
+                location.recordOrigin(values.origin());
             }
         } catch (StorageException failure) {
             saveFailed(failure);
@@ -211,7 +211,7 @@ public final class DataRepair implements AutoCloseable {
         // transaction.
         boolean isRecorded = !values.text(StoredValue.COMMITTED).isEmpty();
         long committed = Math.max(isRecorded ? values.commitFloor() : 1, data.newestSnapshot());
-        long origin = isRecorded ? values.origin() : site.recordedOrigin();
+        long origin = isRecorded ? values.origin() : location.recordedOrigin();
         Map<String, byte[]> kept = keptValues(values, data.snapshotFormat());
         kept.put(
                 StoredValue.COMMITTED.key(),
@@ -274,7 +274,7 @@ public final class DataRepair implements AutoCloseable {
             return false;
         }
         closeFiles();
-        files = site.newStorage();
+        files = location.newStorage();
         inspected = new InspectedData(files, options);
         return current.isDamageGone(inspected, progress);
     }
@@ -311,10 +311,10 @@ public final class DataRepair implements AutoCloseable {
         if (!options.autoRepair()) {
             return Optional.of(WaitReason.REPAIR_NOT_AUTOMATIC.with("repair.auto is false"));
         }
-        if (site.isAtRepairLimit()) {
+        if (location.isAtRepairLimit()) {
             return Optional.of(WaitReason.REPAIR_NOT_AUTOMATIC.with("repair.maxPerDay is reached"));
         }
-        Optional<String> ofFiles = site.obstacle();
+        Optional<String> ofFiles = location.obstacle();
         return ofFiles.map(WaitReason.REPAIR_BLOCKED::with);
     }
 
@@ -355,8 +355,8 @@ public final class DataRepair implements AutoCloseable {
         try {
             closeFiles();
             inspected = null;
-            List<Path> old = site.setAside(kept);
-            files = site.newStorage();
+            List<Path> old = location.setAside(kept);
+            files = location.newStorage();
             files.open();
             startEmpty(kept);
             repairs.incrementAndGet();
@@ -371,10 +371,10 @@ public final class DataRepair implements AutoCloseable {
     }
 
     private void startEmpty(Map<String, byte[]> kept) {
-        ActiveData fresh = ActiveData.of(files, Set.of(), site::recordOrigin, this::saveFailed);
+        ActiveData fresh = ActiveData.of(files, Set.of(), location::recordOrigin, this::saveFailed);
         // The mark comes first, for a build that does not resume an interrupted repair.
         new TreeMap<>(kept).descendingMap().forEach(fresh.values()::put);
-        site.finishSetAside();
+        location.finishSetAside();
         storage.replace(fresh);
         recheck = null;
         filesDamaged = false;

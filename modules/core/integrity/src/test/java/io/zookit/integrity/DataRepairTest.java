@@ -27,8 +27,8 @@ class DataRepairTest {
     private static final IntegrityOptions STANDALONE = new IntegrityOptions(0, true, true);
     private static final IntegrityOptions MEMBER = new IntegrityOptions(3, true, true);
 
-    private final MemorySite site = new MemorySite();
-    private final MemoryStorage files = site.current;
+    private final InMemoryStorageLocation location = new InMemoryStorageLocation();
+    private final MemoryStorage files = location.current;
 
     @BeforeEach
     void fill() {
@@ -38,23 +38,23 @@ class DataRepairTest {
 
     @Test
     void aStandaloneServerDoesNotStartWithAShortenedLog() {
-        try (DataRepair repair = site.open(STANDALONE)) {
+        try (DataRepair repair = location.open(STANDALONE)) {
             assertEquals(DataState.OK, repair.state());
             repair.savePosition(true);
         }
         files.truncateAfter(4);
-        assertThrows(CorruptStorageException.class, () -> site.open(STANDALONE));
+        assertThrows(CorruptStorageException.class, () -> location.open(STANDALONE));
     }
 
     @Test
     void aStandaloneServerMarksOnlyTheDataOfAMemberAndOnlyAtAWrite() {
-        try (DataRepair repair = site.open(STANDALONE)) {
+        try (DataRepair repair = location.open(STANDALONE)) {
             commit(repair, new Txn.Delete(OpCode.DELETE, "/a"));
             assertNull(repair.storage().values().get(StoredValue.FORKED.key()));
         }
         // The only sign of an ensemble in the data of Apache ZooKeeper.
         files.putText(StoredValue.CURRENT_EPOCH.key(), "1");
-        try (DataRepair repair = site.open(STANDALONE)) {
+        try (DataRepair repair = location.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             commit(repair, new Txn.CloseSession(List.of("/locks/a")));
             commit(repair, new Txn.Delete(OpCode.DELETE_CONTAINER, "/locks"));
@@ -71,7 +71,7 @@ class DataRepairTest {
         long first = files.lastZxid() + 1;
         Txn session = new Txn.CreateSession(4_000);
         for (Txn txn : List.of(session, new Txn.Delete(OpCode.DELETE, "/a"), session)) {
-            try (DataRepair repair = site.open(STANDALONE)) {
+            try (DataRepair repair = location.open(STANDALONE)) {
                 commit(repair, txn);
                 repair.storage().log().sync();
             }
@@ -87,7 +87,7 @@ class DataRepairTest {
     void aBranchThatStartsWithASessionRecordsItsFirstWrite() {
         files.putText("currentEpoch", "1");
         files.putText("forked", "standalone 0");
-        try (DataRepair repair = site.open(STANDALONE)) {
+        try (DataRepair repair = location.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             append(repair, new Txn.CreateSession(4_000));
             String withoutWrites = files.text("branches");
@@ -112,24 +112,24 @@ class DataRepairTest {
     @Test
     void aMemberHidesDamagedDataAndKeepsItsEpochWhenItSetsItAside() {
         files.corrupt(StoredValue.COMMITTED.key());
-        DataRepair repair = site.open(MEMBER);
+        DataRepair repair = location.open(MEMBER);
         assertEquals(DataState.DAMAGED, repair.state());
         assertEquals(0, repair.storage().log().lastZxid());
         assertTrue(repair.maySetAside());
 
-        assertEquals(MemorySite.OLD_FILES, repair.setAside());
+        assertEquals(InMemoryStorageLocation.OLD_FILES, repair.setAside());
         repair.storage().log().append(1, new byte[0]);
 
         assertEquals(DataState.COPYING, repair.state());
-        assertEquals("7", site.current.text(StoredValue.ACCEPTED_EPOCH.key()));
-        assertEquals(List.of(5L, 1L), List.of(files.lastZxid(), site.current.lastZxid()));
-        assertNull(site.unfinished);
+        assertEquals("7", location.current.text(StoredValue.ACCEPTED_EPOCH.key()));
+        assertEquals(List.of(5L, 1L), List.of(files.lastZxid(), location.current.lastZxid()));
+        assertNull(location.unfinished);
     }
 
     @Test
     void aRecoveryThatFindsDamageIsRepeatedWithoutTheData() {
         files.corrupt("record 3");
-        DataRepair repair = new DataRepair(files, site, MEMBER);
+        DataRepair repair = new DataRepair(files, location, MEMBER);
         repair.open();
         long recovered =
                 repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));
@@ -145,7 +145,7 @@ class DataRepairTest {
     /** A restart would only find the same damage again, and would keep the repair from starting. */
     @Test
     void aCheckThatCannotSeeTheDamageDoesNotEndTheWait() {
-        DataRepair repair = new DataRepair(files, site, MEMBER);
+        DataRepair repair = new DataRepair(files, location, MEMBER);
         repair.open();
         var unused = repair.recover(() -> {
             if (repair.state() == DataState.OK) {
@@ -159,7 +159,7 @@ class DataRepairTest {
     @Test
     void deletingTheFilesDoesNotEndTheWait() {
         files.putText(StoredValue.COMMITTED.key(), "9 a");
-        DataRepair repair = site.open(MEMBER);
+        DataRepair repair = location.open(MEMBER);
         files.values.clear();
         assertFalse(repair.recheck(() -> {}));
         files.addRecords(6, 9);
@@ -170,11 +170,11 @@ class DataRepairTest {
     void aWaitingMemberKeepsItsOriginAndCommitFloorFromEitherRecord() {
         files.putText(StoredValue.COMMITTED.key(), "4 a");
         files.snapshots.add(3L);
-        site.open(MEMBER).close();
+        location.open(MEMBER).close();
         files.putText(StoredValue.COMMITTED.key(), "9 a");
-        assertEquals("9 a", committedOf(site.open(MEMBER)));
+        assertEquals("9 a", committedOf(location.open(MEMBER)));
         files.corrupt(StoredValue.COMMITTED.key());
-        assertEquals("3 a", committedOf(site.open(MEMBER)));
+        assertEquals("3 a", committedOf(location.open(MEMBER)));
     }
 
     private static String committedOf(DataRepair repair) {
@@ -184,28 +184,28 @@ class DataRepairTest {
     @Test
     void aMemberWhoseFilesCannotBeMovedWaitsForAnotherAttempt() {
         files.corrupt(StoredValue.COMMITTED.key());
-        site.movesFail = true;
-        DataRepair repair = site.open(MEMBER);
+        location.movesFail = true;
+        DataRepair repair = location.open(MEMBER);
         assertThrows(StorageException.class, repair::setAside);
         assertEquals(DataState.DAMAGED, repair.state());
 
         // The same holds for a restart after some of the files have been moved.
-        site.unfinished = Map.of(StoredValue.ACCEPTED_EPOCH.key(), "7".getBytes(UTF_8));
-        repair = site.open(MEMBER);
+        location.unfinished = Map.of(StoredValue.ACCEPTED_EPOCH.key(), "7".getBytes(UTF_8));
+        repair = location.open(MEMBER);
         assertEquals(DataState.DAMAGED, repair.state());
 
-        site.movesFail = false;
-        assertEquals(MemorySite.OLD_FILES, repair.setAside());
+        location.movesFail = false;
+        assertEquals(InMemoryStorageLocation.OLD_FILES, repair.setAside());
         assertEquals(DataState.COPYING, repair.state());
-        assertEquals("7", site.current.text(StoredValue.ACCEPTED_EPOCH.key()));
+        assertEquals("7", location.current.text(StoredValue.ACCEPTED_EPOCH.key()));
     }
 
     @Test
     void theConfigurationCanForbidARepair() {
         files.corrupt("open");
-        assertFalse(site.open(new IntegrityOptions(3, true, false)).maySetAside());
-        site.atRepairLimit = true;
-        assertFalse(site.open(MEMBER).maySetAside());
+        assertFalse(location.open(new IntegrityOptions(3, true, false)).maySetAside());
+        location.atRepairLimit = true;
+        assertFalse(location.open(MEMBER).maySetAside());
     }
 
     @Test
@@ -213,7 +213,7 @@ class DataRepairTest {
         files.syncsLog = false;
         files.putText(StoredValue.COMMITTED.key(), "5 0");
         files.truncateAfter(4);
-        try (DataRepair repair = site.open(MEMBER)) {
+        try (DataRepair repair = location.open(MEMBER)) {
             assertEquals(DataState.OK, repair.state());
         }
     }
@@ -245,7 +245,7 @@ class DataRepairTest {
                 files.access("reclaim");
             }
         };
-        try (DataRepair repair = site.open(STANDALONE)) {
+        try (DataRepair repair = location.open(STANDALONE)) {
             StorageInventory inventory = repair.storage().inventory().orElseThrow();
             assertThrows(StorageException.class, inventory::reclaimSpace);
             assertEquals(DataState.OK, repair.state());

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ScrubberTest {
-    private final MemorySite site = new MemorySite();
-    private final MemoryStorage storage = site.current;
+    private final InMemoryStorageLocation location = new InMemoryStorageLocation();
+    private final MemoryStorage storage = location.current;
     private DataRepair repair;
     private Scrubber scrubber;
     private int snapshotsTaken;
@@ -24,7 +24,7 @@ class ScrubberTest {
     void open() {
         storage.addRecords(1, 5);
         storage.snapshots.add(2L);
-        repair = site.open(new IntegrityOptions(0, true, true));
+        repair = location.open(new IntegrityOptions(0, true, true));
         scrubber = new Scrubber(repair, this::takeSnapshot, () -> {});
     }
 

@@ -117,7 +117,7 @@ public final class Member implements Replication {
         consensus = (EnsembleConsensus) parts.consensus();
         MemberContext server =
                 new MemberContext(core.server.state(), role, parts.clock(), core.server.metrics(), consensus);
-        long serverId = core.options.machine().serverId();
+        long serverId = core.options.runtime().serverId();
 
         channel = new MemberChannel(server);
         attributes = new MemberAttributes(consensus::publishAttributes);

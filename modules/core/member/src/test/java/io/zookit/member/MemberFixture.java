@@ -2,7 +2,7 @@ package io.zookit.member;
 
 import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 
-import io.zookit.fixtures.EmptySite;
+import io.zookit.fixtures.EmptyStorageLocation;
 import io.zookit.fixtures.ExactExpiry;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.QueuedTransport;
@@ -25,7 +25,7 @@ import io.zookit.member.write.LeaderRequestHandler;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
@@ -89,7 +89,7 @@ public final class MemberFixture {
             true,
             new ReaperPolicy(60_000, 10_000, 0),
             Limits.none(),
-            Machine.UNKNOWN);
+            RuntimeInfo.UNKNOWN);
 
     public final ManualClock clock = new ManualClock(10_000);
     public final RecordingConsensus consensus = new RecordingConsensus();
@@ -124,7 +124,7 @@ public final class MemberFixture {
     }
 
     public MemberFixture(SessionScope scope) {
-        DataRepair repair = EmptySite.open();
+        DataRepair repair = EmptyStorageLocation.open();
         PipelineParts parts = new PipelineParts(
                 new QueuedTransport(),
                 consensus,

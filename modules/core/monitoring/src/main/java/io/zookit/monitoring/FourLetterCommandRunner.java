@@ -1,7 +1,7 @@
 package io.zookit.monitoring;
 
 import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -52,7 +52,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     private static final int QUEUED_MAX = 64;
     private static final long IDLE_SECONDS = 10;
 
-    private final Machine machine;
+    private final RuntimeInfo runtime;
     private final Consumer<Consumer<@Nullable EnsembleFacts>> ensemble;
     private final Runnable announce;
     private final ServerClock clock;
@@ -70,13 +70,13 @@ public final class FourLetterCommandRunner implements AutoCloseable {
      */
     public FourLetterCommandRunner(
             ServerFacts facts,
-            Machine machine,
+            RuntimeInfo runtime,
             Consumer<Consumer<@Nullable EnsembleFacts>> ensemble,
             Runnable announce,
             ServerClock clock,
             ThreadFactory threads) {
         this.facts = facts;
-        this.machine = machine;
+        this.runtime = runtime;
         this.ensemble = ensemble;
         this.announce = announce;
         this.clock = clock;
@@ -86,7 +86,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     }
 
     /** A pending command whose process and host information has been collected. */
-    private record QueuedCommand(CommandClient connection, FourLetterCommand command, MachineFacts machine) {}
+    private record QueuedCommand(CommandClient connection, FourLetterCommand command, RuntimeFacts runtime) {}
 
     /** A response in progress. */
     private static final class Response {
@@ -124,8 +124,8 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     /** Starts a command, which is the first and only request on its connection. */
     public void submit(CommandClient connection, FourLetterCommand command) {
-        if (!command.needsMachineFacts()) {
-            begin(connection, command, MachineFacts.NOT_COLLECTED);
+        if (!command.needsRuntimeFacts()) {
+            begin(connection, command, RuntimeFacts.NOT_COLLECTED);
             return;
         }
         try {
@@ -148,7 +148,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     private void collectFacts(CommandClient connection, FourLetterCommand command) {
         try {
-            MachineFacts found = machine.facts(true);
+            RuntimeFacts found = runtime.facts(true);
             ensemble.accept(ensembleFacts -> {
                 readyCommands.add(new QueuedCommand(connection, command, found.with(ensembleFacts)));
                 announce.run();
@@ -163,7 +163,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         }
     }
 
-    private void begin(CommandClient connection, FourLetterCommand command, MachineFacts found) {
+    private void begin(CommandClient connection, FourLetterCommand command, RuntimeFacts found) {
 
         boolean serves = facts.serves() || facts.readsOnly();
         Stream<String> text = serves || !command.needsLeader() ? command.respond(facts, found) : Stream.of(NOT_SERVING);
@@ -192,7 +192,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         paused = false;
         QueuedCommand next;
         while ((next = readyCommands.poll()) != null) {
-            begin(next.connection(), next.command(), next.machine());
+            begin(next.connection(), next.command(), next.runtime());
         }
         for (int left = unfinished.size(); left > 0; left--) {
             Response answer = unfinished.remove();

@@ -6,7 +6,7 @@ import io.zookit.monitoring.admin.ChunkedResult;
 import io.zookit.monitoring.admin.CommandContext;
 import io.zookit.monitoring.admin.ProcessFacts;
 import io.zookit.monitoring.metrics.Measurements;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.monitoring.words.TraceMask;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -46,7 +46,7 @@ public final class Inspection {
 
     private final ServerFacts facts;
     private final Metrics metrics;
-    private final Machine machine;
+    private final RuntimeInfo runtime;
     private final TraceMask traces;
     private final Consumer<Consumer<@Nullable EnsembleFacts>> owner;
     private final BiConsumer<Boolean, Consumer<List<ObserverFacts>>> observers;
@@ -68,7 +68,7 @@ public final class Inspection {
     public Inspection(
             ServerFacts facts,
             Metrics metrics,
-            Machine machine,
+            RuntimeInfo runtime,
             TraceMask traces,
             Consumer<Consumer<@Nullable EnsembleFacts>> owner,
             BiConsumer<Boolean, Consumer<List<ObserverFacts>>> observers,
@@ -76,7 +76,7 @@ public final class Inspection {
             Supplier<Optional<InetSocketAddress>> secureClients) {
         this.facts = facts;
         this.metrics = metrics;
-        this.machine = machine;
+        this.runtime = runtime;
         this.traces = traces;
         this.owner = owner;
         this.observers = observers;
@@ -90,11 +90,11 @@ public final class Inspection {
      * @throws ServerBusyException if the state thread does not respond in time
      */
     public List<Metric> metrics() {
-        MachineFacts found = MachineFacts.of(machine.openFiles(), machine.openFilesMax(), machine.plugins());
+        RuntimeFacts found = RuntimeFacts.of(runtime.openFiles(), runtime.openFilesMax(), runtime.plugins());
         Measurements measurements =
                 callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
         List<Metric> standard = metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
-        return Stream.concat(standard.stream(), machine.pluginMetrics().stream())
+        return Stream.concat(standard.stream(), runtime.pluginMetrics().stream())
                 .toList();
     }
 
@@ -105,7 +105,7 @@ public final class Inspection {
     public Health readiness() {
         try {
             Health server = callOnStateThread(() -> readiness(facts));
-            List<String> failures = server.good() ? machine.readinessFailures() : List.of();
+            List<String> failures = server.good() ? runtime.readinessFailures() : List.of();
             return failures.isEmpty() ? server : new Health(false, String.join("; ", failures));
         } catch (ServerBusyException busy) {
             return new Health(false, String.valueOf(busy.getMessage()));
@@ -178,12 +178,12 @@ public final class Inspection {
         InetSocketAddress address = clients.get();
         int securePort = secureClients.get().map(InetSocketAddress::getPort).orElse(-1);
         ProcessFacts process = new ProcessFacts(
-                command.needsSettings() ? machine.startConfiguration() : "",
-                command.needsSettings() ? machine.properties() : Map.of(),
+                command.needsSettings() ? runtime.startConfiguration() : "",
+                command.needsSettings() ? runtime.properties() : Map.of(),
                 address.getHostString() + ":" + address.getPort(),
                 securePort);
-        MachineFacts found =
-                command.needsMachineFacts() ? machine.facts(command.needsSizes()) : MachineFacts.NOT_COLLECTED;
+        RuntimeFacts found =
+                command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
         List<ObserverFacts> observing = command.needsObservers() ? observing(command.resetsObservers()) : List.of();
         CommandAnswer begun = callWithEnsembleFacts(ensembleFacts ->
                 command.answer(new CommandContext(facts, found.with(ensembleFacts), process, observing, parameters)));

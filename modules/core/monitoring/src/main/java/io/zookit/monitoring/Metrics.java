@@ -5,7 +5,7 @@ import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricCatalog;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Samples;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.spi.consensus.EnsembleFacts;
@@ -29,9 +29,9 @@ public final class Metrics {
     }
 
     /** Returns the values of {@code mntr} by name, without the {@code zk_} prefix. Call on the state thread. */
-    public Map<String, Number> lines(ServerFacts facts, MachineFacts machine) {
-        Map<String, Number> lines = catalogue.lines(of(facts, machine));
-        lines.putAll(MetricCatalog.pluginLines(machine.plugins()));
+    public Map<String, Number> lines(ServerFacts facts, RuntimeFacts runtime) {
+        Map<String, Number> lines = catalogue.lines(of(facts, runtime));
+        lines.putAll(MetricCatalog.pluginLines(runtime.plugins()));
         return lines;
     }
 
@@ -41,16 +41,16 @@ public final class Metrics {
     }
 
     /** Takes all measurements. Call on the state thread. */
-    Measurements of(ServerFacts facts, MachineFacts machine) {
+    Measurements of(ServerFacts facts, RuntimeFacts runtime) {
         Measurements measurements = registry.measure();
         server(measurements, facts);
-        ensemble(measurements, facts, machine);
-        catalogue.takeIn(measurements, machine.plugins());
-        if (machine.openFilesMax() >= 0) {
-            measurements.put("max_file_descriptor_count", machine.openFilesMax());
+        ensemble(measurements, facts, runtime);
+        catalogue.takeIn(measurements, runtime.plugins());
+        if (runtime.openFilesMax() >= 0) {
+            measurements.put("max_file_descriptor_count", runtime.openFilesMax());
         }
-        if (machine.openFiles() >= 0) {
-            measurements.put("open_file_descriptor_count", machine.openFiles());
+        if (runtime.openFiles() >= 0) {
+            measurements.put("open_file_descriptor_count", runtime.openFiles());
         }
         return measurements;
     }
@@ -68,8 +68,8 @@ public final class Metrics {
         measurements.put("log_hangs_millis", facts.logHangsMillis());
     }
 
-    private void ensemble(Measurements measurements, ServerFacts facts, MachineFacts machine) {
-        EnsembleFacts ensemble = machine.ensemble();
+    private void ensemble(Measurements measurements, ServerFacts facts, RuntimeFacts runtime) {
+        EnsembleFacts ensemble = runtime.ensemble();
         if (ensemble == null) {
             return;
         }

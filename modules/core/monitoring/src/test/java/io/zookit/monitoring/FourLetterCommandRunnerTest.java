@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.SilentConnection;
 import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.transport.Connection;
 import java.lang.reflect.Proxy;
@@ -25,7 +25,7 @@ class FourLetterCommandRunnerTest {
     private final ServerFacts facts = (ServerFacts) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {ServerFacts.class}, (proxy, method, arguments) -> false);
     private final FourLetterCommandRunner commandRunner = new FourLetterCommandRunner(
-            facts, Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
+            facts, RuntimeInfo.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, Thread::new);
     private final SilentConnection reader = new SilentConnection();
     private final CommandClient connection = new CommandClient() {
         @Override
@@ -58,7 +58,7 @@ class FourLetterCommandRunnerTest {
             }
 
             @Override
-            public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
+            public Stream<String> respond(ServerFacts facts, RuntimeFacts runtime) {
                 return IntStream.range(0, PIECES).mapToObj(i -> "x".repeat(300 << 10));
             }
         });
@@ -82,7 +82,7 @@ class FourLetterCommandRunnerTest {
     @Test
     void withoutAThreadTheConnectionIsClosed() {
         FourLetterCommandRunner limited = new FourLetterCommandRunner(
-                facts, Machine.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, work -> {
+                facts, RuntimeInfo.UNKNOWN, consumer -> consumer.accept(null), () -> {}, clock, work -> {
                     throw new OutOfMemoryError("unable to create native thread (simulated)");
                 });
         limited.submit(connection, new FourLetterCommand() {
@@ -92,12 +92,12 @@ class FourLetterCommandRunnerTest {
             }
 
             @Override
-            public boolean needsMachineFacts() {
+            public boolean needsRuntimeFacts() {
                 return true;
             }
 
             @Override
-            public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
+            public Stream<String> respond(ServerFacts facts, RuntimeFacts runtime) {
                 return Stream.of();
             }
         });

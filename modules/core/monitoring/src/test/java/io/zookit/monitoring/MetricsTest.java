@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.words.FixedFacts;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.Map;
@@ -17,7 +17,7 @@ class MetricsTest {
     private final Metrics metrics = new Metrics(statistics, registry);
 
     private Map<String, Number> lines() {
-        return metrics.lines(facts, MachineFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0)));
+        return metrics.lines(facts, RuntimeFacts.NOT_COLLECTED.with(new EnsembleFacts(3, 2, 2, 2, 0, 0, 0)));
     }
 
     @Test

@@ -72,7 +72,7 @@ public final class Node implements AutoCloseable {
         ServerContext server = loader.context(recovered, isMember ? Member.newRole() : new ServerRole());
         pauseMillis = server.metrics().summary("jvm_pause_time_ms");
         AccessPlugins access = new AccessPlugins(parts, options.pipeline().skipAcl());
-        long serverId = options.pipeline().machine().serverId();
+        long serverId = options.pipeline().runtime().serverId();
         Diagnostics diagnostics = additions
                 .diagnostics()
                 .map(provider -> provider.create(server, access.users(), serverId))

@@ -47,8 +47,8 @@ record MemberStatusReport(
                 .set(Field.RELAY, acceptsRelays ? "true" : null)
                 .set(Field.RELAY_WATCH_CHECK, acceptsRelays ? "true" : null)
                 .set(Field.VERSION, facts.version().replaceFirst(",.*", ""))
-                .set(Field.COMMIT, options.machine().commit())
-                .set(Field.STORAGE, options.machine().storage())
+                .set(Field.COMMIT, options.runtime().commit())
+                .set(Field.STORAGE, options.runtime().storage())
                 .set(Field.ZXID, facts.lastZxid())
                 .set(
                         Field.CLIENTS,
@@ -65,15 +65,15 @@ record MemberStatusReport(
         }
         if (ensemble != null) {
             facts.currentWait().ifPresent(wait -> addWait(wait, ensemble, status));
-            status.set(Field.ID, options.machine().serverId())
+            status.set(Field.ID, options.runtime().serverId())
                     .set(Field.RECONFIG_ENABLED, ensemble.reconfigEnabled())
-                    .set(Field.AUTOCREATE, options.machine().createsDatabase())
+                    .set(Field.AUTOCREATE, options.runtime().createsDatabase())
                     .set(Field.SHADOW, ensemble.isShadow())
                     .set(Field.EPOCH, facts.serves() ? Zxid.epoch(facts.role().epochZxid()) : null)
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
         }
-        Map<String, List<Double>> measured = options.machine().plugins();
+        Map<String, List<Double>> measured = options.runtime().plugins();
         status.set(Field.CLIENT_REVOCATIONS, revocations(measured, "client_revocations"))
                 .set(Field.QUORUM_REVOCATIONS, revocations(measured, "quorum_revocations"));
         MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
@@ -104,15 +104,15 @@ record MemberStatusReport(
                 .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"))
                 .set(Field.CERTIFICATE_PROBLEM, flag(measured, "certificate_problems"))
                 .set(Field.QUORUM_CERTIFICATE_REJECTED, flag(measured, "quorum_certificate_rejected"));
-        List<String> warnings = options.machine().pluginWarnings().stream()
+        List<String> warnings = options.runtime().pluginWarnings().stream()
                 .map(text -> text.replaceFirst("\\.$", ""))
                 .toList();
         status.set(Field.PLUGIN_WARNINGS, warnings.isEmpty() ? null : String.join("; ", warnings));
-        List<String> failures = options.machine().readinessFailures();
+        List<String> failures = options.runtime().readinessFailures();
         status.set(Field.READINESS_FAILURES, failures.isEmpty() ? null : String.join("; ", failures));
         facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
         status.set(Field.PURGE_FAILING, facts.snapshots().isPurgeFailing() ? true : null);
-        status.plugins(options.machine().activePlugins())
+        status.plugins(options.runtime().activePlugins())
                 .set(Field.CONSOLE_HTTP_ADDRESS, adminAddress(measured, "console_http_port"))
                 .set(Field.CONSOLE_HTTPS_ADDRESS, adminAddress(measured, "console_https_port"));
         long heapLimit = heap.dataLimitBytes();
@@ -122,7 +122,7 @@ record MemberStatusReport(
         if (ensemble != null) {
             status.set(Field.DIGEST, ensemble.digestStatus())
                     .set(Field.UNCONFIRMED, repair.isUnconfirmed() ? true : null);
-            ensemble.describe(options.machine().serverId(), status);
+            ensemble.describe(options.runtime().serverId(), status);
         }
     }
 
@@ -130,7 +130,7 @@ record MemberStatusReport(
         List<Double> port = measured.get(portMetric);
         return port == null
                 ? null
-                : new Endpoint(options.machine().adminHost(), port.get(0).intValue());
+                : new Endpoint(options.runtime().adminHost(), port.get(0).intValue());
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */

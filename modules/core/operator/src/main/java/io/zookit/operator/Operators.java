@@ -3,8 +3,8 @@ package io.zookit.operator;
 import io.zookit.member.Member;
 import io.zookit.monitoring.FourLetterCommandRunner;
 import io.zookit.monitoring.Inspection;
-import io.zookit.monitoring.Machine;
 import io.zookit.monitoring.Metrics;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.words.FourLetterCommand;
 import io.zookit.monitoring.words.FourLetterCommands;
 import io.zookit.operation.MemberControl;
@@ -31,7 +31,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
     public final MemberQueries queries;
     public final PurgeJob purge;
 
-    private final FourLetterCommands words;
+    private final FourLetterCommands fourLetterCommands;
     private final FourLetterCommandRunner runner;
     private final ReloadRequests reloads;
     private final MemberJobs jobs;
@@ -51,7 +51,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
             boolean acceptsRelays,
             OperatorParts given) {
         PipelineParts parts = core.parts;
-        Machine machine = core.options.machine();
+        RuntimeInfo runtime = core.options.runtime();
         Member member = ensemble == null ? null : ensemble.member();
         PipelineFacts facts = new PipelineFacts(
                 core.server,
@@ -72,10 +72,10 @@ public final class Operators implements CommandHandler, AutoCloseable {
         core.server.metrics().register(facts);
         Consumer<Consumer<@Nullable EnsembleFacts>> ensembleFacts =
                 member == null ? callback -> callback.accept(null) : member.consensus::facts;
-        words = new FourLetterCommands(given.isEnabled());
+        fourLetterCommands = new FourLetterCommands(given.isEnabled());
         runner = new FourLetterCommandRunner(
                 facts,
-                machine,
+                runtime,
                 ensembleFacts,
                 core.executor::schedule,
                 parts.clock(),
@@ -83,8 +83,8 @@ public final class Operators implements CommandHandler, AutoCloseable {
         inspection = new Inspection(
                 facts,
                 facts.metrics(),
-                machine,
-                words.traces(),
+                runtime,
+                fourLetterCommands.traces(),
                 query -> ensembleFacts.accept(status -> core.tasks.addAndSchedule(() -> query.accept(status))),
                 member == null ? (reset, callback) -> callback.accept(List.of()) : member.consensus::observers,
                 core.port::bound,
@@ -109,7 +109,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
         QueryExecutor executor = new QueryExecutor(facts, replication.sessions(), member, jobs);
         queries = new MemberQueries(
                 parts.clock(),
-                machine.serverId(),
+                runtime.serverId(),
                 executor::execute,
                 member == null ? null : member.mailbox,
                 core.tasks,
@@ -152,7 +152,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
 
     @Override
     public FourLetterCommands commands() {
-        return words;
+        return fourLetterCommands;
     }
 
     @Override

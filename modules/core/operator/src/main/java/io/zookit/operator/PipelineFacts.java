@@ -7,7 +7,7 @@ import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.words.ConnectionFacts;
 import io.zookit.monitoring.words.ConnectionFacts.Service;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.monitoring.words.ServerFacts.DigestAt;
 import io.zookit.monitoring.words.ServerFacts.Latency;
@@ -186,8 +186,8 @@ record PipelineFacts(
     }
 
     @Override
-    public Map<String, Number> metrics(MachineFacts machine) {
-        return metrics.lines(this, machine);
+    public Map<String, Number> metrics(RuntimeFacts runtime) {
+        return metrics.lines(this, runtime);
     }
 
     @Override

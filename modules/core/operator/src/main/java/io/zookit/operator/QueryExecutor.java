@@ -39,7 +39,7 @@ final class QueryExecutor {
     }
 
     private Map<String, ?> members() {
-        long serverId = facts.options().machine().serverId();
+        long serverId = facts.options().runtime().serverId();
         List<Map<String, Object>> members = new ArrayList<>();
         members.add(Map.of("id", serverId, "leads", facts.role().leads()));
         if (member != null) {

@@ -165,7 +165,7 @@ public final class Pipeline implements AutoCloseable {
                 server.state().watches(),
                 core.replies.unread(),
                 core.heap::usedBytes,
-                core.options.machine()::nearlyFullHeapBytes,
+                core.options.runtime()::nearlyFullHeapBytes,
                 core.violations));
         return timers;
     }

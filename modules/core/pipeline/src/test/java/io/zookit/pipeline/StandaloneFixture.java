@@ -2,7 +2,7 @@ package io.zookit.pipeline;
 
 import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 
-import io.zookit.fixtures.EmptySite;
+import io.zookit.fixtures.EmptyStorageLocation;
 import io.zookit.fixtures.ExactExpiry;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.QueuedTransport;
@@ -13,7 +13,7 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.LimitViolations;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
@@ -87,7 +87,7 @@ public final class StandaloneFixture {
             false,
             new ReaperPolicy(60_000, 10_000, 0),
             Limits.none(),
-            Machine.UNKNOWN);
+            RuntimeInfo.UNKNOWN);
 
     private static final int LOG_SLOTS = 128;
 
@@ -136,7 +136,7 @@ public final class StandaloneFixture {
             ServerClock clock,
             List<AuthScheme> schemes,
             List<IdentityGrant> grants) {
-        DataRepair repair = EmptySite.open();
+        DataRepair repair = EmptyStorageLocation.open();
         return new PipelineParts(
                 transport,
                 consensus,

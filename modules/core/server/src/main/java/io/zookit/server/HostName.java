@@ -37,7 +37,7 @@ final class HostName {
         try {
             return Files.readString(KERNEL_NAME).trim();
         } catch (IOException notLinux) {
-            return ServerMachine.UNKNOWN_VALUE;
+            return ServerRuntimeInfo.UNKNOWN_VALUE;
         }
     }
 

@@ -6,7 +6,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.node.Node;
 import io.zookit.persistence.JobRunner;
-import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
@@ -49,7 +49,7 @@ final class IntegrityJob implements BackgroundJob.Task {
     private final ServerClock clock;
     private final Scrubber scrubber;
     private final NeededFiles neededFiles;
-    private final DirectorySite site;
+    private final DirectoryStorageLocation location;
     private final Consumer<StorageException> onDirectoryReplaced;
     private final Runnable onDamageGone;
     private final long intervalMillis;
@@ -67,7 +67,7 @@ final class IntegrityJob implements BackgroundJob.Task {
     IntegrityJob(
             Config config,
             DataRepair repair,
-            DirectorySite site,
+            DirectoryStorageLocation location,
             Node node,
             ServerClock clock,
             Consumer<StorageException> onDirectoryReplaced,
@@ -77,7 +77,7 @@ final class IntegrityJob implements BackgroundJob.Task {
         this.repair = repair;
         this.node = node;
         this.clock = clock;
-        this.site = site;
+        this.location = location;
         if (node.isStandalone()) {
             repair.runsStandalone();
         }
@@ -149,7 +149,7 @@ final class IntegrityJob implements BackgroundJob.Task {
 
     private boolean hasSameDirectories() {
         try {
-            site.requireSameDirectories(repair.state().awaitsRepair());
+            location.requireSameDirectories(repair.state().awaitsRepair());
             return true;
         } catch (StorageException replaced) {
             if (!stopped) {
@@ -165,7 +165,10 @@ final class IntegrityJob implements BackgroundJob.Task {
         long beganMillis = clock.monotonicMillis();
         try {
             // Ignoring the first result paces the restarts if only the startup finds the damage.
-            if (hasSameDirectories() && site.hasAllDirectories() && repair.recheck(this::checkStopped) && !isFirst) {
+            if (hasSameDirectories()
+                    && location.hasAllDirectories()
+                    && repair.recheck(this::checkStopped)
+                    && !isFirst) {
                 stopped = true;
                 onDamageGone.run();
             }
@@ -187,7 +190,7 @@ final class IntegrityJob implements BackgroundJob.Task {
             if (!hasSameDirectories()) {
                 return;
             }
-            site.restoreDirectories();
+            location.restoreDirectories();
             failures = scrubber.run(this::throttle) ? 0 : Math.min(failures + 1, DOUBLINGS_MAX);
             restMillis <<= failures;
             if (adaptive && repair.state() == DataState.OK) {

@@ -7,8 +7,8 @@ import io.zookit.integrity.IntegrityOptions;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.Plugins;
 import io.zookit.server.repair.DataSwap;
-import io.zookit.server.repair.DirectorySite;
 import io.zookit.server.repair.DirectoryState;
+import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.consensus.EnsembleConsensus;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The result of the second phase of the startup: the storage, which is locked and inspected, but not changed yet. */
-record LockedData(DirectorySite site, DataRepair repair) {
+record LockedData(DirectoryStorageLocation location, DataRepair repair) {
     private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
 
     /** Opens the storage. If the data of an ensemble member is damaged, an empty storage takes its place. */
@@ -36,7 +36,7 @@ record LockedData(DirectorySite site, DataRepair repair) {
         Plugins plugins = server.plugins();
         IntegrityOptions options = IntegritySettings.of(
                 config, plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair());
-        DirectorySite site = new DirectorySite(
+        DirectoryStorageLocation location = new DirectoryStorageLocation(
                 config,
                 server.surroundings().clock(),
                 () -> toInspect(server, options, plugins.newStorage(config, server.surroundings())));
@@ -44,14 +44,14 @@ record LockedData(DirectorySite site, DataRepair repair) {
         if (Files.notExists(config.dataDir().resolve(StoredData.APACHE_FOLDER).resolve("lock"))) {
             requireNoZooKeeper(server);
         }
-        DataRepair repair = new DataRepair(toInspect(server, options, plugins.storage()), site, options);
+        DataRepair repair = new DataRepair(toInspect(server, options, plugins.storage()), location, options);
         running.push(repair::close);
         repair.open();
         // A tool may have held the lock until now.
         DataSwap.requireNonePending(config);
         requireNoZooKeeper(server);
         LOG.info("Using the data in {}", repair.storage().location());
-        return new LockedData(site, repair);
+        return new LockedData(location, repair);
     }
 
     /** Apache ZooKeeper does not lock its files, so its port is the only sign that it still uses them. */

@@ -67,15 +67,15 @@ public final class Main {
     }
 
     private static int carryOut(ServerCommandLine invocation) throws IOException {
-        String word = invocation.word();
+        String command = invocation.fourLetterCommand();
         if (invocation.isHelpRequested()) {
             System.out.print(ServerCommandLine.USAGE);
         } else if (invocation.isVersionRequested()) {
             System.out.println(ServerVersion.line());
             // Scripts parse the standard output, and expect one line.
             System.err.println(ServerVersion.revision());
-        } else if (word != null) {
-            System.out.print(FourLetterClient.send(invocation.host(), invocation.port(), word));
+        } else if (command != null) {
+            System.out.print(FourLetterClient.send(invocation.host(), invocation.port(), command));
         } else if (invocation.isPluginListRequested()) {
             listPlugins(invocation);
         } else if (invocation.arguments().isEmpty()) {

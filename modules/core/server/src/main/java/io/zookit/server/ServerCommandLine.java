@@ -46,23 +46,23 @@ final class ServerCommandLine {
      *
      * @throws IllegalArgumentException if an option is unknown, repeated or lacks a valid value
      */
-    static ServerCommandLine read(String... words) {
+    static ServerCommandLine read(String... args) {
         ServerCommandLine invocation = new ServerCommandLine();
-        for (int i = 0; i < words.length; i++) {
-            String word = words[i];
-            if (!word.startsWith("-")) {
-                invocation.arguments.add(word);
+        for (int i = 0; i < args.length; i++) {
+            String arg = args[i];
+            if (!arg.startsWith("-")) {
+                invocation.arguments.add(arg);
                 continue;
             }
-            int equals = word.indexOf('=');
-            String name = equals < 0 ? word : word.substring(0, equals);
+            int equals = arg.indexOf('=');
+            String name = equals < 0 ? arg : arg.substring(0, equals);
             String parameter = parameterOf(name);
             if (parameter == null) {
-                invocation.set(switchOf(word), "");
+                invocation.set(switchOf(arg), "");
             } else if (equals >= 0) {
-                invocation.set(name, word.substring(equals + 1));
-            } else if (++i < words.length) {
-                invocation.set(name, words[i]);
+                invocation.set(name, arg.substring(equals + 1));
+            } else if (++i < args.length) {
+                invocation.set(name, args[i]);
             } else {
                 throw new IllegalArgumentException(
                         "Missing required parameter for option '" + name + "' (" + parameter + ")");
@@ -81,12 +81,12 @@ final class ServerCommandLine {
         };
     }
 
-    private static String switchOf(String word) {
-        return switch (word) {
+    private static String switchOf(String arg) {
+        return switch (arg) {
             case LIST_PLUGINS -> LIST_PLUGINS;
             case "-h", HELP -> HELP;
             case "-V", VERSION -> VERSION;
-            default -> throw new IllegalArgumentException("Unknown option: '" + word + "'");
+            default -> throw new IllegalArgumentException("Unknown option: '" + arg + "'");
         };
     }
 
@@ -128,7 +128,7 @@ final class ServerCommandLine {
 
     /** Returns the four-letter command to send, or null if none was given. */
     @Nullable
-    String word() {
+    String fourLetterCommand() {
         return options.get(WORD);
     }
 

@@ -5,7 +5,7 @@ import io.zookit.config.Problem;
 import io.zookit.kernel.Plugins;
 import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.model.ReloadReport;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.node.Node;
 import io.zookit.node.NodeOptions;
 import io.zookit.operator.ConfigReloader;
@@ -34,14 +34,14 @@ final class ServerReloader implements ConfigReloader {
     private final AtomicReference<Config> running;
     private final Plugins plugins;
     private final Node node;
-    private final Machine machine;
+    private final RuntimeInfo runtime;
 
     /** @param running the configuration in effect, which only this class replaces */
-    ServerReloader(AtomicReference<Config> running, Plugins plugins, Node node, Machine machine) {
+    ServerReloader(AtomicReference<Config> running, Plugins plugins, Node node, RuntimeInfo runtime) {
         this.running = running;
         this.plugins = plugins;
         this.node = node;
-        this.machine = machine;
+        this.runtime = runtime;
     }
 
     @Override
@@ -99,7 +99,7 @@ final class ServerReloader implements ConfigReloader {
         Optional<LowerDataLimit> lower;
         try {
             Runnable replacePlugins = plugins.prepareReload(after);
-            NodeOptions options = PipelineSettings.ofNode(after, machine, plugins.consensus());
+            NodeOptions options = PipelineSettings.ofNode(after, runtime, plugins.consensus());
             lower = node.lowerDataLimit(options);
             if (!dryRun && !applied.isEmpty()) {
                 node.reload(

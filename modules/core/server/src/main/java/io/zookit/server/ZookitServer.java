@@ -109,7 +109,7 @@ public final class ZookitServer implements AutoCloseable {
         return config.flag("audit.enable")
                 ? AuditLog.to(
                         config.text("audit.impl.class").orElse(AuditLog.LOGGER),
-                        Config.processProperties().getOrDefault("user.name", ServerMachine.UNKNOWN_VALUE))
+                        Config.processProperties().getOrDefault("user.name", ServerRuntimeInfo.UNKNOWN_VALUE))
                 : AuditLog.off();
     }
 

@@ -15,7 +15,7 @@ class ServerCommandLineTest {
         ServerCommandLine plain = ServerCommandLine.read("2181", "/data", "2000", "60");
         assertEquals(List.of("2181", "/data", "2000", "60"), plain.arguments());
         assertNull(plain.plugins());
-        assertNull(plain.word());
+        assertNull(plain.fourLetterCommand());
         assertFalse(plain.isHelpRequested() || plain.isVersionRequested() || plain.isPluginListRequested());
     }
 
@@ -32,7 +32,7 @@ class ServerCommandLineTest {
     @Test
     void fourLetterCommandTargetsLocalhostByDefault() {
         ServerCommandLine srvr = ServerCommandLine.read("--word", "srvr");
-        assertEquals("srvr 127.0.0.1 2181", srvr.word() + " " + srvr.host() + " " + srvr.port());
+        assertEquals("srvr 127.0.0.1 2181", srvr.fourLetterCommand() + " " + srvr.host() + " " + srvr.port());
         assertEquals(2182, ServerCommandLine.read("--port=2182").port());
     }
 
@@ -53,10 +53,10 @@ class ServerCommandLineTest {
         assertRefused("option '--host' should be specified only once", "--host=a", "--host=b");
     }
 
-    private static void assertRefused(String reason, String... words) {
+    private static void assertRefused(String reason, String... args) {
         assertEquals(
                 reason,
-                assertThrows(IllegalArgumentException.class, () -> ServerCommandLine.read(words))
+                assertThrows(IllegalArgumentException.class, () -> ServerCommandLine.read(args))
                         .getMessage());
     }
 }

@@ -11,7 +11,7 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.KnownMemberships;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.Wait;
@@ -256,9 +256,9 @@ final class EffectDispatcher implements ZabEffects {
     }
 
     @Override
-    public void membersReported(List<MemberState> states, Membership membership) {
+    public void membersReported(List<MemberInfo> states, Membership membership) {
         List<MemberReport> reports = new ArrayList<>();
-        for (MemberState state : states) {
+        for (MemberInfo state : states) {
             reports.add(new MemberReport(
                     state.serverId(), membership.isVoter(state.serverId()), state.connected(), state.attributes()));
         }

@@ -11,7 +11,7 @@ import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.ZabNode;
@@ -330,7 +330,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public void publishAttributes(Map<String, String> attributes) {
-        SortedMap<String, String> validated = MemberState.validate(attributes);
+        SortedMap<String, String> validated = MemberInfo.validate(attributes);
         submit(node -> publish(node, validated));
     }
 
@@ -340,7 +340,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         if (editUnapplied) {
             all.put(MembershipRules.UNAPPLIED_ATTRIBUTE, "true");
         }
-        node.publishAttributes(MemberState.validate(all));
+        node.publishAttributes(MemberInfo.validate(all));
     }
 
     @Override

@@ -196,9 +196,9 @@ public final class QuorumCodec {
                 new QuorumMessage.Heartbeat(
                         Math.max(JuteReader.of(required(data, "HEARTBEAT")).readInt(), 0));
             case MEMBER_UPDATE ->
-                new QuorumMessage.MemberUpdate(MemberState.read(JuteReader.of(required(data, "MEMBERUPDATE"))));
+                new QuorumMessage.MemberUpdate(MemberInfo.read(JuteReader.of(required(data, "MEMBERUPDATE"))));
             case MEMBER_STATES ->
-                new QuorumMessage.MemberStates(list(required(data, "MEMBERSTATES"), MemberState::read));
+                new QuorumMessage.MemberStates(list(required(data, "MEMBERSTATES"), MemberInfo::read));
             case LEADER_TRANSFER ->
                 new QuorumMessage.LeaderTransfer(
                         JuteReader.of(required(data, "LEADERTRANSFER")).readLong());
@@ -386,7 +386,7 @@ public final class QuorumCodec {
         noIds(writer);
     }
 
-    private static void writeMembers(JuteWriter writer, int type, List<MemberState> members) {
+    private static void writeMembers(JuteWriter writer, int type, List<MemberInfo> members) {
         JuteWriter body = new JuteWriter(256);
         members.forEach(member -> member.write(body));
         data(writer, type, NO_ZXID, body.toByteArray());

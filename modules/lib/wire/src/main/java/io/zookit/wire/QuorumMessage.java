@@ -181,10 +181,10 @@ public sealed interface QuorumMessage {
     record Heartbeat(int timeoutMillis) implements QuorumMessage {}
 
     /** Learner to leader: the learner's own state, sent before {@link AckEpoch} and after every change. */
-    record MemberUpdate(MemberState state) implements QuorumMessage {}
+    record MemberUpdate(MemberInfo state) implements QuorumMessage {}
 
     /** Leader to learner: the state of all members, sent before {@link UpToDate} and after every change. */
-    record MemberStates(List<MemberState> members) implements QuorumMessage {}
+    record MemberStates(List<MemberInfo> members) implements QuorumMessage {}
 
     /** Leader to learner: the leader is stepping down, and the learner should vote for the given server. */
     record LeaderTransfer(long successor) implements QuorumMessage {}

@@ -430,7 +430,7 @@ public final class ZabNode {
     /**
      * Replaces the attributes that this server reports to the other members.
      *
-     * @param attributes a result of {@link io.zookit.wire.MemberState#validate}
+     * @param attributes a result of {@link io.zookit.wire.MemberInfo#validate}
      */
     public void publishAttributes(SortedMap<String, String> attributes) {
         if (!attributes.equals(directory.own().attributes())) {

@@ -5,7 +5,7 @@ import io.zookit.wire.Branches;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.ZabEffects;
@@ -104,7 +104,7 @@ final class Cluster {
 
         final List<QuorumMessage> received = new ArrayList<>();
 
-        List<MemberState> reports = List.of();
+        List<MemberInfo> reports = List.of();
         final ArrayDeque<Runnable> disk = new ArrayDeque<>();
         final ArrayDeque<Runnable> events = new ArrayDeque<>();
         final TreeMap<Long, byte[]> inMemory = new TreeMap<>();
@@ -458,7 +458,7 @@ final class Cluster {
         }
 
         @Override
-        public void membersReported(List<MemberState> members, Membership active) {
+        public void membersReported(List<MemberInfo> members, Membership active) {
             reports = members;
         }
 

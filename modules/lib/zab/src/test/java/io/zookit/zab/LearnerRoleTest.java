@@ -7,7 +7,7 @@ import static io.zookit.zab.NodeHistory.servingLeader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.ZabSettings;
@@ -105,12 +105,12 @@ class LearnerRoleTest {
         while (follower.node.state() != PeerState.FOLLOWING) {
             assertTrue(cluster.step());
         }
-        follower.node.publishAttributes(MemberState.validate(Map.of("heap", "1")));
+        follower.node.publishAttributes(MemberInfo.validate(Map.of("heap", "1")));
         assertEquals(List.of(), follower.reports);
 
         cluster.run(3000);
         assertEquals(Map.of("heap", "1"), follower.reports.get(0).attributes());
-        follower.node.publishAttributes(MemberState.validate(Map.of("heap", "2")));
+        follower.node.publishAttributes(MemberInfo.validate(Map.of("heap", "2")));
         assertEquals(Map.of("heap", "2"), follower.reports.get(0).attributes());
     }
 }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.LearnerInfo;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.Phase;
@@ -171,8 +171,7 @@ class SupervisionTest {
         Cluster cluster = started(WITH_OBSERVER, Map.of());
         cluster.servers
                 .values()
-                .forEach(
-                        server -> server.node.publishAttributes(MemberState.validate(Map.of("heap", "h" + server.id))));
+                .forEach(server -> server.node.publishAttributes(MemberInfo.validate(Map.of("heap", "h" + server.id))));
         cluster.run(100);
         Cluster.Server lost = cluster.leader();
         lost.crash();
@@ -189,7 +188,7 @@ class SupervisionTest {
                         List.of(lost.id),
                         server.reports.stream()
                                 .filter(state -> !state.connected())
-                                .map(MemberState::serverId)
+                                .map(MemberInfo::serverId)
                                 .toList());
             }
         }
@@ -199,14 +198,14 @@ class SupervisionTest {
     void aMemberThatReturnsWithoutTheExtensionLosesItsAttributes() {
         Cluster cluster = started(Cluster.threeVoters(), Map.of());
         Cluster.Server follower = followers(cluster).get(0);
-        follower.node.publishAttributes(MemberState.validate(Map.of("heap", "1")));
+        follower.node.publishAttributes(MemberInfo.validate(Map.of("heap", "1")));
         cluster.run(100);
         follower.crash();
         cluster.heartbeatTimeouts.put(follower.id, ZabSettings.NO_SUPERVISION);
         follower.start();
         cluster.run(3000);
         assertEquals(
-                MemberState.unknown(follower.id).withConnected(true),
+                MemberInfo.unknown(follower.id).withConnected(true),
                 cluster.leader().reports.get((int) follower.id - 1));
     }
 

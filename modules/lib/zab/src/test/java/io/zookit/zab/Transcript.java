@@ -16,7 +16,7 @@ import io.zookit.wire.Fork;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.LearnerInfo;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.wire.TxnCodec;
@@ -394,7 +394,7 @@ final class Transcript implements ZabEffects, StorageEffects {
             case "RENEWLEASES" -> RENEW_LEASES;
             case "LEASESRENEWED" -> LEASES_RENEWED;
             case "HEARTBEAT" -> new QuorumMessage.Heartbeat(100);
-            case "MEMBERUPDATE" -> new QuorumMessage.MemberUpdate(MemberState.unknown(1));
+            case "MEMBERUPDATE" -> new QuorumMessage.MemberUpdate(MemberInfo.unknown(1));
             case "MEMBERSTATES" -> new QuorumMessage.MemberStates(List.of());
             case "LEADERTRANSFER" -> new QuorumMessage.LeaderTransfer(number(words[3]));
             case "RELAYCHANNEL" -> new QuorumMessage.RelayChannel((int) number(words[3]));

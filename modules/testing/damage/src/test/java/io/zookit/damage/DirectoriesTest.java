@@ -11,7 +11,7 @@ import io.zookit.kernel.PluginSource;
 import io.zookit.server.DataDirectoryException;
 import io.zookit.server.ZookitServer;
 import io.zookit.server.repair.DataReset;
-import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
@@ -425,7 +425,7 @@ class DirectoriesTest {
     void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
         Server server = written(layout);
         Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
-        new DirectorySite(server.config(), ServerClock.system(), server::storage)
+        new DirectoryStorageLocation(server.config(), ServerClock.system(), server::storage)
                 .setAside(Map.of("unsynced", new byte[1]));
         assertTrue(Files.notExists(server.dataDir.resolve(folder)));
         assertThrows(IOException.class, () -> readByZooKeeper(server));

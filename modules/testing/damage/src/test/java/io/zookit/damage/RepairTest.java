@@ -11,7 +11,7 @@ import io.zookit.cli.ToolRun;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.StoredValues;
 import io.zookit.ports.Ports;
-import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
@@ -257,9 +257,10 @@ class RepairTest {
         try (Ensemble ensemble = filled(Layout.BLOCKS, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
             long epoch = new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch();
-            DirectorySite crashing = new DirectorySite(member.config(), ServerClock.system(), () -> {
-                throw new CancellationException();
-            });
+            DirectoryStorageLocation crashing =
+                    new DirectoryStorageLocation(member.config(), ServerClock.system(), () -> {
+                        throw new CancellationException();
+                    });
             try (DataRepair repair =
                     new DataRepair(member.storage(), crashing, IntegritySettings.of(member.config()))) {
                 repair.open();
@@ -285,7 +286,7 @@ class RepairTest {
     void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout, String folder) throws IOException {
         try (Ensemble ensemble = filled(layout, 3)) {
             Server member = ensemble.server(1);
-            new DirectorySite(member.config(), ServerClock.system(), member::storage)
+            new DirectoryStorageLocation(member.config(), ServerClock.system(), member::storage)
                     .setAside(Map.of(StoredValue.UNSYNCED.key(), new byte[1]));
             for (Path root : Directories.of(member.config())) {
                 Files.move(root.resolve(member.setAside().get(0).getFileName()).resolve(folder), root.resolve(folder));

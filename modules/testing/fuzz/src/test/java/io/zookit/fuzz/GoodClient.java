@@ -104,9 +104,9 @@ final class GoodClient implements AutoCloseable {
     }
 
     /** Returns the response to a four-letter command, using a separate connection. */
-    String word(String word) {
+    String command(String command) {
         try (Socket commandSocket = open(server)) {
-            commandSocket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
+            commandSocket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
             return new String(commandSocket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

@@ -155,8 +155,8 @@ final class HostileClient implements AutoCloseable {
                 out.endFrame(frame);
             }
             case 2 -> {
-                byte[] word = "ruok".getBytes(StandardCharsets.US_ASCII);
-                out.writeRaw(word, 0, word.length);
+                byte[] command = "ruok".getBytes(StandardCharsets.US_ASCII);
+                out.writeRaw(command, 0, command.length);
             }
             default -> handshake(out, SESSION_MILLIS);
         }

@@ -50,7 +50,7 @@ class LiveServerFuzzTest {
             long filesBefore = openFiles();
             long heapBefore = usedHeap();
             flood(server, good, frames, seed + 1);
-            long received = number(good.word("srvr"), "Received: ");
+            long received = number(good.command("srvr"), "Received: ");
             assertTrue(
                     received > frames / 2, () -> "only " + received + " frames of " + frames + " came to be looked at");
             settle("connections", () -> connections(good), 2);
@@ -85,7 +85,7 @@ class LiveServerFuzzTest {
 
     /** The count includes the good client's connection and the one for this query. */
     private static long connections(GoodClient good) {
-        return number(good.word("srvr"), "Connections: ");
+        return number(good.command("srvr"), "Connections: ");
     }
 
     private static long number(String srvr, String label) {

@@ -1,12 +1,12 @@
 package io.zookit.growth;
 
-import io.zookit.fixtures.EmptySite;
+import io.zookit.fixtures.EmptyStorageLocation;
 import io.zookit.fixtures.ManualClock;
 import io.zookit.integrity.DataRepair;
 import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.SessionScope;
 import io.zookit.model.ReloadReport;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
 import io.zookit.node.Additions;
 import io.zookit.node.GatewayTrust;
@@ -49,7 +49,7 @@ final class Server implements Transport {
 
     private final ManualClock clock = new ManualClock(0);
     private final SteppedWorkers workers = new SteppedWorkers(clock);
-    private final DataRepair repair = EmptySite.open();
+    private final DataRepair repair = EmptyStorageLocation.open();
     private final Node node;
     private ConnectionHandler handler;
 
@@ -108,7 +108,7 @@ final class Server implements Transport {
                 /* digest= */ true,
                 new ReaperPolicy(REAPER_INTERVAL_MILLIS, Integer.MAX_VALUE, 0),
                 Limits.none(),
-                Machine.UNKNOWN);
+                RuntimeInfo.UNKNOWN);
         EnsembleOptions ensemble = new EnsembleOptions(
                 true, ELECTION_HOLD_MILLIS, EnsembleOptions.NEVER, SessionScope.GLOBAL, false, RING_SLOTS, Map.of());
         return new NodeOptions(pipeline, ensemble, false, GatewayTrust.NONE);

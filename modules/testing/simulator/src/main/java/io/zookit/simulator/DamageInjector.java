@@ -2,7 +2,7 @@ package io.zookit.simulator;
 
 import io.zookit.model.Zxid;
 import io.zookit.simulator.storage.FileDamage;
-import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.simulator.world.RandomStream;
@@ -40,7 +40,7 @@ final class DamageInjector {
 
     /** Saves a copy of each new file of a server. */
     void copyFiles(SimulatedServer server) {
-        for (Path file : SimulatedSite.files(server.disk())) {
+        for (Path file : SimulatedStorageLocation.files(server.disk())) {
             olderCopies.putIfAbsent(
                     key(server, file), server.disk().content(file).clone());
         }
@@ -79,7 +79,7 @@ final class DamageInjector {
     }
 
     private static List<Path> files(SimulatedDisk disk, String prefix) {
-        return SimulatedSite.files(disk).stream()
+        return SimulatedStorageLocation.files(disk).stream()
                 .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix) && disk.content(file).length > 0)
                 .toList();
     }

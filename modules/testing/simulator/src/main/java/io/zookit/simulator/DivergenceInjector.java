@@ -27,7 +27,7 @@ final class DivergenceInjector {
         if (zxid == 0) {
             return false;
         }
-        try (Storage storage = server.site(new RandomStream(zxid)).newStorage()) {
+        try (Storage storage = server.location(new RandomStream(zxid)).newStorage()) {
             storage.open();
             try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
                 storage.snapshots().read(zxid, new WrongCopy(writer));

@@ -5,7 +5,7 @@ import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.Scrubber;
 import io.zookit.integrity.StateReader;
-import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
@@ -47,15 +47,15 @@ final class ObservedRepair {
     /** By candidate, the servers that have supported it. A candidate's own support is included only once it leads. */
     private final Map<Long, Set<Long>> supporters = new TreeMap<>();
 
-    ObservedRepair(World world, SimulatedServer server, ServerProcess process, SimulatedSite site) {
+    ObservedRepair(World world, SimulatedServer server, ServerProcess process, SimulatedStorageLocation location) {
         this.world = world;
         this.server = server;
         this.process = process;
         chance = process.chance().named("repair");
-        Storage files = site.newStorage();
-        repair = new DataRepair(files, site, options(world));
+        Storage files = location.newStorage();
+        repair = new DataRepair(files, location, options(world));
         if (world.options.has(Feature.DATA_CHECKS)) {
-            site.unfinishedSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
+            location.unfinishedSetAside().ifPresent(kept -> world.trace(server.id(), "resumes a repair", 0, 0));
             repair.open();
             storage = repair.storage();
         } else {
@@ -69,8 +69,8 @@ final class ObservedRepair {
     }
 
     /** Applies the checks of a startup to a copy of a disk, and returns the storage that the server would use. */
-    static Storage recover(World world, SimulatedSite site) {
-        DataRepair repair = new DataRepair(site.newStorage(), site, options(world));
+    static Storage recover(World world, SimulatedStorageLocation location) {
+        DataRepair repair = new DataRepair(location.newStorage(), location, options(world));
         repair.open();
         Storage storage = repair.storage();
         return repair.recover(() -> {
@@ -213,8 +213,8 @@ final class ObservedRepair {
                 settings.zab().reconfigEnabled() ? members : members.withVersion(0));
         server.setsDataAside();
         server.crash(CrashMode.KEEPS_ALL);
-        SimulatedSite site = server.site(chance);
-        try (DataRepair tool = new DataRepair(site.newStorage(), site, options(world))) {
+        SimulatedStorageLocation location = server.location(chance);
+        try (DataRepair tool = new DataRepair(location.newStorage(), location, options(world))) {
             tool.open();
             var unused = tool.resync(epoch, membership);
         }

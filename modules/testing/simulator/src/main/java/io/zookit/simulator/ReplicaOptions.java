@@ -72,6 +72,6 @@ final class ReplicaOptions {
                 true,
                 new ReaperPolicy(SWEEP_MILLIS, SWEEP_MILLIS, 0),
                 Limits.none(),
-                new SimulatedMachine(serverId));
+                new SimulatedRuntimeInfo(serverId));
     }
 }

@@ -71,7 +71,7 @@ final class ServerProcess implements StorageListener {
         this.server = server;
         this.chance = chance;
         SimulationOptions options = world.options;
-        repair = new ObservedRepair(world, server, this, server.site(chance.named("storage")));
+        repair = new ObservedRepair(world, server, this, server.location(chance.named("storage")));
         Storage opened = repair.storage();
         storage = new StoredDataView(opened);
         if (server.isTampered()) {

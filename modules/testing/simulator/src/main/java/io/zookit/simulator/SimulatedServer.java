@@ -5,7 +5,7 @@ import io.zookit.ensemble.MissingData;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
-import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.Storages;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
@@ -59,7 +59,7 @@ final class SimulatedServer implements ServerView {
     private boolean transfersHeld;
     private long noRoomUntilMicros;
 
-    /** The {@linkplain SimulatedSite generation} whose files were damaged or have diverged, or -1. */
+    /** The {@linkplain SimulatedStorageLocation generation} whose files were damaged or have diverged, or -1. */
     private int tamperedGeneration = -1;
 
     /** The data that the server had before it was wiped or damaged. Kept until the server has caught up. */
@@ -176,9 +176,9 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    /** Returns the storage site for a process. */
-    SimulatedSite site(RandomStream dice) {
-        return new SimulatedSite(disk, () -> newStorage(disk, dice), this::hasRoom);
+    /** Returns the storage location for a process. */
+    SimulatedStorageLocation location(RandomStream dice) {
+        return new SimulatedStorageLocation(disk, () -> newStorage(disk, dice), this::hasRoom);
     }
 
     /** Returns whether the disk has enough free space for a repair. */
@@ -196,7 +196,7 @@ final class SimulatedServer implements ServerView {
     }
 
     private boolean isTampered(SimulatedDisk files) {
-        return tamperedGeneration >= 0 && tamperedGeneration == SimulatedSite.generation(files);
+        return tamperedGeneration >= 0 && tamperedGeneration == SimulatedStorageLocation.generation(files);
     }
 
     /** Returns whether the server's tree has the znode of the {@link DivergenceInjector}. */
@@ -213,7 +213,7 @@ final class SimulatedServer implements ServerView {
         StoredDataView before = storage();
         disk = damaged;
         found = null;
-        tamperedGeneration = SimulatedSite.generation(disk);
+        tamperedGeneration = SimulatedStorageLocation.generation(disk);
         if (storage().isUnsynced()) {
             lost = before;
             wiped = true;
@@ -226,12 +226,12 @@ final class SimulatedServer implements ServerView {
     /** Damages a file of the running server. */
     void overwrite(Path file, byte[] content) {
         disk.content(file, content);
-        tamperedGeneration = SimulatedSite.generation(disk);
+        tamperedGeneration = SimulatedStorageLocation.generation(disk);
     }
 
     /** Records that the running server has found its data to diverge. */
     void distrustsData() {
-        tamperedGeneration = SimulatedSite.generation(disk);
+        tamperedGeneration = SimulatedStorageLocation.generation(disk);
         lost = storage();
         wiped = true;
     }
@@ -425,8 +425,9 @@ final class SimulatedServer implements ServerView {
     }
 
     private StoredDataView readChecked(SimulatedDisk after, String who, boolean tampered) {
-        SimulatedSite site = new SimulatedSite(after, () -> offlineStorage(world.soundStorages, after), this::hasRoom);
-        StoredDataView data = StoredDataView.afterStart(ObservedRepair.recover(world, site));
+        SimulatedStorageLocation location =
+                new SimulatedStorageLocation(after, () -> offlineStorage(world.soundStorages, after), this::hasRoom);
+        StoredDataView data = StoredDataView.afterStart(ObservedRepair.recover(world, location));
         if (tampered) {
             data.skipHistory();
         } else if (data.awaitsRepair()) {

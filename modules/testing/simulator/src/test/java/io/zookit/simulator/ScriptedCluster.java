@@ -208,7 +208,7 @@ final class ScriptedCluster {
     /** Clears the commit floor of a stopped server. ZooKeeper stores none. */
     void clearCommitFloor(long id) {
         SimulatedServer server = world.server(id);
-        try (Storage storage = server.site(world.chance).newStorage()) {
+        try (Storage storage = server.location(world.chance).newStorage()) {
             storage.open();
             String mark = new CommitMark(0, HistoryOrigin.UNKNOWN).text();
             storage.values().put(StoredValue.COMMITTED.key(), mark.getBytes(StandardCharsets.US_ASCII));

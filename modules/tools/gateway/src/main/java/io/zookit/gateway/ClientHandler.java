@@ -85,12 +85,12 @@ final class ClientHandler implements ByteReceiver {
     }
 
     private void begin(ByteBuffer bytes) {
-        String word = StandardCharsets.ISO_8859_1
+        String name = StandardCharsets.ISO_8859_1
                 .decode(bytes.slice(bytes.position(), Integer.BYTES))
                 .toString();
         int length = bytes.getInt(bytes.position());
-        if (word.matches("[a-z]{4}")) {
-            command(word);
+        if (name.matches("[a-z]{4}")) {
+            command(name);
         } else if (length < 0 || length > FIRST_FRAME_BYTES_MAX) {
             close(CloseCause.PROTOCOL_ERROR, "it sent no connect request; it may use TLS on a plaintext port");
         } else if (bytes.remaining() >= Integer.BYTES + length) {
@@ -100,17 +100,17 @@ final class ClientHandler implements ByteReceiver {
         }
     }
 
-    private void command(String word) {
+    private void command(String name) {
         // A command cannot carry the client's identity, so it would run with the rights of the gateway.
-        if (word.equals("ruok")) {
+        if (name.equals("ruok")) {
             respond("imok");
         } else if (!gateway.options().mustForward(connection.peer())) {
             proxy(true);
-        } else if (word.equals("isro") && gateway.availableMembers() > 0) {
+        } else if (name.equals("isro") && gateway.availableMembers() > 0) {
             // A read-only client reconnects only after this response.
             respond("rw");
         } else {
-            respond(word + " is not available through this gateway. Send it to a member.\n");
+            respond(name + " is not available through this gateway. Send it to a member.\n");
         }
     }
 

@@ -71,10 +71,10 @@ class ClientHandlerTest {
         assertEquals(List.of(), fixture.links);
     }
 
-    private static String remoteCommand(GatewayFixture fixture, String word) throws UnknownHostException {
+    private static String remoteCommand(GatewayFixture fixture, String command) throws UnknownHostException {
         Peer client = fixture.accept(GatewayFixture.PORT);
         client.remote = new InetSocketAddress(InetAddress.getByAddress(new byte[] {10, 0, 0, 1}), 1);
-        client.write(word.getBytes(StandardCharsets.US_ASCII));
+        client.write(command.getBytes(StandardCharsets.US_ASCII));
         return client.lastSent;
     }
 

@@ -37,7 +37,7 @@ public record AdminCommand(Command names, Set<Need> needs, Function<CommandConte
     }
 
     /** Returns whether the command needs process and host information. */
-    public boolean needsMachineFacts() {
+    public boolean needsRuntimeFacts() {
         return needs.contains(Need.MACHINE);
     }
 

@@ -1,6 +1,6 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.spi.consensus.ObserverFacts;
 import java.util.List;
@@ -10,14 +10,14 @@ import java.util.Map;
  * The context of an admin command: the inputs from which its response is computed.
  *
  * @param facts a snapshot of the server's state, taken on the state thread
- * @param machine process and host information; {@link MachineFacts#NOT_COLLECTED} unless the command needs it
+ * @param runtime process and host information; {@link RuntimeFacts#NOT_COLLECTED} unless the command needs it
  * @param process process information that requires no file access
  * @param observers the observer statistics; empty unless the command needs them
  * @param parameters the request parameters by name
  */
 public record CommandContext(
         ServerFacts facts,
-        MachineFacts machine,
+        RuntimeFacts runtime,
         ProcessFacts process,
         List<ObserverFacts> observers,
         Map<String, String> parameters) {}

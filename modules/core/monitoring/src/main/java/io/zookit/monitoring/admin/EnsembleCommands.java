@@ -19,7 +19,7 @@ final class EnsembleCommands {
     private EnsembleCommands() {}
 
     static CommandAnswer leader(CommandContext context) {
-        EnsembleFacts ensemble = context.machine().ensemble();
+        EnsembleFacts ensemble = context.runtime().ensemble();
         if (ensemble == null) {
             return CommandAnswer.failed("server is not initialized");
         }
@@ -78,7 +78,7 @@ final class EnsembleCommands {
 
     static CommandAnswer state(CommandContext context) {
         ServerFacts facts = context.facts();
-        long id = Long.parseLong(context.machine().configuration().getOrDefault("serverId", "0"));
+        long id = Long.parseLong(context.runtime().configuration().getOrDefault("serverId", "0"));
         Optional<ServerLine> self = member(context, id);
         if (self.isEmpty()) {
             return new ResponseFields().put("voting", false).put("zabstate", "").answer();

@@ -1,6 +1,6 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
@@ -36,7 +36,7 @@ final class ServerCommands {
     }
 
     static CommandAnswer configuration(CommandContext context) {
-        Map<String, String> lines = context.machine().configuration();
+        Map<String, String> lines = context.runtime().configuration();
         ResponseFields fields = new ResponseFields()
                 .put("client_port", number(lines, "clientPort"))
                 .put("data_dir", lines.get("dataDir"))
@@ -52,15 +52,15 @@ final class ServerCommands {
 
     static CommandAnswer directories(CommandContext context) {
         return new ResponseFields()
-                .put("datadir_size", context.machine().snapshotBytes())
-                .put("logdir_size", context.machine().logBytes())
+                .put("datadir_size", context.runtime().snapshotBytes())
+                .put("logdir_size", context.runtime().logBytes())
                 .answer();
     }
 
     static CommandAnswer environment(CommandContext context) {
         return new ResponseFields()
                 .put("zookeeper.version", context.facts().version())
-                .putAll(context.machine().environment())
+                .putAll(context.runtime().environment())
                 .answer();
     }
 
@@ -130,11 +130,11 @@ final class ServerCommands {
         if (facts.peerState() != null) {
             fields.put("peer_state", facts.peerState());
         }
-        EnsembleFacts ensemble = context.machine().ensemble();
+        EnsembleFacts ensemble = context.runtime().ensemble();
         if (ensemble != null && facts.mode().equals("observer")) {
             fields.put("observer_master_id", ensemble.upstream());
         }
-        return fields.putAll(facts.metrics(context.machine())).answer();
+        return fields.putAll(facts.metrics(context.runtime())).answer();
     }
 
     static CommandAnswer statistics(CommandContext context) {
@@ -144,7 +144,7 @@ final class ServerCommands {
     /** Returns the fields of {@code server_stats}, which are also the first fields of {@code stats}. */
     static ResponseFields statisticsOf(CommandContext context) {
         ServerFacts facts = context.facts();
-        Map<String, Number> metrics = facts.metrics(context.machine());
+        Map<String, Number> metrics = facts.metrics(context.runtime());
         Map<String, @Nullable Object> responses = sizes(
                 metrics.get("last_client_response_size"),
                 metrics.get("min_client_response_size"),
@@ -152,7 +152,7 @@ final class ServerCommands {
         ResponseFields fields = new ResponseFields()
                 .put("version", facts.version())
                 .put("read_only", facts.readsOnly())
-                .put("server_stats", numbers(facts, context.machine(), metrics, responses))
+                .put("server_stats", numbers(facts, context.runtime(), metrics, responses))
                 .put("client_response", responses);
         ProposalSizes proposals = facts.proposalSizes();
         if (proposals != null) {
@@ -172,7 +172,7 @@ final class ServerCommands {
 
     private static Map<String, @Nullable Object> numbers(
             ServerFacts facts,
-            MachineFacts machine,
+            RuntimeFacts runtime,
             Map<String, Number> metrics,
             Map<String, @Nullable Object> responses) {
         return new ResponseFields()
@@ -180,8 +180,8 @@ final class ServerCommands {
                 .put("packets_received", facts.received())
                 .put("fsync_threshold_exceed_count", metrics.get("slow_sync_count"))
                 .put("client_response_stats", responses)
-                .put("data_dir_size", machine.snapshotBytes())
-                .put("log_dir_size", machine.logBytes())
+                .put("data_dir_size", runtime.snapshotBytes())
+                .put("log_dir_size", runtime.logBytes())
                 .put("provider_null", false)
                 .put("last_processed_zxid", facts.lastZxid())
                 .put("outstanding_requests", facts.outstanding())

@@ -9,10 +9,10 @@ public interface FourLetterCommand {
     String name();
 
     /**
-     * Returns whether the command needs {@link MachineFacts}. They are slow to collect, so another thread collects them
+     * Returns whether the command needs {@link RuntimeFacts}. They are slow to collect, so another thread collects them
      * before the command runs.
      */
-    default boolean needsMachineFacts() {
+    default boolean needsRuntimeFacts() {
         return false;
     }
 
@@ -41,7 +41,7 @@ public interface FourLetterCommand {
      * so a long response is sent in chunks between other clients' requests, and later chunks reflect changes made in
      * the meantime. The state thread calls this method and consumes the stream.
      *
-     * @param machine {@link MachineFacts#NOT_COLLECTED} unless {@link #needsMachineFacts} returns true
+     * @param runtime {@link RuntimeFacts#NOT_COLLECTED} unless {@link #needsRuntimeFacts} returns true
      */
-    Stream<String> respond(ServerFacts facts, MachineFacts machine);
+    Stream<String> respond(ServerFacts facts, RuntimeFacts runtime);
 }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 final class MntrCommand {
     private MntrCommand() {}
 
-    static Stream<String> mntr(ServerFacts facts, MachineFacts machine) {
+    static Stream<String> mntr(ServerFacts facts, RuntimeFacts runtime) {
         Stream<String> who = Stream.concat(
                 Stream.of("zk_version\t" + facts.version() + "\n", "zk_server_state\t" + facts.mode() + "\n"),
-                Stream.of(place(facts, machine.ensemble())));
-        Stream<String> numbers = facts.metrics(machine).entrySet().stream()
+                Stream.of(place(facts, runtime.ensemble())));
+        Stream<String> numbers = facts.metrics(runtime).entrySet().stream()
                 .map(metric -> "zk_" + metric.getKey() + "\t" + TextFormats.number(metric.getValue()) + "\n");
         return Stream.concat(who, numbers);
     }

@@ -87,7 +87,7 @@ public interface ServerFacts {
      * Returns the values that {@code mntr} prints after the version and the state, in output order and without the
      * {@code zk_} prefix.
      */
-    Map<String, Number> metrics(MachineFacts machine);
+    Map<String, Number> metrics(RuntimeFacts runtime);
 
     /** Returns all connections. Each is inspected lazily, as the stream is consumed. */
     Stream<ConnectionFacts> connections();

@@ -64,7 +64,7 @@ public final class TraceMask {
         }
 
         @Override
-        public Stream<String> respond(ServerFacts facts, MachineFacts machine) {
+        public Stream<String> respond(ServerFacts facts, RuntimeFacts runtime) {
             mask = wanted == null ? mask : wanted;
             return Stream.of(Long.toString(mask));
         }

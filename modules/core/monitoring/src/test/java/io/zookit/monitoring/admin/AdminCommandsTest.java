@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.monitoring.words.ConnectionFacts;
 import io.zookit.monitoring.words.ConnectionFacts.Service;
 import io.zookit.monitoring.words.FixedFacts;
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.monitoring.words.ServerFacts.Latency;
 import io.zookit.monitoring.words.ServerFacts.PathWatches;
 import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
@@ -38,7 +38,7 @@ class AdminCommandsTest {
     private List<ObserverFacts> observers = List.of();
 
     private CommandAnswer answer(String name, Map<String, String> parameters) {
-        MachineFacts machine = new MachineFacts(
+        RuntimeFacts runtime = new RuntimeFacts(
                 Map.of("os.name", "Linux"),
                 Map.of("clientPort", "2181", "dataDir", "/data", "serverId", "1"),
                 100,
@@ -51,7 +51,7 @@ class AdminCommandsTest {
                 new ProcessFacts("tickTime=2000\n", Map.of("java.version", "17"), "127.0.0.1:2181", 2281);
         AdminCommand command = Objects.requireNonNull(commands.find(name), name);
         return ChunkedResult.completed(
-                command.answer(new CommandContext(facts, machine, process, observers, parameters)),
+                command.answer(new CommandContext(facts, runtime, process, observers, parameters)),
                 BooleanSupplier::getAsBoolean);
     }
 

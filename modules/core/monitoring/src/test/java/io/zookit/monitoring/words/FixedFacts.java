@@ -120,7 +120,7 @@ public final class FixedFacts implements ServerFacts {
     }
 
     @Override
-    public Map<String, Number> metrics(MachineFacts machine) {
+    public Map<String, Number> metrics(RuntimeFacts runtime) {
         return metrics;
     }
 

@@ -1,6 +1,6 @@
 package io.zookit.pipeline.setup;
 
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.limits.Limits;
@@ -31,7 +31,7 @@ import io.zookit.pipeline.memory.MemoryLimits;
  * @param digest whether the tree digest is maintained and written to the transaction log
  * @param reaperPolicy determines when empty containers and expired TTL znodes are deleted
  * @param limits the remaining limits
- * @param machine the limits and the heap usage of the process
+ * @param runtime the limits and the heap usage of the process
  */
 public record PipelineOptions(
         int requestRingSize,
@@ -55,7 +55,7 @@ public record PipelineOptions(
         ReaperPolicy reaperPolicy,
 
         Limits limits,
-        Machine machine) {
+        RuntimeInfo runtime) {
 
     /** Returns the limits of the memory account. */
     public MemoryLimits memory() {

@@ -97,7 +97,8 @@ final class FolderMoves {
         if (!Files.isDirectory(path)) {
             return Optional.of("a file of the storage is a symbolic link");
         }
-        return DirectorySite.lackOfSpace("the parent of the storage directory", path.resolveSibling(""), bytesIn(path));
+        return DirectoryStorageLocation.lackOfSpace(
+                "the parent of the storage directory", path.resolveSibling(""), bytesIn(path));
     }
 
     private static long bytesIn(Path path) throws IOException {

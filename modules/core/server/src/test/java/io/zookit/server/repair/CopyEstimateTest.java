@@ -33,14 +33,15 @@ class CopyEstimateTest {
         Files.write(directory.resolve(name), new byte[10]);
         Files.write(directory.resolve("log.1"), new byte[100]);
         Files.write(Files.createDirectory(directory.resolve("lost+found")).resolve("snapshot.2"), new byte[50]);
-        assertEquals(expected, DirectorySite.copyBytes(List.of(directory)));
+        assertEquals(expected, DirectoryStorageLocation.copyBytes(List.of(directory)));
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void isRequiredOnlyOfAVolumeThatReportsItsSize() {
-        assertTrue(
-                DirectorySite.lackOfSpace("dataDir", directory, Long.MAX_VALUE).isPresent());
-        assertTrue(DirectorySite.lackOfSpace("dataDir", Path.of("/proc"), 1).isEmpty());
+        assertTrue(DirectoryStorageLocation.lackOfSpace("dataDir", directory, Long.MAX_VALUE)
+                .isPresent());
+        assertTrue(DirectoryStorageLocation.lackOfSpace("dataDir", Path.of("/proc"), 1)
+                .isEmpty());
     }
 }

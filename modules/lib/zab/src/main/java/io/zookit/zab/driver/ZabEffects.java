@@ -2,7 +2,7 @@ package io.zookit.zab.driver;
 
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.KnownMemberships;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.membership.Membership;
@@ -189,7 +189,7 @@ public interface ZabEffects {
     default void discardsHistoryFor(long serverId) {}
 
     /** Reports the state of every member, ordered by server id, before each serving role and after every change. */
-    default void membersReported(List<MemberState> members, Membership membership) {}
+    default void membersReported(List<MemberInfo> members, Membership membership) {}
 
     /** Reports why this server starts an election. Precedes the {@link #roleChanged} that ends a serving role. */
     default void electionStarted(String reason) {}

@@ -1,6 +1,6 @@
 package io.zookit.zab.leader;
 
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.tracker.Learner;
 import io.zookit.zab.tracker.Learners;
@@ -36,7 +36,7 @@ final class MemberPublisher {
         }
     }
 
-    void reported(Learner learner, MemberState state) {
+    void reported(Learner learner, MemberInfo state) {
         directory.update(learner.serverId(), state);
         changed = true;
     }

@@ -2,7 +2,7 @@ package io.zookit.zab.learner;
 
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
 import io.zookit.zab.driver.NodeClock;
@@ -452,7 +452,7 @@ public final class LearnerRole extends ActiveRole {
     /** Reports member status to the replica when the leader does not support member reports. */
     private void reportUnsupervised() {
         if (directory.supervises()) {
-            directory.replace(List.of(MemberState.unknown(leader()).withConnected(true)));
+            directory.replace(List.of(MemberInfo.unknown(leader()).withConnected(true)));
             directory.report();
         }
     }

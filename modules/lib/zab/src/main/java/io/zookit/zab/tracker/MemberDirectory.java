@@ -1,6 +1,6 @@
 package io.zookit.zab.tracker;
 
-import io.zookit.wire.MemberState;
+import io.zookit.wire.MemberInfo;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.driver.ZabSettings;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ public final class MemberDirectory {
     private final ZabSettings settings;
     private final ZabEffects effects;
     private final MembershipTracker members;
-    private final Map<Long, MemberState> others = new TreeMap<>();
+    private final Map<Long, MemberInfo> others = new TreeMap<>();
     private SortedMap<String, String> attributes = Collections.emptySortedMap();
 
     public MemberDirectory(ZabSettings settings, ZabEffects effects, MembershipTracker members) {
@@ -35,8 +35,8 @@ public final class MemberDirectory {
         return settings.supervises();
     }
 
-    public MemberState own() {
-        return new MemberState(members.self(), true, Math.max(settings.timing().heartbeat(), 0), attributes);
+    public MemberInfo own() {
+        return new MemberInfo(members.self(), true, Math.max(settings.timing().heartbeat(), 0), attributes);
     }
 
     public void ownAttributes(SortedMap<String, String> attributes) {
@@ -44,8 +44,8 @@ public final class MemberDirectory {
     }
 
     /** Records the state that a learner has reported about itself. */
-    public void update(long serverId, MemberState state) {
-        others.put(serverId, new MemberState(serverId, false, state.heartbeatTimeoutMillis(), state.attributes()));
+    public void update(long serverId, MemberInfo state) {
+        others.put(serverId, new MemberInfo(serverId, false, state.heartbeatTimeoutMillis(), state.attributes()));
     }
 
     /** Forgets a member that has connected without the extension, for example after a downgrade. */
@@ -54,7 +54,7 @@ public final class MemberDirectory {
     }
 
     /** Replaces all states with those from the leader. */
-    public void replace(List<MemberState> states) {
+    public void replace(List<MemberInfo> states) {
         others.clear();
         states.forEach(state -> others.put(state.serverId(), state));
     }
@@ -68,17 +68,17 @@ public final class MemberDirectory {
     public void learners(Set<Long> serving, Set<Long> linked) {
         others.keySet()
                 .removeIf(id -> !linked.contains(id) && members.active().member(id) == null && !members.isVoter(id));
-        serving.forEach(id -> others.putIfAbsent(id, MemberState.unknown(id)));
+        serving.forEach(id -> others.putIfAbsent(id, MemberInfo.unknown(id)));
         others.replaceAll((id, state) -> state.withConnected(serving.contains(id)));
     }
 
     /** Returns the states of all members and of the connected servers that are not members yet, ordered by server id. */
-    public List<MemberState> states() {
+    public List<MemberInfo> states() {
         SortedSet<Long> ids = new TreeSet<>(members.active().members().keySet());
         ids.addAll(members.voters());
         ids.add(members.self());
-        others.values().stream().filter(MemberState::connected).forEach(state -> ids.add(state.serverId()));
-        List<MemberState> states = new ArrayList<>();
+        others.values().stream().filter(MemberInfo::connected).forEach(state -> ids.add(state.serverId()));
+        List<MemberInfo> states = new ArrayList<>();
         ids.forEach(id -> states.add(stateOf(id)));
         return states;
     }
@@ -90,8 +90,8 @@ public final class MemberDirectory {
         return members.quorum().holds(id -> !missing.contains(id)) ? missing : Set.of();
     }
 
-    private MemberState stateOf(long serverId) {
-        return serverId == members.self() ? own() : others.getOrDefault(serverId, MemberState.unknown(serverId));
+    private MemberInfo stateOf(long serverId) {
+        return serverId == members.self() ? own() : others.getOrDefault(serverId, MemberInfo.unknown(serverId));
     }
 
     /** Returns the longest heartbeat timeout of the voters, or 0 unless every voter is known to have heartbeats enabled. */

@@ -72,15 +72,15 @@ public final class Storages {
         if (wanted == null) {
             throw new IllegalArgumentException("there is no storage " + id);
         }
-        int generation = SimulatedSite.generation(disk);
+        int generation = SimulatedStorageLocation.generation(disk);
         return wanted.provider()
                 .create(
                         new Surroundings(
                                 wanted.settings(),
                                 clock,
                                 random,
-                                SimulatedSite.dataDirectory(generation),
-                                SimulatedSite.logDirectory(generation)),
+                                SimulatedStorageLocation.dataDirectory(generation),
+                                SimulatedStorageLocation.logDirectory(generation)),
                         disk);
     }
 

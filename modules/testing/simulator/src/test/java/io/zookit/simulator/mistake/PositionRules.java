@@ -5,7 +5,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StateReader;
 import io.zookit.model.Zxid;
-import io.zookit.simulator.storage.SimulatedSite;
+import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.Storages;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
@@ -73,8 +73,8 @@ public final class PositionRules implements Supplier<List<String>> {
     }
 
     private DataRepair open(SimulatedDisk disk) {
-        SimulatedSite site = new SimulatedSite(disk, () -> storage(disk), () -> true);
-        DataRepair repair = new DataRepair(site.newStorage(), site, new IntegrityOptions(3, true, true));
+        SimulatedStorageLocation location = new SimulatedStorageLocation(disk, () -> storage(disk), () -> true);
+        DataRepair repair = new DataRepair(location.newStorage(), location, new IntegrityOptions(3, true, true));
         repair.open();
         var unused =
                 repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));

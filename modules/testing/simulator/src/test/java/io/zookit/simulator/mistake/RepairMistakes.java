@@ -25,7 +25,7 @@ public final class RepairMistakes {
                                     "if (election.eligibility().isDamaged() && storage.maySetAside()) { transitions.setDataAside(); return; } settled.put(serverId, received);"))),
             entry(
                     Mutant.SET_ASIDE_WITHOUT_ROOM,
-                    List.of(new Edit("integrity", "DataRepair", "site.obstacle()", "Optional.empty()"))),
+                    List.of(new Edit("integrity", "DataRepair", "location.obstacle()", "Optional.empty()"))),
             entry(
                     Mutant.REPAIR_LOSES_THE_ACCEPTED_EPOCH,
                     List.of(new Edit("integrity", "DataRepair", "Long.toString(values.highestEpoch())", "\"0\""))),

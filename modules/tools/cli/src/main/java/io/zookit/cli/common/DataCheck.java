@@ -99,9 +99,9 @@ public final class DataCheck implements AutoCloseable {
     }
 
     /** Recovers the state as a server would. If that fails, adds the damage to the {@link #findings}. */
-    public Optional<StoredState> loadState() {
+    public Optional<RecoveredState> loadState() {
         try {
-            return storage().map(StoredState::of);
+            return storage().map(RecoveredState::of);
         } catch (StorageException failure) {
             found.add(Damage.of(Damage.Cost.STATE, failure));
             return Optional.empty();

@@ -2,8 +2,8 @@ package io.zookit.cli.config;
 
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.LocalServer;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.StorageCopy;
-import io.zookit.cli.common.StoredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Problem;
@@ -88,13 +88,13 @@ final class DataLimitCheck {
         return new Result(Optional.of(warning), true, used > limit);
     }
 
-    private static StoredState load(DataLocation place, ToolContext context) {
+    private static RecoveredState load(DataLocation place, ToolContext context) {
         try (Storage files = place.loadForReading(context)) {
             if (files.readOnlyView().isEmpty()) {
-                return StorageCopy.read(place, context, false, StoredState::of);
+                return StorageCopy.read(place, context, false, RecoveredState::of);
             }
             try (InspectedData data = InspectedData.unlocked(files, IntegritySettings.of(place.config()))) {
-                return StoredState.of(data.requireStorage());
+                return RecoveredState.of(data.requireStorage());
             }
         }
     }

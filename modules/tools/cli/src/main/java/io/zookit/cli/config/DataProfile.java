@@ -1,6 +1,6 @@
 package io.zookit.cli.config;
 
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.PersistedStat;
@@ -42,7 +42,7 @@ final class DataProfile implements BlockContent {
     @Nullable
     String invalidQuota;
 
-    DataProfile(StoredState state, Storage storage, HeapLayout layout) {
+    DataProfile(RecoveredState state, Storage storage, HeapLayout layout) {
         DataTree tree = state.tree();
         zxid = state.zxid();
         znodes = tree.nodeCount();

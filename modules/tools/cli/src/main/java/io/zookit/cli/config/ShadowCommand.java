@@ -3,7 +3,7 @@ package io.zookit.cli.config;
 import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.TlsOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.config.Config;
@@ -171,7 +171,7 @@ public final class ShadowCommand {
                                     data.findings().get(0).text()));
                     report.addData(
                             new DataProfile(
-                                    StoredState.of(storage),
+                                    RecoveredState.of(storage),
                                     storage,
                                     new HeapLayout(heap.compressedReferences(), heap.regionBytes())),
                             config,

@@ -4,7 +4,7 @@ import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.Progress;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.integrity.Damage;
@@ -64,7 +64,7 @@ final class Conversion {
 
     /** A fingerprint for comparing two states. */
     record Sum(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
-        static Sum of(StoredState state) {
+        static Sum of(RecoveredState state) {
             return new Sum(
                     state.zxid(),
                     state.tree().digest(),
@@ -75,7 +75,7 @@ final class Conversion {
 
         /** Reads a copy back, and throws a {@link ToolException} if it differs. */
         void verify(Storage copy, long snapshotZxid) {
-            StoredState state = StoredState.ofSnapshot(copy, snapshotZxid);
+            RecoveredState state = RecoveredState.ofSnapshot(copy, snapshotZxid);
             state.replayRest();
             if (!equals(of(state))) {
                 throw new ToolException("the data written to " + copy.location()
@@ -220,7 +220,7 @@ final class Conversion {
         // A snapshot must contain only committed data, but the log of a member may end with proposals that the next
         // leader discards. Only a standalone server writes in epoch 0.
         long logged = source.log().lastZxid();
-        StoredState state = StoredState.committed(
+        RecoveredState state = RecoveredState.committed(
                 source,
                 Zxid.epoch(logged) == 0 ? logged : new StoredValues(source.values(), source.location()).commitFloor());
         out.println("read " + Zxid.text(Math.max(state.zxid(), logged)) + " from " + source.location());
@@ -234,7 +234,7 @@ final class Conversion {
         return Sum.of(state);
     }
 
-    private void write(StoredState state, Storage source, Storage copy) {
+    private void write(RecoveredState state, Storage source, Storage copy) {
         // Omit the digest in Apache ZooKeeper's format, because with digest.enabled=false Apache ZooKeeper cannot read
         // a snapshot that has one.
         boolean withDigest = !target.storage().equals(DataLocation.APACHE_STORAGE);

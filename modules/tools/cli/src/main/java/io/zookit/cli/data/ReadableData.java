@@ -4,7 +4,7 @@ import io.zookit.cli.common.Console;
 import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.StoredValues;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param isConsistent whether all needed files are intact, so that only the values can contradict the log
  */
 record ReadableData(
-        StoredState state,
+        RecoveredState state,
         StoredExtent extent,
         StoredValues values,
         Map<String, byte[]> keptValues,
@@ -53,8 +53,8 @@ record ReadableData(
             List<String> lost = new ArrayList<>();
             inspected.lostState().forEach(damage -> lost.add(damage.description()));
             int lostBefore = lost.size();
-            StoredState state =
-                    StoredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));
+            RecoveredState state =
+                    RecoveredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));
             return new ReadableData(
                     state,
                     StoredExtent.of(storage),

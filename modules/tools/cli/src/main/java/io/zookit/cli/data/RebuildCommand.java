@@ -4,7 +4,7 @@ import io.zookit.backup.RestoreOptions;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.Progress;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.RestorePaths;
@@ -87,7 +87,7 @@ abstract class RebuildCommand extends ToolCommand {
     /** Prints what is kept and what is lost. */
     final void describe(String server, ReadableData data, int epoch) {
         PrintWriter out = out();
-        StoredState state = data.state();
+        RecoveredState state = data.state();
         out.println(server + " has " + state.tree().nodeCount() + " znodes, up to zxid "
                 + (data.lostState().isEmpty() ? data.extent().toString() : Zxid.text(state.zxid())) + ".");
         out.println(

@@ -13,7 +13,7 @@ import io.zookit.config.ToolTarget;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StoredValues;
-import io.zookit.server.repair.DirectorySite;
+import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
@@ -56,14 +56,15 @@ public final class ResyncCommand extends EnsembleCommand {
                             + " names no ensemble. Specify a member's zoo.cfg, without a storage before it. Nothing was changed.");
         }
         EnsembleAccess ensemble = ensemble(data.config());
-        DirectorySite site = new DirectorySite(data.config(), ServerClock.system(), () -> data.load(context()));
+        DirectoryStorageLocation location =
+                new DirectoryStorageLocation(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
         // The source of the copy is the checked ensemble, even if the configuration lists no other server.
         IntegrityOptions withPeers =
                 new IntegrityOptions(Math.max(2, options.members()), options.forceSync(), options.autoRepair());
         ResyncTarget target;
-        try (DataRepair repair =
-                new DataRepair(new LostLog(data.config()).asDamage(data.loadForReading(context())), site, withPeers)) {
+        try (DataRepair repair = new DataRepair(
+                new LostLog(data.config()).asDamage(data.loadForReading(context())), location, withPeers)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
             StoredValues values = new StoredValues(repair.storage().values(), file);
@@ -77,7 +78,7 @@ public final class ResyncCommand extends EnsembleCommand {
                                 "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
                                         + " Keep the old data until you have checked the new copy.");
             }
-            site.obstacle().ifPresent(obstacle -> {
+            location.obstacle().ifPresent(obstacle -> {
                 throw refusal("Cannot set the data aside: " + obstacle
                         + ". Nothing was changed; see \"Corruption\" in the runbook.");
             });

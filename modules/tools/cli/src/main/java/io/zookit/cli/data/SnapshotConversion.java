@@ -4,7 +4,7 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.Progress;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
@@ -94,7 +94,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
 
     /** Writes the copy. Only this method references the tree, so the tree can be collected before the copy is read. */
     private Conversion.Sum write(Storage source, long zxid, SnapshotStore target) {
-        StoredState state = StoredState.ofSnapshot(source, zxid);
+        RecoveredState state = RecoveredState.ofSnapshot(source, zxid);
         try (SnapshotWriter writer = target.write(zxid)) {
             state.writeTo(writer, new Progress(out, "znodes written"), state.snapshotHasDigest());
         }

@@ -1,7 +1,7 @@
 package io.zookit.cli.data;
 
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Zxid;
@@ -44,14 +44,14 @@ public final class SummaryCommand extends DataCommand {
 
     @Override
     int run(Storage storage, PrintWriter out) {
-        StoredState state = StoredState.of(storage);
+        RecoveredState state = RecoveredState.of(storage);
         state.warnings().forEach(warning -> out.println("note: " + warning));
         walk(state);
         print(state, storage.snapshots().zxids().size(), out);
         return ExitCodes.NORMAL;
     }
 
-    private void walk(StoredState state) {
+    private void walk(RecoveredState state) {
         var walk = state.tree().startWalk((linked, content, dataOffset, dataLength, acl, stat) -> {
             String path = linked.toString();
             dataBytes += Math.max(0, dataLength);
@@ -79,7 +79,7 @@ public final class SummaryCommand extends DataCommand {
         }
     }
 
-    private void print(StoredState state, int snapshots, PrintWriter out) {
+    private void print(RecoveredState state, int snapshots, PrintWriter out) {
         var tree = state.tree();
         line(out, "last zxid", Zxid.text(state.zxid()));
         line(out, "snapshots", Integer.toString(snapshots));

@@ -5,7 +5,7 @@ import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.Damage.Cost;
@@ -43,7 +43,7 @@ public final class VerifyCommand extends ToolCommand {
 
     /** What is printed about the state. The tree is not kept, because the heap may not hold it beside that of a snapshot. */
     private record Summary(String text, List<String> warnings, boolean differsFromLog) {
-        static Summary of(StoredState state) {
+        static Summary of(RecoveredState state) {
             return new Summary(
                     Zxid.text(state.zxid()) + ", " + state.tree().nodeCount() + " znodes, digest "
                             + state.tree().digest(),
@@ -108,7 +108,7 @@ public final class VerifyCommand extends ToolCommand {
                     "snapshot of " + Zxid.text(zxid),
                     () -> !storage.snapshots().zxids().contains(zxid),
                     () -> {
-                        StoredState state = StoredState.ofSnapshot(storage, zxid);
+                        RecoveredState state = RecoveredState.ofSnapshot(storage, zxid);
                         return state.tree().nodeCount() + " znodes, "
                                 + state.sessions().size() + " sessions";
                     });

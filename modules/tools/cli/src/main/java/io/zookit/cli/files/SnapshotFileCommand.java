@@ -1,7 +1,7 @@
 package io.zookit.cli.files;
 
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
@@ -47,7 +47,7 @@ public final class SnapshotFileCommand extends ToolCommand {
     @Override
     public Integer call() throws IOException {
         PrintWriter out = out();
-        StoredState state = read(file, context(), ExitCodes.INVALID);
+        RecoveredState state = read(file, context(), ExitCodes.INVALID);
         if (json) {
             printJson(state, out);
         } else {
@@ -62,7 +62,7 @@ public final class SnapshotFileCommand extends ToolCommand {
      *
      * @param exitCodeWhenMissing the exit code of the corresponding Apache ZooKeeper tool for a missing file
      */
-    static StoredState read(String file, ToolContext context, int exitCodeWhenMissing) throws IOException {
+    static RecoveredState read(String file, ToolContext context, int exitCodeWhenMissing) throws IOException {
         Path path = Path.of(file);
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new ToolException(
@@ -71,7 +71,7 @@ public final class SnapshotFileCommand extends ToolCommand {
         return StoredFile.of(path).state(context);
     }
 
-    private void printText(StoredState state, PrintWriter out) {
+    private void printText(RecoveredState state, PrintWriter out) {
         // Add one to match Apache ZooKeeper, which counts the root twice in this output and in the metric znode_count.
         out.println("ZNode Details (count=" + (state.tree().nodeCount() + 1) + "):");
         new SubtreeSizes(state.tree()).forEach((path, sum) -> {
@@ -128,7 +128,7 @@ public final class SnapshotFileCommand extends ToolCommand {
     }
 
     /** Prints ncdu's export format, in which a directory is an array of its own entry followed by its contents. */
-    private static void printJson(StoredState state, PrintWriter out) {
+    private static void printJson(RecoveredState state, PrintWriter out) {
         out.print("[1,0,{\"progname\":\"zkSnapShotToolkit.sh\",\"progver\":\"1\",\"timestamp\":"
                 + System.currentTimeMillis() + "}");
         int[] open = {0};

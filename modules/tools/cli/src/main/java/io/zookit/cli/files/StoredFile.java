@@ -2,7 +2,7 @@ package io.zookit.cli.files;
 
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.spi.storage.Storage;
@@ -73,13 +73,13 @@ record StoredFile(Path path, String storage, String folder) {
     }
 
     /** Loads the state from this file, which must be a snapshot. */
-    StoredState state(ToolContext context) throws IOException {
+    RecoveredState state(ToolContext context) throws IOException {
         return read("snapshot", context, storage -> {
             List<Long> zxids = storage.snapshots().zxids();
             if (zxids.isEmpty()) {
                 throw new ToolException(path + " is no snapshot", ExitCodes.FINDINGS);
             }
-            return StoredState.ofSnapshot(storage, zxids.get(0));
+            return RecoveredState.ofSnapshot(storage, zxids.get(0));
         });
     }
 

@@ -1,7 +1,7 @@
 package io.zookit.cli.files;
 
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.StoredState;
+import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ public final class SubtreeCommand extends ToolCommand {
     @Override
     public Integer call() throws IOException {
         PrintWriter out = out();
-        StoredState state = SnapshotFileCommand.read(file, context(), ExitCodes.FINDINGS);
+        RecoveredState state = SnapshotFileCommand.read(file, context(), ExitCodes.FINDINGS);
         int top = SubtreeSizes.depthOf(start);
         new SubtreeSizes(state.tree(), start).forEach((path, sum) -> {
             int level = sum.depth() - top;

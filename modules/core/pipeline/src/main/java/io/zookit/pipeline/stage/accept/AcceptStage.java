@@ -88,7 +88,7 @@ public final class AcceptStage implements ConnectionHandler {
         this.total = total;
         this.connectionsMax = options.connectionsMax();
         this.perAddress = new PerAddressConnectionLimiter(options.connectionsPerAddressMax());
-        this.descriptorsMax = options.machine().clientDescriptorsMax();
+        this.descriptorsMax = options.runtime().clientDescriptorsMax();
         this.memory = memory;
         this.limits = limits;
     }

@@ -113,8 +113,8 @@ public final class DecodeStage {
             }
 
             int length = bytes.getInt(bytes.position());
-            if (connection.input().phase() == Phase.NEW && commands.isWord(length)) {
-                FourLetterCommand command = commands.word(length);
+            if (connection.input().phase() == Phase.NEW && commands.isCommand(length)) {
+                FourLetterCommand command = commands.command(length);
                 if (bytes.remaining() < LENGTH_BYTES + command.parameterBytes()) {
                     return true;
                 }

@@ -12,11 +12,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class PropertiesTextTest {
+class PropertiesParserTest {
     private final List<Problem> problems = new ArrayList<>();
 
     private List<ConfigEntry> read(String text) {
-        return PropertiesText.read("zoo.cfg", text, problems);
+        return PropertiesParser.read("zoo.cfg", text, problems);
     }
 
     private static ConfigEntry entry(String key, String value, int line) {

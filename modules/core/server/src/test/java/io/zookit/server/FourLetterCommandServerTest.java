@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
-class WordsTest {
+class FourLetterCommandServerTest {
     @TempDir
     Path directory;
 
@@ -222,7 +222,7 @@ class WordsTest {
         }
     }
 
-    private static String sendCommand(TestServer server, String word) throws IOException {
-        return FourLetterClient.send("127.0.0.1", server.address().getPort(), word);
+    private static String sendCommand(TestServer server, String command) throws IOException {
+        return FourLetterClient.send("127.0.0.1", server.address().getPort(), command);
     }
 }

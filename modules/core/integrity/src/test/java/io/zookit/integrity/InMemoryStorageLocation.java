@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A site whose data is set aside by starting another {@link MemoryStorage}. */
-final class MemorySite implements StorageSite {
+final class InMemoryStorageLocation implements StorageLocation {
     static final List<Path> OLD_FILES = List.of(Path.of("old"));
 
     MemoryStorage current = new MemoryStorage();

@@ -1,10 +1,10 @@
 package io.zookit.simulator;
 
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import java.util.Map;
 
 /** Provides the server id, and no information about the process or host. */
-record SimulatedMachine(long serverId) implements Machine {
+record SimulatedRuntimeInfo(long serverId) implements RuntimeInfo {
     @Override
     public Map<String, String> environment() {
         return UNKNOWN.environment();

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The state that a server would recover: the newest valid snapshot plus the log after it. It wraps the server's
  * {@link Recovery}, and collects the warnings instead of logging them.
  */
-public final class StoredState {
+public final class RecoveredState {
     private static final int NODES_PER_STEP = 10_000;
 
     private final Findings findings;
@@ -47,7 +47,7 @@ public final class StoredState {
     private final DataTree tree;
     private final SortedMap<Long, Integer> sessions;
 
-    private StoredState(
+    private RecoveredState(
             Storage storage,
             Consumer<StorageException> onDamage,
             Function<Recovery<Sessions>, Recovery.Recovered<Sessions>> step) {
@@ -74,7 +74,7 @@ public final class StoredState {
      *
      * @throws StorageException if a server would not start with this data
      */
-    public static StoredState of(Storage storage) {
+    public static RecoveredState of(Storage storage) {
         return committed(storage, Long.MAX_VALUE);
     }
 
@@ -82,13 +82,13 @@ public final class StoredState {
      * Like {@link #of}, but applies only the transactions that are known to be committed: those up to a zxid, and those
      * that the snapshot may contain. {@link #replayRest} applies the others.
      */
-    public static StoredState committed(Storage storage, long committedZxid) {
-        return new StoredState(storage, StoredState::fail, recovery -> recovery.recoverUpTo(committedZxid));
+    public static RecoveredState committed(Storage storage, long committedZxid) {
+        return new RecoveredState(storage, RecoveredState::fail, recovery -> recovery.recoverUpTo(committedZxid));
     }
 
     /** Recovers the state up to the first damage, which is passed to a handler. */
-    public static StoredState upToDamage(Storage storage, Consumer<StorageException> onDamage) {
-        return new StoredState(storage, onDamage, recovery -> recovery.recoverUpTo(Long.MAX_VALUE));
+    public static RecoveredState upToDamage(Storage storage, Consumer<StorageException> onDamage) {
+        return new RecoveredState(storage, onDamage, recovery -> recovery.recoverUpTo(Long.MAX_VALUE));
     }
 
     /** Applies the rest of the log. The storage must still be open. */
@@ -101,8 +101,8 @@ public final class StoredState {
      *
      * @throws CorruptStorageException if it is corrupt
      */
-    public static StoredState ofSnapshot(Storage storage, long zxid) {
-        return new StoredState(storage, StoredState::fail, recovery -> recovery.loadSnapshot(zxid));
+    public static RecoveredState ofSnapshot(Storage storage, long zxid) {
+        return new RecoveredState(storage, RecoveredState::fail, recovery -> recovery.loadSnapshot(zxid));
     }
 
     /**

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * ensemble has two voters and an observer.
  */
 @Tag("premerge")
-class EnsembleWordsIT {
+class EnsembleFourLetterCommandsIT {
     private static final List<String> ROLES = List.of("leader", "follower", "observer");
     private static final int OBSERVER = 3;
 
@@ -73,8 +73,8 @@ class EnsembleWordsIT {
     void eachRoleReturnsTheStandardLines(String word) throws Exception {
         for (String role : ROLES) {
             assertEquals(
-                    WordsIT.form(in(theirs, role).word(word)),
-                    WordsIT.form(in(ours, role).word(word)),
+                    FourLetterCommandsIT.form(in(theirs, role).word(word)),
+                    FourLetterCommandsIT.form(in(ours, role).word(word)),
                     () -> word + " of a " + role);
         }
     }
@@ -82,8 +82,9 @@ class EnsembleWordsIT {
     @ParameterizedTest
     @ValueSource(strings = {"leader", "follower", "observer"})
     void metricsHaveTheNamesAndFormatsThatToolsExpect(String role) throws Exception {
-        Map<String, String> apache = WordsIT.metrics(in(theirs, role).word("mntr"));
-        Map<String, String> zookit = WordsIT.metrics(in(ours, role).word("mntr"));
+        Map<String, String> apache =
+                FourLetterCommandsIT.metrics(in(theirs, role).word("mntr"));
+        Map<String, String> zookit = FourLetterCommandsIT.metrics(in(ours, role).word("mntr"));
         List<String> names = new ArrayList<>(List.of("zk_server_state", "zk_peer_state", "zk_quorum_size"));
         if (role.equals("leader")) {
             names.addAll(List.of(

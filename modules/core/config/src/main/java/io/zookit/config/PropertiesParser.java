@@ -8,12 +8,12 @@ import java.util.List;
  * {@code !}, a key ends at {@code =}, {@code :} or whitespace, and a backslash continues a line or starts an escape.
  * Unlike the JDK's parser, this one records line numbers.
  */
-final class PropertiesText {
+final class PropertiesParser {
     private final String file;
     private final List<Problem> problems;
     private final List<ConfigEntry> entries = new ArrayList<>();
 
-    private PropertiesText(String file, List<Problem> problems) {
+    private PropertiesParser(String file, List<Problem> problems) {
         this.file = file;
         this.problems = problems;
     }
@@ -27,7 +27,7 @@ final class PropertiesText {
      * @return the entries in file order, including duplicates; keys and values are trimmed, as in Apache ZooKeeper
      */
     static List<ConfigEntry> read(String file, String text, List<Problem> problems) {
-        PropertiesText reader = new PropertiesText(file, problems);
+        PropertiesParser reader = new PropertiesParser(file, problems);
         reader.readLines(text.split("\r\n|\r|\n", -1));
         return reader.entries;
     }

@@ -13,15 +13,15 @@ import java.util.TreeMap;
  * @param heartbeatTimeoutMillis the member's configured heartbeat timeout; 0 if it has disabled or lacks heartbeats
  * @param attributes the values that the member publishes
  */
-public record MemberState(
+public record MemberInfo(
         long serverId, boolean connected, int heartbeatTimeoutMillis, SortedMap<String, String> attributes) {
     private static final int ATTRIBUTES_MAX = 64;
     private static final int ATTRIBUTE_CHARS_MAX = 256;
     private static final int SMALLEST_ATTRIBUTE_BYTES = 8;
 
     /** Returns the state of a member that has reported nothing. */
-    public static MemberState unknown(long serverId) {
-        return new MemberState(serverId, false, 0, Collections.emptySortedMap());
+    public static MemberInfo unknown(long serverId) {
+        return new MemberInfo(serverId, false, 0, Collections.emptySortedMap());
     }
 
     /**
@@ -44,11 +44,11 @@ public record MemberState(
     }
 
     /** Returns a copy with another connection state. */
-    public MemberState withConnected(boolean connected) {
-        return new MemberState(serverId, connected, heartbeatTimeoutMillis, attributes);
+    public MemberInfo withConnected(boolean connected) {
+        return new MemberInfo(serverId, connected, heartbeatTimeoutMillis, attributes);
     }
 
-    static MemberState read(JuteReader reader) {
+    static MemberInfo read(JuteReader reader) {
         long serverId = reader.readLong();
         boolean connected = reader.readBoolean();
         int timeoutMillis = Math.max(reader.readInt(), 0);
@@ -62,7 +62,7 @@ public record MemberState(
             }
         }
         try {
-            return new MemberState(serverId, connected, timeoutMillis, validate(attributes));
+            return new MemberInfo(serverId, connected, timeoutMillis, validate(attributes));
         } catch (IllegalArgumentException tooLarge) {
             throw new WireFormatException(String.valueOf(tooLarge.getMessage()));
         }

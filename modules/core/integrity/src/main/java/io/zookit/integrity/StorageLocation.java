@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The place where a member's storage keeps its files. Methods throw {@link StorageException} if the disk fails. */
-public interface StorageSite {
-    /** Creates another unopened storage for this place. */
+/** The location of a member's storage files. Methods throw {@link StorageException} if the disk fails. */
+public interface StorageLocation {
+    /** Creates another unopened storage for this location. */
     Storage newStorage();
 
     /** Returns whether the data has been set aside too often recently. */

@@ -1,6 +1,6 @@
 package io.zookit.monitoring;
 
-import io.zookit.monitoring.words.MachineFacts;
+import io.zookit.monitoring.words.RuntimeFacts;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.status.ActivePlugin;
 import java.util.LinkedHashMap;
@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Provides information about the server's process and host. It is queried again for each command that needs it. Methods
  * may read files, so four-letter commands call them on a separate thread.
  */
-public interface Machine {
+public interface RuntimeInfo {
     /** An implementation that provides no information. */
-    Machine UNKNOWN = new Machine() {
+    RuntimeInfo UNKNOWN = new RuntimeInfo() {
         @Override
         public Map<String, String> environment() {
             return Map.of();
@@ -132,7 +132,7 @@ public interface Machine {
      *
      * @param withSizes whether to measure the directories, which reads the size of each file
      */
-    default MachineFacts facts(boolean withSizes) {
+    default RuntimeFacts facts(boolean withSizes) {
         long snapshotBytes = withSizes ? snapshotBytes() : 0;
         long logBytes = withSizes ? logBytes() : 0;
         Map<String, String> lines = new LinkedHashMap<>();
@@ -144,7 +144,7 @@ public interface Machine {
                 lines.put("dataLogSize", Long.toString(logBytes));
             }
         });
-        return new MachineFacts(
+        return new RuntimeFacts(
                 environment(), lines, snapshotBytes, logBytes, openFiles(), openFilesMax(), null, plugins());
     }
 

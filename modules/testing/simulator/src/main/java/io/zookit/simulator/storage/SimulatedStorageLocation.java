@@ -2,7 +2,7 @@ package io.zookit.simulator.storage;
 
 import io.zookit.disk.DiskFailure;
 import io.zookit.disk.ValueFiles;
-import io.zookit.integrity.StorageSite;
+import io.zookit.integrity.StorageLocation;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.SimulatedDisk;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * <em>generation</em> of directories instead. A journal file holds the generation and, until the new storage has them,
  * the kept values.
  */
-public final class SimulatedSite implements StorageSite {
+public final class SimulatedStorageLocation implements StorageLocation {
     private static final Path DIRECTORY = Path.of("/site");
     private static final String JOURNAL = "journal";
     private static final String ORIGIN = "origin";
@@ -33,7 +33,7 @@ public final class SimulatedSite implements StorageSite {
     private final BooleanSupplier hasRoom;
 
     /** @param storages creates an unopened storage in the current generation */
-    public SimulatedSite(SimulatedDisk disk, Supplier<Storage> storages, BooleanSupplier hasRoom) {
+    public SimulatedStorageLocation(SimulatedDisk disk, Supplier<Storage> storages, BooleanSupplier hasRoom) {
         this.disk = disk;
         this.storages = storages;
         this.hasRoom = hasRoom;

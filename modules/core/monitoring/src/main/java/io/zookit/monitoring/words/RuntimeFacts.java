@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ensemble the ensemble status; {@code null} on a standalone server
  * @param plugins the values measured by plugins, by metric name
  */
-public record MachineFacts(
+public record RuntimeFacts(
         Map<String, String> environment,
         Map<String, String> configuration,
         long snapshotBytes,
@@ -27,16 +27,16 @@ public record MachineFacts(
         @Nullable EnsembleFacts ensemble,
         Map<String, List<Double>> plugins) {
     /** The placeholder for commands that need no process or host information. */
-    public static final MachineFacts NOT_COLLECTED = new MachineFacts(Map.of(), Map.of(), 0, 0, -1, -1, null, Map.of());
+    public static final RuntimeFacts NOT_COLLECTED = new RuntimeFacts(Map.of(), Map.of(), 0, 0, -1, -1, null, Map.of());
 
     /** Returns an instance with only the values that metrics need. */
-    public static MachineFacts of(long openFiles, long openFilesMax, Map<String, List<Double>> plugins) {
-        return new MachineFacts(Map.of(), Map.of(), 0, 0, openFiles, openFilesMax, null, plugins);
+    public static RuntimeFacts of(long openFiles, long openFilesMax, Map<String, List<Double>> plugins) {
+        return new RuntimeFacts(Map.of(), Map.of(), 0, 0, openFiles, openFilesMax, null, plugins);
     }
 
     /** Returns a copy with the given ensemble status. */
-    public MachineFacts with(@Nullable EnsembleFacts ensembleFacts) {
-        return new MachineFacts(
+    public RuntimeFacts with(@Nullable EnsembleFacts ensembleFacts) {
+        return new RuntimeFacts(
                 environment, configuration, snapshotBytes, logBytes, openFiles, openFilesMax, ensembleFacts, plugins);
     }
 }

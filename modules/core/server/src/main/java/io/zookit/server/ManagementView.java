@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The monitoring and management view of a server, available from startup through shutdown. Thread-safe. */
-final class ServerWatch implements WatchedServer {
+final class ManagementView implements WatchedServer {
     private final RecoveryProgress recovery = new RecoveryProgress();
     private volatile @Nullable Serving serving;
     private volatile List<PluginPages> pages = List.of();

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ServerMachineTest {
+class ServerRuntimeInfoTest {
     @TempDir
     Path directory;
 
@@ -32,10 +32,10 @@ class ServerMachineTest {
     /** An exception would end the monitoring thread just when the descriptors are exhausted. */
     @Test
     void aFailedDescriptorCountReportsTheLimit() {
-        assertEquals(7, ServerMachine.openFiles(() -> 7, () -> 1024));
+        assertEquals(7, ServerRuntimeInfo.openFiles(() -> 7, () -> 1024));
         assertEquals(
                 1024,
-                ServerMachine.openFiles(
+                ServerRuntimeInfo.openFiles(
                         () -> {
                             throw new InternalError("errno: 24 error: Unable to open directory /proc/self/fd");
                         },

@@ -4,7 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
-import io.zookit.monitoring.Machine;
+import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.Metric;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the information on the host, JVM, configuration and data files that four-letter commands report. */
-final class ServerMachine implements Machine {
+final class ServerRuntimeInfo implements RuntimeInfo {
     private static final List<String> PROPERTIES = List.of(
             "java.version",
             "java.vendor",
@@ -82,7 +82,7 @@ final class ServerMachine implements Machine {
      * @param secureClients supplies the address of the TLS-only port
      * @param plugins supplies the metric values that plugins have registered
      */
-    ServerMachine(
+    ServerRuntimeInfo(
             ServerClock clock,
             Supplier<Config> running,
             ServerIdentity identity,

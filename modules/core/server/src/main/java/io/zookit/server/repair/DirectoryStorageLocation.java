@@ -1,7 +1,7 @@
 package io.zookit.server.repair;
 
 import io.zookit.config.Config;
-import io.zookit.integrity.StorageSite;
+import io.zookit.integrity.StorageLocation;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.FreeSpace;
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The data directories of a server, as the place of its storage. Thread-safe. */
-public final class DirectorySite implements StorageSite {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectorySite.class);
+/** The data directories of a server, as the location of its storage. Thread-safe. */
+public final class DirectoryStorageLocation implements StorageLocation {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryStorageLocation.class);
 
     /** The pause after a failure to replace the files. */
     private static final long RETRY_MILLIS = TimeUnit.MINUTES.toMillis(1);
@@ -52,7 +52,7 @@ public final class DirectorySite implements StorageSite {
     private volatile long retryMillis = Long.MIN_VALUE;
 
     /** @param storages creates an unopened storage for the configuration */
-    public DirectorySite(Config config, ServerClock clock, Supplier<Storage> storages) {
+    public DirectoryStorageLocation(Config config, ServerClock clock, Supplier<Storage> storages) {
         this.config = config;
         this.clock = clock;
         this.storages = storages;

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * same requests, and must return the same lines except for values that inherently differ.
  */
 @Tag("premerge")
-class WordsIT {
+class FourLetterCommandsIT {
     private static final String ALLOW_ALL = "4lw.commands.whitelist=*";
     private static final int DIGEST_INTERVAL = 128;
 
