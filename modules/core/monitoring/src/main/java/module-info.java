@@ -14,5 +14,5 @@ module io.zookit.monitoring {
     exports io.zookit.monitoring.admin;
     exports io.zookit.monitoring.audit;
     exports io.zookit.monitoring.metrics;
-    exports io.zookit.monitoring.words;
+    exports io.zookit.monitoring.fourletter;
 }

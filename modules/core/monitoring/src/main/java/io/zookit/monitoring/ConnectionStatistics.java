@@ -1,7 +1,7 @@
 package io.zookit.monitoring;
 
 import io.zookit.model.OpCode;
-import io.zookit.monitoring.words.ServerFacts.Latency;
+import io.zookit.monitoring.fourletter.ServerFacts.Latency;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.zookit.monitoring;
 
-import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.monitoring.fourletter.FourLetterCommand;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.nio.ByteBuffer;

@@ -1,13 +1,13 @@
 package io.zookit.monitoring;
 
 import io.zookit.model.Zxid;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
+import io.zookit.monitoring.fourletter.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricCatalog;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Samples;
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts;
-import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.metrics.Metric;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.zookit.monitoring;
 
-import io.zookit.monitoring.words.RuntimeFacts;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.status.ActivePlugin;
 import java.util.LinkedHashMap;

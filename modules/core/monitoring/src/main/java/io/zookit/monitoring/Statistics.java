@@ -1,13 +1,13 @@
 package io.zookit.monitoring;
 
 import io.zookit.model.OpCode;
+import io.zookit.monitoring.fourletter.ServerFacts.Latency;
+import io.zookit.monitoring.fourletter.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.metrics.Counter;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.monitoring.metrics.SummarySnapshot;
-import io.zookit.monitoring.words.ServerFacts.Latency;
-import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.ManualClock;
 import io.zookit.fixtures.SilentConnection;
-import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.monitoring.fourletter.FourLetterCommand;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.transport.Connection;
 import java.lang.reflect.Proxy;
 import java.util.stream.IntStream;

@@ -2,10 +2,10 @@ package io.zookit.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.monitoring.fourletter.FixedFacts;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.metrics.MetricRegistry;
-import io.zookit.monitoring.words.FixedFacts;
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,10 @@ package io.zookit.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.monitoring.fourletter.ServerFacts.Latency;
+import io.zookit.monitoring.fourletter.ServerFacts.ProposalSizes;
 import io.zookit.monitoring.metrics.MetricCatalog;
 import io.zookit.monitoring.metrics.MetricRegistry;
-import io.zookit.monitoring.words.ServerFacts.Latency;
-import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.Inspection;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.operation.AccessControl;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.snapshot.Snapshots;

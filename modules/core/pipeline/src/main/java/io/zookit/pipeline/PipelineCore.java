@@ -2,7 +2,7 @@ package io.zookit.pipeline;
 
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.audit.AuditedWrites;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.EventAccess;
 import io.zookit.operation.Extensions;

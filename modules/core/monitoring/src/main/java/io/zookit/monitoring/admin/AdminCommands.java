@@ -8,7 +8,7 @@ import static io.zookit.monitoring.admin.AdminCommand.Need.SETTINGS;
 import static io.zookit.monitoring.admin.AdminCommand.Need.SIZES;
 
 import io.zookit.monitoring.admin.AdminCommand.Need;
-import io.zookit.monitoring.words.TraceMask;
+import io.zookit.monitoring.fourletter.TraceMask;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.ArrayList;

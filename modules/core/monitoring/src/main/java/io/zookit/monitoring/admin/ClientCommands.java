@@ -1,9 +1,9 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.monitoring.words.ConnectionFacts;
-import io.zookit.monitoring.words.ConnectionFacts.Service;
-import io.zookit.monitoring.words.ServerFacts;
-import io.zookit.monitoring.words.ServerFacts.WatchTotals;
+import io.zookit.monitoring.fourletter.ConnectionFacts;
+import io.zookit.monitoring.fourletter.ConnectionFacts.Service;
+import io.zookit.monitoring.fourletter.ServerFacts;
+import io.zookit.monitoring.fourletter.ServerFacts.WatchTotals;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.consensus.ObserverFacts;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.zookit.monitoring.admin;
 
 import io.zookit.model.Zxid;
-import io.zookit.monitoring.words.ServerFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.ObserverFacts;
 import io.zookit.spi.metrics.CommandAnswer;

@@ -1,10 +1,10 @@
 package io.zookit.monitoring.admin;
 
-import io.zookit.monitoring.words.RuntimeFacts;
-import io.zookit.monitoring.words.ServerFacts;
-import io.zookit.monitoring.words.ServerFacts.ProposalSizes;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
-import io.zookit.monitoring.words.TraceMask;
+import io.zookit.monitoring.fourletter.RuntimeFacts;
+import io.zookit.monitoring.fourletter.ServerFacts;
+import io.zookit.monitoring.fourletter.ServerFacts.ProposalSizes;
+import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
+import io.zookit.monitoring.fourletter.TraceMask;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.metrics.CommandAnswer;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.zookit.pipeline.snapshot;
 
+import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
 import io.zookit.monitoring.metrics.Summary;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
 import io.zookit.persistence.PersistenceMetrics;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.ServerClock;

@@ -13,7 +13,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
-import io.zookit.monitoring.words.ServerFacts.SnapshotAt;
+import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.persistence.JobRunner;
 import io.zookit.persistence.LearnerSnapshot;
 import io.zookit.persistence.ReplayBudget;

@@ -1,6 +1,6 @@
 package io.zookit.pipeline.stage.apply;
 
-import io.zookit.monitoring.words.ServerFacts.DigestAt;
+import io.zookit.monitoring.fourletter.ServerFacts.DigestAt;
 import io.zookit.tree.DataTree;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.zookit.pipeline.stage.decode;
 
-import io.zookit.monitoring.words.FourLetterCommand;
-import io.zookit.monitoring.words.FourLetterCommands;
+import io.zookit.monitoring.fourletter.FourLetterCommand;
+import io.zookit.monitoring.fourletter.FourLetterCommands;
 import io.zookit.pipeline.connection.ClientConnection;
 
 /** Serves the connections that begin with a four-letter command instead of a frame. */

@@ -1,6 +1,6 @@
 package io.zookit.pipeline.stage.decode;
 
-import io.zookit.monitoring.words.FourLetterCommand;
+import io.zookit.monitoring.fourletter.FourLetterCommand;
 import io.zookit.pipeline.connection.ClientConnection;
 
 /** A pending four-letter command and the connection that sent it. Nothing else is read from that connection. */

@@ -1,4 +1,4 @@
-package io.zookit.monitoring.words;
+package io.zookit.monitoring.fourletter;
 
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.util.List;

@@ -3,10 +3,10 @@
  * Monitoring tools parse the responses line by line, so labels, separators, order and number formats match ZooKeeper
  * 3.9.
  *
- * <p>{@link io.zookit.monitoring.words.FourLetterCommands} is the registry. The commands read the server state through
- * {@link io.zookit.monitoring.words.ServerFacts}.
+ * <p>{@link io.zookit.monitoring.fourletter.FourLetterCommands} is the registry. The commands read the server state through
+ * {@link io.zookit.monitoring.fourletter.ServerFacts}.
  */
 @NullMarked
-package io.zookit.monitoring.words;
+package io.zookit.monitoring.fourletter;
 
 import org.jspecify.annotations.NullMarked;

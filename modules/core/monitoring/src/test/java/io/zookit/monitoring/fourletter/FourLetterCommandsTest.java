@@ -1,12 +1,12 @@
-package io.zookit.monitoring.words;
+package io.zookit.monitoring.fourletter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.monitoring.words.ConnectionFacts.Service;
-import io.zookit.monitoring.words.ServerFacts.Latency;
+import io.zookit.monitoring.fourletter.ConnectionFacts.Service;
+import io.zookit.monitoring.fourletter.ServerFacts.Latency;
 import io.zookit.spi.consensus.EnsembleFacts;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

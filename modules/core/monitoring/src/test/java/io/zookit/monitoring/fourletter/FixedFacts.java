@@ -1,4 +1,4 @@
-package io.zookit.monitoring.words;
+package io.zookit.monitoring.fourletter;
 
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.spi.metrics.CommandAnswer;

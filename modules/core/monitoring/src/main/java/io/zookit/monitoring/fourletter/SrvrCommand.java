@@ -1,4 +1,4 @@
-package io.zookit.monitoring.words;
+package io.zookit.monitoring.fourletter;
 
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
