@@ -22,6 +22,7 @@ built="$root/assembly/target/zookit"
 home="$root/run/zookit"
 config="$home/conf/zoo.cfg"
 checksum_file="$home/.sources-checksum"
+lock_file="$root/run/quickstart.pid"
 
 # These may be set for another server, which this script must not touch.
 unset ZOOCFGDIR ZOOCFG ZOOPIDFILE ZOOLIBDIR ZOOPLUGINDIR ZOO_LOG_DIR ZOO_LOG_FILE ZOO_LOG4J_PROP ZOO_DATADIR_AUTOCREATE_DISABLE
@@ -46,9 +47,26 @@ create_config() {
   [ -e "$config" ] || sed 's/^\(# A standalone server\.\).*/\1/' "$sample" > "$config"
 }
 
+# A second run would build into the same directories, and could install the first one's incomplete output.
+lock() {
+  local other
+  if ! (set -C && echo $$ > "$lock_file") 2> /dev/null; then
+    other="$(cat "$lock_file")"
+    if [ "$other" != $$ ] && kill -0 "$other" 2> /dev/null; then
+      fail "This script is already running as process $other. Wait for it, or delete $lock_file if that is another program."
+    fi
+    echo $$ > "$lock_file"
+  fi
+  trap 'rm -f "$lock_file"' EXIT
+}
+
+pid_file() {
+  echo "${ZOOPIDFILE:-$(property dataDir)/zookeeper_server.pid}"
+}
+
 has_process() {
   local pid
-  pid="$(cat "$(with_environment property dataDir)/zookeeper_server.pid")" && kill -0 "$pid"
+  pid="$(cat "$(with_environment pid_file)")" && kill -0 "$pid"
 } 2> /dev/null
 
 require_free_port() {
@@ -101,6 +119,9 @@ install() {
   for source in "$built"/{conf/zoo_*.cfg,lib/*,plugins/*}; do
     replace "$source" "$home/$(basename "${source%/*}")"
   done
+  for source in "$home"/optional-plugins/*; do
+    [ ! -d "$home/plugins/${source##*/}" ] || replace "$source" "$home/plugins"
+  done
   # The user may have edited these.
   [ -e "$home/conf/logback.xml" ] || cp "$built/conf/logback.xml" "$home/conf"
   [ -e "$home/examples" ] || cp -R "$root/assembly/repository/target/examples" "$home"
@@ -145,6 +166,7 @@ if [ ! -d "$home/bin" ] && [ -d "$home/zookit" ]; then
   (cd $(printf %q "$root/run") && mv zookit unused && mv unused/zookit .)"
 fi
 create_config
+lock
 cd "$home"
 port="$(with_environment property clientPort)"
 address="$(with_environment property clientPortAddress)"

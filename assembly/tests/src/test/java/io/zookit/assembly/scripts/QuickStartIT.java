@@ -106,7 +106,7 @@ class QuickStartIT {
 
         run("cd run/zookit && echo '# mine' >> conf/zoo.cfg && echo '<!-- mine -->' >> conf/logback.xml"
                         + " && bin/zkTool.sh plugin install optional-plugins/auth-jwt"
-                        + " && touch lib/zookit-removed-1.0.0.jar plugins/admin/removed.jar")
+                        + " && touch lib/zookit-removed-1.0.0.jar plugins/{admin,auth-jwt}/removed.jar")
                 .expect(0);
         run(CHANGE_SOURCES + "; (export BREAK=yes; " + QUICK_START + ")").expect(1, "[ERROR] broken");
         assertEquals(pid, serverPid());
@@ -137,10 +137,28 @@ class QuickStartIT {
     }
 
     @Test
+    void aConfiguredPidFileIdentifiesTheServer() throws Exception {
+        replaceMavenWithACopyOfTheBuild();
+        run("mkdir -p run/zookit/conf && echo 'ZOOPIDFILE=~/server.pid' > run/zookit/conf/zookeeper-env.sh")
+                .expect(0);
+        run(QUICK_START + " && ls ~/server.pid").expect(0, "Started");
+        run(CHANGE_SOURCES + "; " + QUICK_START).expect(0, "STOPPED", "Started");
+    }
+
+    @Test
+    void aConcurrentRunIsRefusedButAKilledOneDoesNotBlock() throws Exception {
+        replaceMavenWithACopyOfTheBuild();
+        run("DURING_BUILD=assembly/quickstart.sh assembly/quickstart.sh").expect(1, "already running as process");
+        run("DURING_BUILD='xargs -a run/quickstart.pid kill -9' BREAK=yes assembly/quickstart.sh; ls run/quickstart.pid")
+                .expect(0);
+        run(QUICK_START).expect(0, "Started");
+    }
+
+    @Test
     void aMissingProgramOrABusyPortIsNamed() throws Exception {
         replaceMavenWithACopyOfTheBuild();
         run("JAVA_HOME=/nowhere assembly/quickstart.sh").expect(1, "There is no JDK in /nowhere");
-        run("mkdir ~/few && ln -s $(type -P bash cat cksum dirname find mkdir sed sort) ~/few")
+        run("mkdir ~/few && ln -s $(type -P bash cat cksum dirname find mkdir rm sed sort) ~/few")
                 .expect(0);
         run("PATH=~/few assembly/quickstart.sh").expect(1, "Install Maven");
         try (ServerSocket taken = listen(port)) {
@@ -169,6 +187,7 @@ class QuickStartIT {
                         + " assembly/repository/target/{repository,optional-plugins,examples}");
         Path mvn = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("mvn"), """
                 #!/bin/sh
+                env DURING_BUILD= ${DURING_BUILD:-true} || exit 1
                 [ -z "$BREAK" ] || { echo '[ERROR] broken'; exit 1; }
                 tar -xf "$HOME/build.tar"
                 """);
