@@ -32,25 +32,7 @@ final class DerivedCheck {
     /** The data is not loaded, because a second copy of the tree could exhaust the memory of the member's host. */
     private static final String SCRIPT_CHECK = " check-config --skip-data-size";
 
-    /** The start of the last line that check-config prints. */
-    private static final String VERDICT = "a server would ";
-
-    /** The start of the messages of the start scripts and the Java launcher about a missing or unusable JVM. */
-    private static final String JAVA_ERROR = "Error";
-
     private DerivedCheck() {}
-
-    /**
-     * Returns whether the exit code of a derived check shows if the server can start. The code alone does not, because
-     * ssh, sudo and the shell fail with the same codes as check-config. The result is conclusive if check-config has
-     * finished, or if Java cannot run, in which case the server would fail in the same way.
-     *
-     * @param output the standard output and standard error of the check
-     */
-    static boolean isConclusive(int exitCode, String output) {
-        return output.lines()
-                .anyMatch(line -> line.startsWith(VERDICT) || (exitCode != 0 && line.startsWith(JAVA_ERROR)));
-    }
 
     /** Returns the check for a start command, or empty if that command is not recognized. */
     static Optional<String> of(String startCommand) {
@@ -85,7 +67,7 @@ final class DerivedCheck {
                 "config=$(echo \"$unit\" | sed -n 's/.*[= ]ZOOCFGDIR=\\([^ ]*\\).*/\\1/p')",
                 ": \"${config:?cannot read ZOOCFGDIR from the unit zookit}\"",
                 "count=$(" + prefix + "grep -cF -e server. -e dynamicConfigFile " + quote + "$config/zoo.cfg)",
-                "[ \"$count\" != 0 ] || { echo \"" + VERDICT
+                "[ \"$count\" != 0 ] || { echo \"" + CheckResult.VERDICT
                         + "start standalone: the unit zookit reads $config/zoo.cfg, which has"
                         + " no server lines. See docs/operate/migrating-from-apache.md#switch-the-service\"; exit 2; }",
                 prefix + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote

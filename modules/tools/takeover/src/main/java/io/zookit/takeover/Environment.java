@@ -9,12 +9,6 @@ import java.util.Optional;
  * The external dependencies of a rolling migration: the servers, the operator's commands, the terminal and the clock.
  */
 interface Environment {
-    /**
-     * The result of {@link #run} for an {@link Action#DERIVED_CHECK} whose command ended without a result from
-     * {@code check-config}.
-     */
-    int NO_VERDICT = -1;
-
     /** Queries a member's status. Returns empty if it is not serving. */
     Optional<SrvrResponse> status(Endpoint address);
 
@@ -27,7 +21,10 @@ interface Environment {
     /** Queries the storage of a Zookit member. Returns empty if it does not report one. */
     Optional<String> storage(Endpoint address);
 
-    /** Runs the operator's command that checks, stops or starts a server at an address, and returns its exit code. */
+    /** Runs a command that checks the configuration of the member at an address, and prints its output. */
+    CheckResult check(Action check, Endpoint address);
+
+    /** Runs the operator's command that stops or starts a server at an address, and returns its exit code. */
     int run(Action action, ServerKind kind, Endpoint address);
 
     /** Prints a message for the operator. */

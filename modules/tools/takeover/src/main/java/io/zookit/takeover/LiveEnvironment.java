@@ -131,24 +131,27 @@ final class LiveEnvironment implements Environment {
 
     @Override
     public int run(Action action, ServerKind kind, Endpoint address) {
+        return run(command(action, kind), address, Redirect.INHERIT);
+    }
+
+    private String command(Action action, ServerKind kind) {
         String command = commands.get(new Purpose(action, kind));
         if (command == null) {
             throw new IllegalStateException("no command is configured to " + action + " " + kind);
         }
-        return action == Action.DERIVED_CHECK
-                ? runDerivedCheck(command, address)
-                : run(command, address, Redirect.INHERIT);
+        return command;
     }
 
-    /** Runs a generated check, and returns its exit code if that is conclusive. */
-    private int runDerivedCheck(String command, Endpoint address) {
+    @Override
+    public CheckResult check(Action check, Endpoint address) {
+        String command = command(check, ServerKind.ZOOKIT);
         try {
             Path file = Files.createTempFile("zookit-check-", ".txt");
             try {
                 int code = run(command, address, Redirect.to(file.toFile()));
                 String report = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
                 output.print(report);
-                return DerivedCheck.isConclusive(code, report) ? code : NO_VERDICT;
+                return new CheckResult(code, report);
             } finally {
                 Files.delete(file);
             }

@@ -101,20 +101,27 @@ final class Takeover {
      */
     boolean checkConfigurations(Action check) {
         List<String> failed = new ArrayList<>();
+        List<String> unmeasured = new ArrayList<>();
         for (Endpoint address : queryEnsemble().toBecome(ServerKind.ZOOKIT)) {
             environment.print("Checking the configuration of " + address + ".");
-            int code = environment.run(check, ServerKind.ZOOKIT, address);
-            if (check == Action.DERIVED_CHECK && code == Environment.NO_VERDICT) {
+            CheckResult result = environment.check(check, address);
+            if (check == Action.DERIVED_CHECK && !result.isConclusive()) {
                 environment.print(
                         "Warning: the configuration of " + address + " was not checked, because check-config could not"
                                 + " be run there. Supply a command that runs it with --check-zookit.");
-            } else if (code != 0) {
-                failed.add(address + " (exit code " + code + ")");
+            } else if (result.exitCode() != 0) {
+                failed.add(address + " (exit code " + result.exitCode() + ")");
+            } else if (result.omitsDataSize()) {
+                unmeasured.add(address.toString());
             }
         }
         if (!failed.isEmpty()) {
             environment.print("The check failed for " + String.join(", ", failed)
                     + ". No member was stopped. Fix the findings above and run this command again.");
+        } else if (!unmeasured.isEmpty()) {
+            environment.print("Warning: the size of the data was not checked on " + String.join(", ", unmeasured)
+                    + ". If it exceeds the data limit, writes that add data fail once Zookit leads. Verify the heap"
+                    + " size first, with zkShadow.sh report.");
         }
         return failed.isEmpty();
     }

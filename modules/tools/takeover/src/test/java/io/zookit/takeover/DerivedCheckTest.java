@@ -49,10 +49,10 @@ class DerivedCheckTest {
             }
             Files.writeString(directory.resolve("zoo.cfg"), "admin.serverPort=8080");
             String standalone = remoteCheck(start, unit, false);
-            assertTrue(standalone.contains("standalone") && DerivedCheck.isConclusive(2, standalone), standalone);
+            assertTrue(standalone.contains("standalone") && new CheckResult(2, standalone).isConclusive(), standalone);
             String unknown = remoteCheck(start, "Environment=", false);
             assertTrue(unknown.strip().endsWith("cannot read ZOOCFGDIR from the unit zookit"), unknown);
-            assertFalse(DerivedCheck.isConclusive(2, unknown));
+            assertFalse(new CheckResult(2, unknown).isConclusive());
         }
     }
 
@@ -67,7 +67,7 @@ class DerivedCheckTest {
             for (Path file : List.of(overriding, directory.resolve("missing.env"))) {
                 String output = remoteCheck(start, unit + "\nEnvironmentFiles=" + file + " (ignore_errors=yes)", false);
                 assertTrue(output.contains("EnvironmentFile " + file), output);
-                assertFalse(DerivedCheck.isConclusive(2, output));
+                assertFalse(new CheckResult(2, output).isConclusive());
             }
             assertEquals(
                     "the unit zookit sets ZOOCFG\n",
@@ -108,11 +108,12 @@ class DerivedCheckTest {
 
     @Test
     void anUnusableJavaFailsTheCheckButAnUnreachableHostDoesNot() {
-        assertTrue(DerivedCheck.isConclusive(0, "a server would start\n"));
-        assertTrue(DerivedCheck.isConclusive(
-                1, "Error: /usr/bin/java is too old (or of unknown version): Java 17 or later is needed.\n"));
-        assertTrue(DerivedCheck.isConclusive(1, "Error occurred during initialization of VM\n"));
-        assertFalse(DerivedCheck.isConclusive(255, "ssh: connect to host a port 22: Connection refused\n"));
-        assertFalse(DerivedCheck.isConclusive(1, "sudo: a password is required\n"));
+        assertTrue(new CheckResult(0, "a server would start\n").isConclusive());
+        assertTrue(new CheckResult(
+                        1, "Error: /usr/bin/java is too old (or of unknown version): Java 17 or later is needed.\n")
+                .isConclusive());
+        assertTrue(new CheckResult(1, "Error occurred during initialization of VM\n").isConclusive());
+        assertFalse(new CheckResult(255, "ssh: connect to host a port 22: Connection refused\n").isConclusive());
+        assertFalse(new CheckResult(1, "sudo: a password is required\n").isConclusive());
     }
 }

@@ -23,6 +23,8 @@ final class FakeEnvironment implements Environment {
     final List<String> done = new ArrayList<>();
 
     final List<String> printed = new ArrayList<>();
+    /** Members whose check does not load the data. */
+    final Set<Endpoint> tooLargeToLoad = new HashSet<>();
     /** Members on which Zookit fails to start. */
     final Set<Endpoint> broken = new HashSet<>();
     /** Members on which Apache ZooKeeper fails to restart. */
@@ -128,14 +130,23 @@ final class FakeEnvironment implements Environment {
     }
 
     @Override
+    public CheckResult check(Action check, Endpoint address) {
+        done.add(check + " " + ServerKind.ZOOKIT + " " + address.host());
+        if (broken.contains(address)) {
+            return new CheckResult(2, "a server would not start: 1 error");
+        }
+        if (check == Action.DERIVED_CHECK) {
+            return new CheckResult(1, "sudo: a password is required");
+        }
+        return new CheckResult(
+                0,
+                "a server would start with it"
+                        + (tooLargeToLoad.contains(address) ? " (not checked: the size of the data)" : ""));
+    }
+
+    @Override
     public int run(Action action, ServerKind kind, Endpoint address) {
         done.add(action + " " + kind + " " + address.host());
-        if (action == Action.DERIVED_CHECK) {
-            return broken.contains(address) ? 2 : NO_VERDICT;
-        }
-        if (action == Action.CHECK) {
-            return broken.contains(address) ? 2 : 0;
-        }
         if (kind == ServerKind.ZOOKIT && stubborn.contains(address)) {
             running.put(address, kind);
             return 1;

@@ -46,6 +46,15 @@ class TakeoverTest {
     }
 
     @Test
+    void aCheckThatOmitsTheDataSizeWarnsAndPasses() {
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertFalse(printed().contains("Warning"), printed());
+        environment.tooLargeToLoad.add(Endpoint.of("c"));
+        assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
+        assertTrue(printed().contains("Warning: the size of the data was not checked on c:2181."), printed());
+    }
+
+    @Test
     void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
         assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
         assertTrue(printed().contains("the configuration of a:2181 was not checked"), printed());
