@@ -296,9 +296,6 @@ ensemble() {
   cat "$bin/../conf/zoo_production.cfg" > "$ca/zoo.cfg"
   printf '%s\n' "" "# The superuser's password is in the operator's directory." "DigestAuthenticationProvider.superDigest=$digest" >> "$ca/zoo.cfg"
   [ ! -d "${ZOOPLUGINDIR:-$bin/../plugins}/console" ] || echo "management.console.users=$digest" >> "$ca/zoo.cfg"
-  if [ -n "$in_place" ] && [ -z "$client_ports" ]; then
-    printf '%s\n' "" "# The members have different client ports, which the tools find with memb." 4lw.commands.whitelist=srvr,memb >> "$ca/zoo.cfg"
-  fi
   if [ -n "$in_place" ]; then "$bin/zkPluginConfig.sh" "$ca/zoo.cfg"; else "$bin/zkPluginConfig.sh" "$ca/zoo.cfg" /opt/zookit; fi
   for ((id = 1; id <= $#; id++)); do
     lines+="$(server_line "$id" "${!id}")"$'\n'
