@@ -21,7 +21,17 @@ final class BuildNumber implements ITypeConverter<Integer> {
     private static final List<String> COMMITS = List.of("550ac27", "8e8a143", "9e86e2c", "7470459");
 
     /** The builds of the releases that have a version of their own. */
-    private static final Map<String, Integer> VERSIONS = Map.of("1.0.0", 5, "1.1.0", 6, "1.2.0", 7, "1.3.0", 8);
+    private static final Map<String, Integer> VERSIONS =
+            Map.of("1.0.0", 5, "1.1.0", 6, "1.2.0", 7, "1.3.0", 8, "1.4.0", 9);
+
+    /** Returns the version of a build, such as {@code 1.3.0}, or {@code build 4} if it has none. */
+    static String nameOf(int build) {
+        return VERSIONS.entrySet().stream()
+                .filter(version -> version.getValue() == build)
+                .map(Map.Entry::getKey)
+                .findAny()
+                .orElse("build " + build);
+    }
 
     @Override
     public Integer convert(String argument) throws IOException {

@@ -109,13 +109,13 @@ record UpgradeSteps(int currentBuild, List<Step> steps) {
             }
             out.println(kind.heading);
             for (Step step : ofKind) {
-                out.println("UPGRADE build " + (step.last() + 1) + ", "
+                out.println("UPGRADE " + BuildNumber.nameOf(step.last() + 1) + ", "
                         + step.subject(config).orElseThrow() + ": " + step.change() + ".");
                 out.println("  Action: " + step.action() + ".");
             }
             printed += ofKind.size();
         }
-        out.println("upgrade steps to review from build " + oldBuild + " to build " + currentBuild + ": " + printed
-                + " (see docs/reference/upgrade-steps.md)");
+        out.println("upgrade steps to review from " + BuildNumber.nameOf(oldBuild) + " to "
+                + BuildNumber.nameOf(currentBuild) + ": " + printed + " (see docs/reference/upgrade-steps.md)");
     }
 }

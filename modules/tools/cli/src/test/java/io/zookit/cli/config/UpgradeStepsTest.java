@@ -36,9 +36,15 @@ class UpgradeStepsTest {
         for (int old = 1; old <= steps.currentBuild(); old++) {
             String report = report(old, "", Map.of());
             for (int build = 2; build <= steps.currentBuild(); build++) {
-                assertEquals(build > old, report.contains("UPGRADE build " + build + ","), report);
+                assertEquals(build > old, report.contains("UPGRADE " + BuildNumber.nameOf(build) + ","), report);
             }
         }
+    }
+
+    @Test
+    void aReleaseIsNamedByItsVersion() {
+        String report = report(3, "", Map.of());
+        assertTrue(report.contains("UPGRADE build 4, ") && report.contains("UPGRADE 1.3.0, "), report);
     }
 
     @Test
