@@ -11,6 +11,7 @@ import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.MemoryBudget;
 import java.io.File;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,7 +218,15 @@ final class ShadowReport {
         print(out, "Notes", notes);
         print(out, "A shadow cannot verify", unverified);
         out.println();
-        out.println(verdict() + ": " + verdict().text);
+        out.println(verdict() + ": " + verdict().text + (verdict() == Verdict.READY ? observedPeriod() : ""));
+    }
+
+    private String observedPeriod() {
+        Duration observed = Duration.ofMillis(Math.max(0, record.untilMillis() - record.sinceMillis()));
+        return " in " + Timestamps.format(observed)
+                + (observed.toDays() < 1
+                        ? ". Let it run for at least a day, to cover the daily jobs of your clients"
+                        : "");
     }
 
     private static void print(PrintWriter out, String heading, List<String> items) {

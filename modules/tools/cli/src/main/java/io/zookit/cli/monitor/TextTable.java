@@ -1,5 +1,6 @@
 package io.zookit.cli.monitor;
 
+import io.zookit.cli.common.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,13 +33,7 @@ final class TextTable {
     }
 
     static String age(@Nullable Long seconds) {
-        if (seconds == null) {
-            return "-";
-        }
-        Duration age = Duration.ofSeconds(seconds);
-        return age.toHours() > 1
-                ? age.toHours() + " h"
-                : age.toMinutes() > 1 ? age.toMinutes() + " min" : seconds + " s";
+        return seconds == null ? "-" : Timestamps.format(Duration.ofSeconds(seconds));
     }
 
     static String time(long millis) {

@@ -11,6 +11,8 @@ import io.zookit.config.Config;
 import io.zookit.config.Problem;
 import io.zookit.server.repair.ShadowRecord;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +38,24 @@ class ShadowReportTest {
         assertEquals(Verdict.INCONCLUSIVE, new ShadowReport(empty.plus(1, 0, 0, false), 1).verdict());
         assertEquals(Verdict.READY, new ShadowReport(empty.plus(1, 5, 0, false), 1).verdict());
         assertEquals(Verdict.INCONCLUSIVE, new ShadowReport(empty.plus(1, 5, 0, false), 60_000).verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "19, 'in 19 s. Let it run for at least a day, to cover the daily jobs of your clients'",
+        "86399, 'in 23 h. Let it run for at least a day, to cover the daily jobs of your clients'",
+        "86400, in 24 h"
+    })
+    void theDurationChangesOnlyTheExplanation(long seconds, String explanation) throws IOException {
+        long nowMillis = 1 + seconds * 1_000;
+        ShadowRecord record = ShadowRecord.read(directory).plus(1, 5, 0, false).plus(nowMillis, 0, 0, false);
+        StringWriter text = new StringWriter();
+        new ShadowReport(record, nowMillis).print(new PrintWriter(text));
+        assertTrue(
+                text.toString()
+                        .strip()
+                        .endsWith("READY: the shadow has found no obstacle to a migration " + explanation),
+                text::toString);
     }
 
     @Test
