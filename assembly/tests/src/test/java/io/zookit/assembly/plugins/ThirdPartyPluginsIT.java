@@ -1,5 +1,6 @@
 package io.zookit.assembly.plugins;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
@@ -49,10 +51,14 @@ class ThirdPartyPluginsIT {
     private void buildStorage(Maven maven) throws Exception {
         tool("plugin", "new", "storage", "sqlite").expect(0);
         Path project = directory.resolve("storage-sqlite");
-        Path sources = project.resolve("src/main/java/com/example/zookit/sqlite");
-        Files.delete(sources.resolve("FileBlobs.java"));
+        Path example = Maven.source().resolve("docs/examples/storage-sqlite/src");
+        try (Stream<Path> files = Files.walk(example)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, project.resolve("src").resolve(example.relativize(file)), REPLACE_EXISTING);
+            }
+        }
+        Files.delete(project.resolve("src/main/java/com/example/zookit/sqlite/FileBlobs.java"));
         Page guide = Page.of("docs/extend/writing-a-storage-plugin.md");
-        guide.writeAll(project);
         insertBefore(
                 project.resolve("pom.xml"),
                 "</dependencies>",
