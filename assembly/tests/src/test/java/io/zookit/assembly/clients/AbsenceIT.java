@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Link;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -33,13 +33,13 @@ class AbsenceIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
     private static final int SHORT_TIMEOUT_MILLIS = 4_000;
 
-    private static Server server;
+    private static Member server;
 
     private String home = "";
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(
+        server = Member.standalone(
                 Distribution.built(), directory, "tickTime=200", "maxSessionTimeout=60000", "4lw.commands.whitelist=*");
     }
 
@@ -62,7 +62,7 @@ class AbsenceIT {
 
     @Test
     void changesWhileDisconnectedFireOnceAfterReconnect() throws Exception {
-        try (Link link = Link.to(server.port());
+        try (Link link = Link.to(server.clientPort());
                 Client away = Client.connect(link.connectString(), 60_000);
                 Client present = Client.connect(server)) {
             long session = away.zk().getSessionId();
@@ -101,7 +101,7 @@ class AbsenceIT {
     /** The server compares only the current state, in which the znode is still absent. */
     @Test
     void znodeCreatedAndDeletedWhileDisconnectedFiresNoEvent() throws Exception {
-        try (Link link = Link.to(server.port());
+        try (Link link = Link.to(server.clientPort());
                 Client away = Client.connect(link.connectString(), 60_000);
                 Client present = Client.connect(server)) {
             assertNull(away.zk().exists(home + "/brief", true));
@@ -119,7 +119,7 @@ class AbsenceIT {
 
     @Test
     void longDisconnectExpiresSessionAndEphemerals() throws Exception {
-        try (Link link = Link.to(server.port());
+        try (Link link = Link.to(server.clientPort());
                 Client owner = Client.connect(link.connectString(), SHORT_TIMEOUT_MILLIS);
                 Client present = Client.connect(server)) {
             assertEquals(SHORT_TIMEOUT_MILLIS, owner.zk().getSessionTimeout());

@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,13 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
 public class ApacheClientIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 
-    private static Server server;
+    private static Member server;
 
     private String home = "";
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
+        server = Member.standalone(Distribution.built(), directory);
     }
 
     @AfterAll

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ChrootIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 
-    private static Server server;
+    private static Member server;
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
+        server = Member.standalone(Distribution.built(), directory);
     }
 
     @AfterAll

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.clients.ClientLibrary.Session;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Link;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.model.Acl;
@@ -47,7 +47,7 @@ class ClientParityIT {
     private static final int DATA_LIMIT_BYTES = 500_000;
     private static final byte[] DATA = {1};
 
-    private static Server server;
+    private static Member server;
     private static Client observer;
 
     @Parameter
@@ -58,7 +58,7 @@ class ClientParityIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        server = Server.start(
+        server = Member.standalone(
                 Distribution.built(),
                 directory,
                 "maxSessionTimeout=" + GRANTED.toMillis(),
@@ -157,9 +157,9 @@ class ClientParityIT {
     /** Only one address works, so a reconnect passes all others in any order of the list. */
     @Test
     void aSessionWithAReducedTimeoutPassesDeadFrozenAndUnresolvableHosts() throws Exception {
-        try (Link working = Link.to(server.port());
-                Link dead = Link.to(server.port());
-                Link freezing = Link.to(server.port());
+        try (Link working = Link.to(server.clientPort());
+                Link dead = Link.to(server.clientPort());
+                Link freezing = Link.to(server.clientPort());
                 ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             dead.cut();
             freezing.cut();

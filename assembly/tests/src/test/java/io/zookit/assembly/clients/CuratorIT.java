@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Curator's most common recipes. */
 @Tag("premerge")
 public class CuratorIT {
-    private static Server server;
+    private static Member server;
 
     private final List<CuratorFramework> clients = new ArrayList<>();
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
+        server = Member.standalone(Distribution.built(), directory);
     }
 
     @AfterAll

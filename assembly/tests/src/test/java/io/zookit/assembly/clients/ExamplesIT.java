@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.charset.Charset;
@@ -26,7 +26,7 @@ class ExamplesIT {
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-    private static Server server;
+    private static Member server;
 
     @TempDir
     static Path classes = Path.of("");
@@ -48,7 +48,7 @@ class ExamplesIT {
 
     @BeforeAll
     static void startTheServerAndCompile(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
+        server = Member.standalone(Distribution.built(), directory);
         compileTheExamples();
     }
 

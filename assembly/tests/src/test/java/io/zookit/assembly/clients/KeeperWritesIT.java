@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Trees;
 import io.zookit.assembly.fixture.Waiting;
@@ -109,10 +110,10 @@ class KeeperWritesIT {
     void theChangeStreamTheHistoryAndApacheReceiveExtendedWrites() throws Exception {
         List<Change> expected;
         Map<String, String> tree;
-        try (Server server = Server.start(Distribution.built(), directory, "plugin.storage=files");
+        try (Member server = Member.standalone(Distribution.built(), directory, "plugin.storage=files");
                 io.zookit.client.Client follower =
                         io.zookit.client.Client.connect(ClientOptions.of(server.connectString()));
-                KeeperSession session = new KeeperSession(server.port());
+                KeeperSession session = new KeeperSession(server.clientPort());
                 Client reader = Client.connect(server)) {
             follower.blocking().create("/k", null, CreateMode.PERSISTENT);
             ChangeLedger stream = new ChangeLedger();
@@ -130,7 +131,7 @@ class KeeperWritesIT {
                 Client reader = Client.connect(apache.connectString())) {
             assertTrue(tree.containsKey("/k/a/last"));
             assertEquals(tree, Trees.read(reader.zk()));
-            assertTrue(Server.word(apache.port(), "mntr").contains("zk_digest_mismatches_count\t0\n"));
+            assertTrue(FourLetterWords.send(apache.port(), "mntr").contains("zk_digest_mismatches_count\t0\n"));
         }
     }
 

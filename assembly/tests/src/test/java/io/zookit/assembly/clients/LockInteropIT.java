@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.recipes.Lock;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the lock recipe and Curator's locks on the same path. */
 class LockInteropIT {
-    private static Server server;
+    private static Member server;
     private static Client client;
     private static CuratorFramework curator;
 
@@ -63,8 +63,8 @@ class LockInteropIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
-        String address = "127.0.0.1:" + server.port();
+        server = Member.standalone(Distribution.built(), directory);
+        String address = "127.0.0.1:" + server.clientPort();
         client = Client.connect(ClientOptions.of(address));
         curator = CuratorFrameworkFactory.newClient(address, new RetryOneTime(100));
         curator.start();

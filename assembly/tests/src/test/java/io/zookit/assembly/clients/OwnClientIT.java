@@ -14,7 +14,6 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.client.BlockingClient;
 import io.zookit.client.Change;
@@ -64,7 +63,7 @@ class OwnClientIT {
 
     @Test
     void everyRequestWorksOnZookit() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory)) {
+        try (Member server = Member.standalone(Distribution.built(), directory)) {
             everyRequest(server.connectString(), 9);
         }
     }
@@ -100,7 +99,7 @@ class OwnClientIT {
                     .collect(Collectors.joining(File.pathSeparator));
         }
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Running running = Running.start(
                         directory, Map.of(), List.of(java, "-cp", jars, program.toString(), server.connectString()))) {
             assertEquals(0, running.exitCode(), running::text);
@@ -235,8 +234,8 @@ class OwnClientIT {
 
     @Test
     void watchesAndCredentialsSurviveALostConnectionToThisServer() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory)) {
-            surviveALostConnection(server.port());
+        try (Member server = Member.standalone(Distribution.built(), directory)) {
+            surviveALostConnection(server.clientPort());
         }
     }
 

@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 public class WatchIT {
     private static final List<ACL> OPEN = Ids.OPEN_ACL_UNSAFE;
 
-    private static Server server;
+    private static Member server;
 
     private String home = "";
 
@@ -86,7 +87,7 @@ public class WatchIT {
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory, "4lw.commands.whitelist=*");
+        server = Member.standalone(Distribution.built(), directory, "4lw.commands.whitelist=*");
     }
 
     @AfterAll
@@ -294,7 +295,7 @@ public class WatchIT {
     }
 
     private static int watchesOnTheServer() throws Exception {
-        String answer = Server.word(server.port(), "wchs");
+        String answer = FourLetterWords.send(server.clientPort(), "wchs");
         return Integer.parseInt(answer.substring(answer.lastIndexOf(':') + 1).trim());
     }
 

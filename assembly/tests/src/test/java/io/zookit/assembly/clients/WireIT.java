@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,7 +32,7 @@ class WireIT {
 
     @Test
     void aWatchIsOneRequestByteAndItsEventHasOnlyTypeStateAndPath() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server);
                 RawSession raw = new RawSession(server)) {
             client.zk().create("/a", Client.bytes("old"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -53,7 +53,7 @@ class WireIT {
 
     @Test
     void everyWriteHasAGreaterZxidAndEveryReplyTheGreatestSoFar() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server);
                 RawSession one = new RawSession(server);
                 RawSession other = new RawSession(server)) {
@@ -86,8 +86,8 @@ class WireIT {
         private final DataInputStream input;
         private final DataOutputStream output;
 
-        RawSession(Server server) throws IOException {
-            this.socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
+        RawSession(Member server) throws IOException {
+            this.socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort());
             socket.setSoTimeout((int) Running.PATIENCE.toMillis());
             this.input = new DataInputStream(socket.getInputStream());
             this.output = new DataOutputStream(socket.getOutputStream());

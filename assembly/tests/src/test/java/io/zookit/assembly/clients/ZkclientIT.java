@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -31,7 +31,7 @@ class ZkclientIT {
 
     @Test
     void listenersFollowDataAndChildren() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory)) {
+        try (Member server = Member.standalone(Distribution.built(), directory)) {
             ZkClient client = new ZkClient(server.connectString(), Client.SESSION_TIMEOUT_MILLIS, 60_000);
             try {
                 client.createPersistent("/app/part", true);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -19,7 +19,7 @@ class EnsembleNameIT {
     /** The server sends no response, so that the client tries the next server in its connect string. */
     @Test
     void clientExpectingAnotherEnsembleIsDisconnected(@TempDir Path directory) throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         "ensembleAuthName=orders",

@@ -11,7 +11,6 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -111,7 +110,7 @@ class EnsembleSecretsIT {
     void aFileWithoutASecretFailsTheStartup() throws Exception {
         Path secret = secret("too short\n");
         try (Running refused =
-                Server.refused(Distribution.built(), directory.resolve("alone"), "session.secretFile=" + secret)) {
+                Member.refused(Distribution.built(), directory.resolve("alone"), "session.secretFile=" + secret)) {
             assertEquals(2, refused.exitCode());
             assertTrue(
                     refused.text()
@@ -121,7 +120,7 @@ class EnsembleSecretsIT {
         }
         Path missing = directory.resolve("missing");
         try (Running refused =
-                Server.refused(Distribution.built(), directory.resolve("alone"), "session.secretFile=" + missing)) {
+                Member.refused(Distribution.built(), directory.resolve("alone"), "session.secretFile=" + missing)) {
             assertEquals(2, refused.exitCode());
             assertTrue(refused.text().contains(missing + " cannot be read"), refused.text());
         }

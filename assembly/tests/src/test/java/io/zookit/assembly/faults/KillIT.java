@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class KillIT {
         long seed = Long.getLong("zookit.seed", System.nanoTime());
         Random random = new Random(seed);
         // With these small limits, the kills also interrupt snapshots and purges.
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 Distribution.built(), directory, "snapCount=2000", "autopurge.purgeInterval=1", "maxClientCnxns=0")) {
             List<Writer> writers = new ArrayList<>();
             try (Client client = Client.connect(server)) {
@@ -57,7 +57,7 @@ class KillIT {
     }
 
     /** Starts all writers at once, and kills the server after the given number of acknowledgements. */
-    private static void writeAndKill(Server server, List<Writer> writers, int acknowledgements) throws Exception {
+    private static void writeAndKill(Member server, List<Writer> writers, int acknowledgements) throws Exception {
         Countdown countdown = new Countdown(acknowledgements);
         List<Client> clients = new ArrayList<>();
         try {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -39,8 +39,8 @@ class RestartIT {
 
     @Test
     void twoServersShareNothing() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory.resolve("one"));
-                Server other = Server.start(Distribution.built(), directory.resolve("two"))) {
+        try (Member server = Member.standalone(Distribution.built(), directory.resolve("one"));
+                Member other = Member.standalone(Distribution.built(), directory.resolve("two"))) {
             try (Client client = Client.connect(server)) {
                 client.zk().create("/a", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -51,7 +51,7 @@ class RestartIT {
     }
 
     private void goesOnAfterARestart(boolean kill) throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server)) {
             Stat created = new Stat();
             client.zk().create("/a", bytes("a"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, created);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.GatewayProcess;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.wire.Endpoint;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class GatewayBurstsIT {
     void burstsOfLargeWritesAndAListingAboveTheLimitDisconnectNobody() throws Exception {
         List<Client> clients = new ArrayList<>();
         List<Socket> stalled = new ArrayList<>();
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         "forceSync=no",

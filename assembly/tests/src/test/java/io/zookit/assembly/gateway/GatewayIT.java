@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import java.io.IOException;
@@ -58,7 +58,7 @@ class GatewayIT {
             gateway.awaitMetric("connections", 0);
             assertEquals(0, gateway.metric("disconnects_total"), gateway.process()::text);
             assertEquals(200, gateway.page("/readyz").status());
-            assertTrue(Server.word(gateway.port(), "srvr").contains("Mode: "));
+            assertTrue(FourLetterWords.send(gateway.port(), "srvr").contains("Mode: "));
         }
     }
 
@@ -76,7 +76,7 @@ class GatewayIT {
         List<String> bothSides = Stream.concat(
                         toMembers.stream(), Stream.of(own[0], own[1], "secureClientPort=" + securePort))
                 .toList();
-        try (Server server = Server.startForTls(
+        try (Member server = Member.standaloneWithTls(
                         Distribution.built(),
                         directory,
                         "ssl.keyStore.location=" + member,
@@ -94,7 +94,7 @@ class GatewayIT {
             assertEquals(List.of("CN=gateway"), subjects(application));
             alice.zk().create("/large", new byte[900_000], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
             assertEquals(900_000, alice.zk().getData("/large", false, null).length);
-            assertTrue(Server.word(shared.port(), "srvr").startsWith("srvr is not available"));
+            assertTrue(FourLetterWords.send(shared.port(), "srvr").startsWith("srvr is not available"));
         }
     }
 
@@ -121,7 +121,7 @@ class GatewayIT {
             strict.process().awaitLine("requires --allow-plain-proxy");
             assertEquals(503, strict.page("/readyz").status());
             assertEquals(200, strict.page("/livez").status());
-            assertEquals("imok", Server.word(strict.port(), "ruok"));
+            assertEquals("imok", FourLetterWords.send(strict.port(), "ruok"));
             assertEquals(-1, excess.getInputStream().read());
             proxy.process().awaitLine("--max-connections is reached");
         }
@@ -130,7 +130,7 @@ class GatewayIT {
     @Test
     void clientsThatDoNotReadCannotExhaustTheMemory() throws Exception {
         List<Socket> stalled = new ArrayList<>();
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 GatewayProcess gateway = new GatewayProcess(directory, server.connectString(), List.of());
                 Client client = Client.connect(gateway.connectString())) {
             client.zk().create("/large", new byte[1_000_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -13,7 +13,6 @@ import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Release;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,7 +149,7 @@ class GatewayOutagesIT {
 
     @Test
     void sessionsWhoseWatchesDoNotFitStayConnected() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 GatewayProcess gateway = new GatewayProcess(directory, server.connectString(), List.of());
                 Client first = Client.connect(gateway.connectString(), TIMEOUT_MILLIS);
                 Client second = Client.connect(gateway.connectString(), TIMEOUT_MILLIS)) {

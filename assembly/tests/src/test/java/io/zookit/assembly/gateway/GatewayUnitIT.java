@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ class GatewayUnitIT {
         try (Running gateway = launch(port)) {
             gateway.awaitLine("sent --ready to notify.sock");
             gateway.awaitLine("Cannot notify systemd of the startup: systemd-notify exited with 3");
-            assertEquals("imok", Server.word(port, "ruok"));
+            assertEquals("imok", FourLetterWords.send(port, "ruok"));
         }
     }
 

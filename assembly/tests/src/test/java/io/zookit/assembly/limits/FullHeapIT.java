@@ -12,9 +12,9 @@ import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PipelinedSession;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -137,7 +137,7 @@ class FullHeapIT {
         int writers = 200;
         ExecutorService threads = Executors.newCachedThreadPool();
         CyclicBarrier connected = new CyclicBarrier(writers);
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         distribution,
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx96m -XX:MaxDirectMemorySize=48m"),
@@ -147,7 +147,7 @@ class FullHeapIT {
             create(client.zk(), "/state", 0, CreateMode.PERSISTENT);
             byte[] value = new byte[1_000_000];
             Callable<Boolean> write = () -> {
-                try (PipelinedSession session = new PipelinedSession(server.port()).reading(threads)) {
+                try (PipelinedSession session = new PipelinedSession(server.clientPort()).reading(threads)) {
                     connected.await(2, TimeUnit.MINUTES);
                     session.send(List.of(5, "/state", value, -1));
                     session.await();
@@ -165,7 +165,7 @@ class FullHeapIT {
 
     @Test
     void aSessionWhoseEphemeralsFillThePoolCanClose() throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(), directory, Map.of("SERVER_JVMFLAGS", "-Xmx96m"), "forceSync=no");
                 Client other = Client.connect(server.connectString(), SESSION_MILLIS)) {
             try (Client owner = Client.connect(server.connectString(), SESSION_MILLIS)) {
@@ -210,7 +210,7 @@ class FullHeapIT {
     @Test
     void aListingThatDoesNotFitIsRefusedForClientsAndInTheConsole() throws Exception {
         int adminPort = Ports.free();
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx128m"),
@@ -251,13 +251,13 @@ class FullHeapIT {
                 distribution.directory().resolve("bin/zkTool.sh").toString(),
                 "check-config",
                 directory.resolve("zoo.cfg").toString());
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         distribution, directory, heap, "limits.dataBytes=0", "forceSync=no", "snapCount=300");
                 Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
             for (int i = 0; i < 550; i++) {
                 create(client.zk(), "/n" + i, 100_000, CreateMode.PERSISTENT);
             }
-            Server.writeConfiguration(directory, server.port());
+            ZooCfg.write(directory, server.clientPort());
             try (Running tool = Running.start(directory, heap, check)) {
                 assertEquals(1, tool.exitCode(), tool::text);
                 assertTrue(tool.text().contains("bytes of heap, above the limit of"), tool::text);
@@ -272,7 +272,7 @@ class FullHeapIT {
                 assertFalse(tool.text().contains("above the limit of"), tool::text);
             }
         }
-        try (Server server = Server.start(distribution, directory, heap);
+        try (Member server = Member.standalone(distribution, directory, heap);
                 Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
             server.process().awaitLine("Data limit reached");
             assertThrows(APIErrorException.class, () -> create(client.zk(), "/new", 0, CreateMode.PERSISTENT));
@@ -315,7 +315,7 @@ class FullHeapIT {
     @Test
     @Tag("premerge")
     void aMultiThatExpandsBeyondTheHeapIsRefusedAndASmallerOneSucceeds() throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         Map.of("SERVER_JVMFLAGS", "-Xmx64m -Djute.maxbuffer=20000000"));

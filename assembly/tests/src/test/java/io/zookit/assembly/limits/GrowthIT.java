@@ -9,8 +9,8 @@ import com.sun.management.ThreadMXBean;
 import com.sun.tools.attach.VirtualMachine;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -95,10 +95,10 @@ class GrowthIT {
         void run() throws Exception;
     }
 
-    private Server start(String... lines) throws InterruptedException {
+    private Member start(String... lines) throws Exception {
         List<String> configuration = new ArrayList<>(List.of("forceSync=no", "extendedTypesEnabled=true"));
         configuration.addAll(List.of(lines));
-        return Server.start(
+        return Member.standalone(
                 Distribution.built(),
                 directory,
                 Map.of("SERVER_JVMFLAGS", "-Xmx96m -XX:+UseG1GC -XX:TieredStopAtLevel=1"),
@@ -108,7 +108,7 @@ class GrowthIT {
     @Test
     void allocationGrowsAtMostLinearly() throws Exception {
         // Snapshots and the background check allocate in proportion to all earlier requests.
-        try (Server server = start("snapCount=10000000", "repair.checkIntervalSeconds=0");
+        try (Member server = start("snapCount=10000000", "repair.checkIntervalSeconds=0");
                 JMXConnector jmx = attach(server.process())) {
             ThreadMXBean threads = ManagementFactory.newPlatformMXBeanProxy(
                     jmx.getMBeanServerConnection(), ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
@@ -150,7 +150,7 @@ class GrowthIT {
     }
 
     /** Returns the bytes that the server allocates for each operation, with one dimension at the given size. */
-    private Map<String, Long> measure(Server server, Meter meter, Dimension dimension, int size) throws Exception {
+    private Map<String, Long> measure(Member server, Meter meter, Dimension dimension, int size) throws Exception {
         Map<String, Long> allocated = new LinkedHashMap<>();
         try (Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
             Scenario scenario = new Scenario(client.zk(), dimension, size);
@@ -310,7 +310,7 @@ class GrowthIT {
     @ParameterizedTest
     @EnumSource
     void aFullServerSurvivesTheLargestRequestsAndRestarts(Filling filling) throws Exception {
-        try (Server server = start("snapCount=100")) {
+        try (Member server = start("snapCount=100")) {
             try (Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
                 ZooKeeper zk = client.zk();
                 zk.addAuthInfo("digest", Client.bytes("user:secret"));
@@ -329,7 +329,7 @@ class GrowthIT {
             assertSurvived(server);
             server.process().kill();
         }
-        try (Server restarted = start()) {
+        try (Member restarted = start()) {
             assertSurvived(restarted);
         }
     }
@@ -346,7 +346,7 @@ class GrowthIT {
         }
     }
 
-    private static void assertSurvived(Server server) throws Exception {
+    private static void assertSurvived(Member server) throws Exception {
         assertFalse(server.process().text().contains("OutOfMemoryError"), server.process()::text);
         try (Client client = Client.connect(server.connectString(), SESSION_MILLIS)) {
             assertNotNull(client.zk().exists("/", false));

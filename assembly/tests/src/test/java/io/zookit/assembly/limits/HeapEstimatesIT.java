@@ -9,10 +9,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PipelinedSession;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
@@ -59,7 +60,7 @@ class HeapEstimatesIT {
 
     private final List<PipelinedSession> sessions = new ArrayList<>();
     private final List<Executable> comparisons = new ArrayList<>();
-    private Server server;
+    private Member server;
     private MBeanServerConnection beans;
     private ZooKeeper zk;
     private long liveBytes;
@@ -78,7 +79,7 @@ class HeapEstimatesIT {
         List<String> probe =
                 List.of(System.getProperty("java.home") + "/bin/java", "-XX:+Use" + collector + "GC", "-version");
         assumeTrue(ToolRun.of(directory, Map.of(), probe).exitCode() == 0, "this JDK lacks the collector " + collector);
-        try (Server started = Server.start(
+        try (Member started = Member.standalone(
                         Distribution.built(),
                         directory,
                         Map.of(
@@ -116,7 +117,7 @@ class HeapEstimatesIT {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {keys.trust()}, null);
         int secure = Ports.free();
-        try (Server member = Server.start(
+        try (Member member = Member.standalone(
                         Distribution.built(),
                         directory,
                         Map.of(),
@@ -172,7 +173,7 @@ class HeapEstimatesIT {
         zk.sync("/");
         compare("watches", 1);
         for (int i = 0; i < 1_500; i++) {
-            sessions.add(new PipelinedSession(server.port()));
+            sessions.add(new PipelinedSession(server.clientPort()));
         }
         // The estimate for a connection assumes compressed references.
         compare("connections with sessions", longReferences ? 1.5 : 1);
@@ -224,7 +225,7 @@ class HeapEstimatesIT {
         Waiting.until(
                 () -> {
                     long earlier = estimatedBytes;
-                    String metrics = Server.word(server.port(), "mntr");
+                    String metrics = FourLetterWords.send(server.clientPort(), "mntr");
                     estimatedBytes = FullHeapIT.metric(metrics, "data_heap_bytes")
                             + FullHeapIT.metric(metrics, "client_memory_bytes");
                     return Math.abs(estimatedBytes - earlier) < 10_000;

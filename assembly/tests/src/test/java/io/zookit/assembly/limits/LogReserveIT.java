@@ -2,7 +2,7 @@ package io.zookit.assembly.limits;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class LogReserveIT {
 
     @Test
     void anIdleServerCompletesTheReserve() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server)) {
             client.zk().create("/value", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             Path segment = onlySegment(server);
@@ -32,7 +32,7 @@ class LogReserveIT {
         }
     }
 
-    private static Path onlySegment(Server server) throws IOException {
+    private static Path onlySegment(Member server) throws IOException {
         try (Stream<Path> files = Files.list(server.data().resolve("version-2/mapdb-1"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("log."))
                     .findFirst()

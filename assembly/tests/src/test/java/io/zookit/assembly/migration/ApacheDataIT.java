@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.TreeReading;
 import io.zookit.assembly.fixture.Znodes;
 import java.io.IOException;
@@ -49,7 +49,7 @@ class ApacheDataIT {
                 files("snapshot.").size() > 1 && files("log.").size() > 1,
                 "Apache's server has written several files of each kind");
 
-        try (Server ours = Server.start(Distribution.built(), directory, OURS, TTL, SNAP_COUNT)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, OURS, TTL, SNAP_COUNT)) {
             ZooKeeper client = connect(ours.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             Znodes.fill(client, "/two", 1_500, 2);
@@ -57,7 +57,7 @@ class ApacheDataIT {
             ours.process().kill();
             client.close();
         }
-        try (Server ours = Server.start(Distribution.built(), directory, OURS, TTL)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, OURS, TTL)) {
             ZooKeeper client = connect(ours.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             ours.process().kill();
@@ -72,7 +72,7 @@ class ApacheDataIT {
             apache.process().kill();
             client.close();
         }
-        try (Server ours = Server.start(Distribution.built(), directory, OURS, TTL)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, OURS, TTL)) {
             ZooKeeper client = connect(ours.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             client.close();
@@ -93,7 +93,7 @@ class ApacheDataIT {
         keepNewestSnapshot();
         String apaches = files("snapshot.").toString();
         assertTrue(apaches.endsWith(".snappy}"), apaches);
-        try (Server ours = Server.start(Distribution.built(), directory, OURS, TTL, SNAP_COUNT, snappy)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, OURS, TTL, SNAP_COUNT, snappy)) {
             ZooKeeper client = connect(ours.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             Znodes.fill(client, "/two", 1_500, 2);
@@ -114,7 +114,7 @@ class ApacheDataIT {
     @Test
     void apacheServerStartsOnDataCreatedByZookit() throws Exception {
         Map<String, String> written;
-        try (Server ours = Server.start(
+        try (Member ours = Member.standalone(
                 Distribution.built(),
                 directory,
                 OURS,
@@ -148,7 +148,7 @@ class ApacheDataIT {
             client.close();
         }
         keepNewestSnapshot();
-        try (Server ours = Server.start(Distribution.built(), directory, OURS, TTL, SNAP_COUNT, off)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, OURS, TTL, SNAP_COUNT, off)) {
             ZooKeeper client = connect(ours.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             Znodes.fill(client, "/two", 1_500, 2);
@@ -167,7 +167,7 @@ class ApacheDataIT {
     @Test
     void convertedDataIsReadableWithDigestsDisabled() throws Exception {
         Map<String, String> written;
-        try (Server ours = Server.start(Distribution.built(), directory, TTL)) {
+        try (Member ours = Member.standalone(Distribution.built(), directory, TTL)) {
             ZooKeeper client = connect(ours.connectString());
             Znodes.fill(client, "/ours", 300, 5);
             written = TreeReading.of(client);

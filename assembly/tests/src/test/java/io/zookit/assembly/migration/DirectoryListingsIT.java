@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,17 +31,17 @@ class DirectoryListingsIT {
     void theStartupAndTheToolsListTheFolderOnlyAFewTimes(String storage, String folder, int ofStartup)
             throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
-        try (Server server =
-                Server.start(Distribution.built(), directory, "plugin.storage=" + storage, "preAllocSize=64")) {
+        try (Member server =
+                Member.standalone(Distribution.built(), directory, "plugin.storage=" + storage, "preAllocSize=64")) {
             Client.connect(server).close();
-            Server.writeConfiguration(directory, server.port(), "preAllocSize=64");
+            ZooCfg.write(directory, server.clientPort(), "preAllocSize=64");
         }
         // As at the first startup on ZooKeeper's data.
         Files.delete(directory.resolve("data/storage-owner"));
 
         try (Running server = traced("zkServer.sh", "start-foreground")) {
             try {
-                server.awaitLine(Server.READY);
+                server.awaitLine(Member.READY);
             } finally {
                 ProcessHandle.of(server.pid())
                         .ifPresent(tracer -> tracer.children().forEach(ProcessHandle::destroyForcibly));

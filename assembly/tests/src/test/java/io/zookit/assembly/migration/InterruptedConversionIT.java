@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class InterruptedConversionIT {
     @CsvSource({"files, mapdb, false", "files, mapdb, true", "mapdb, files, false", "mapdb, files, true"})
     void everyStepCanBeInterrupted(String from, String to, boolean isLinked) throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/strace")), "needs strace");
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         DISTRIBUTION,
                         directory,
                         "plugin.storage=" + from,

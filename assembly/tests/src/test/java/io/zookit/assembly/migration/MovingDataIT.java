@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.TreeReading;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,8 @@ class MovingDataIT {
         System.out.println(written.size() + " znodes read, digest of what was read " + TreeReading.digest(written));
 
         // First the same directory, then another storage, then a new directory in Apache's format.
-        try (Server ours = Server.start(Distribution.built(), directory, "plugin.storage=files", TTL, LONG_SESSIONS)) {
+        try (Member ours =
+                Member.standalone(Distribution.built(), directory, "plugin.storage=files", TTL, LONG_SESSIONS)) {
             TreeReading.assertSame(written, readFrom(ours.connectString()));
             ours.process().kill();
         }
@@ -51,7 +52,7 @@ class MovingDataIT {
         Path there = directory.resolve("there");
         Path back = directory.resolve("back");
         System.out.println(convert(0, "files:" + data, "mapdb:" + there.resolve("data")));
-        try (Server ours = Server.start(Distribution.built(), there, TTL, LONG_SESSIONS)) {
+        try (Member ours = Member.standalone(Distribution.built(), there, TTL, LONG_SESSIONS)) {
             TreeReading.assertSame(written, readFrom(ours.connectString()));
             ours.process().kill();
         }

@@ -1,8 +1,8 @@
 package io.zookit.assembly.migration;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
@@ -78,7 +78,7 @@ final class Shadow implements AutoCloseable {
     /** Waits until the shadow has applied and recorded everything that a member has now. */
     void awaitSame(Member member) throws Exception {
         long zxid = zxid(member.word("srvr"));
-        Waiting.until(() -> zxid(Server.word(port, "srvr")) >= zxid, this::log);
+        Waiting.until(() -> zxid(FourLetterWords.send(port, "srvr")) >= zxid, this::log);
         Path record = directory().resolve("data/shadow-record");
         for (int update = 0; update < 2; update++) {
             String before = Files.readString(record);

@@ -7,7 +7,6 @@ import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.TreeReading;
 import io.zookit.assembly.fixture.Znodes;
 import io.zookit.ports.Ports;
@@ -91,7 +90,7 @@ class SnapshotStreamIT {
         int port = Ports.free();
         Map<String, String> written;
         Path data = directory.resolve("apache/data/version-2");
-        try (Server ours = Server.start(
+        try (Member ours = Member.standalone(
                 Distribution.built(), directory.resolve("ours"), TTL, EACH_TIME, "admin.serverPort=" + port)) {
             ZooKeeper client = connect(ours.connectString());
             Znodes.fill(client, "/one", 800, 1);

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import java.io.IOException;
@@ -113,7 +113,7 @@ class TakeoverIT {
     private Set<String> versions() throws IOException {
         Set<String> versions = new HashSet<>();
         for (int port : ports) {
-            versions.add(Server.word(port, "srvr").contains("zookit") ? "zookit" : "apache");
+            versions.add(FourLetterWords.send(port, "srvr").contains("zookit") ? "zookit" : "apache");
         }
         return versions;
     }
@@ -218,7 +218,7 @@ class TakeoverIT {
 
     private static boolean serves(int port) {
         try {
-            return Server.word(port, "srvr").contains("Mode: ");
+            return FourLetterWords.send(port, "srvr").contains("Mode: ");
         } catch (IOException notYet) {
             return false;
         }

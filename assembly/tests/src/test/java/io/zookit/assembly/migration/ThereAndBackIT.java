@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,14 +81,14 @@ class ThereAndBackIT {
     }
 
     private void useOurs() throws Exception {
-        try (Server ours = Server.start(DISTRIBUTION, directory)) {
+        try (Member ours = Member.standalone(DISTRIBUTION, directory)) {
             use(ours.connectString());
         }
     }
 
     /** Asserts that the server refuses to start with a storage that no longer has the data. */
     private void assertRefused(String... configuration) throws Exception {
-        try (Running refused = Server.refused(DISTRIBUTION, directory, configuration)) {
+        try (Running refused = Member.refused(DISTRIBUTION, directory, configuration)) {
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());
         }

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -55,7 +56,7 @@ class AdminIT {
     @Test
     void everyListedCommandResponds() throws Exception {
         int port = Ports.free();
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         "admin.serverPort=" + port,
@@ -83,9 +84,10 @@ class AdminIT {
             assertTrue(HttpPage.get(port, "/commands/wchp").body().contains("\"/own \\\"name\\\"\" : [ "));
             List<String> numbers =
                     all(FIELD, HttpPage.get(port, "/commands/monitor").body());
-            List<String> mntrNames = FourLetterCommandsIT.metrics(Server.word(server.port(), "mntr")).keySet().stream()
-                    .map(name -> name.substring("zk_".length()))
-                    .toList();
+            List<String> mntrNames =
+                    FourLetterCommandsIT.metrics(FourLetterWords.send(server.clientPort(), "mntr")).keySet().stream()
+                            .map(name -> name.substring("zk_".length()))
+                            .toList();
             assertEquals(mntrNames, numbers.subList(0, numbers.size() - 2));
         }
     }
@@ -93,7 +95,7 @@ class AdminIT {
     @Test
     void sheddingClosesAShareOfTheConnectionsAndKeepsTheirSessions() throws Exception {
         int port = Ports.free();
-        try (Server server = Server.start(Distribution.built(), directory, "admin.serverPort=" + port);
+        try (Member server = Member.standalone(Distribution.built(), directory, "admin.serverPort=" + port);
                 Client first = Client.connect(server);
                 Client second = Client.connect(server)) {
             Semaphore disconnects = new Semaphore(0);
@@ -122,7 +124,8 @@ class AdminIT {
     @Test
     void serverServesClientsWhileItsAdminPortIsInUseAndOpensItLater() throws Exception {
         ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        try (Server server = Server.start(Distribution.built(), directory, "admin.serverPort=" + taken.getLocalPort());
+        try (Member server =
+                        Member.standalone(Distribution.built(), directory, "admin.serverPort=" + taken.getLocalPort());
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String output = server.process().text();

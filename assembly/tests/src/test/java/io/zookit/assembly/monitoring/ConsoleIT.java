@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.assembly.fixture.Chromium;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class ConsoleIT {
     private static final String CHOSEN = "document.querySelector('#tree [aria-selected=true]')?.textContent";
     private static final String EDITOR = "document.querySelector('.editor').env.editor";
 
-    private static Server server;
+    private static Member server;
     private static Client client;
     private static Chromium browser;
     private static String console;
@@ -59,7 +59,7 @@ class ConsoleIT {
                 program.isPresent(),
                 "THE CONSOLE IS NOT TESTED IN A BROWSER: there is no chromium on the path; Debian's package chromium brings it");
         int port = Ports.free();
-        server = Server.start(
+        server = Member.standalone(
                 Distribution.built(),
                 directory.resolve("server"),
                 "admin.serverPort=" + port,

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,14 +42,14 @@ class FourLetterCommandsIT {
     private static final String ALLOW_ALL = "4lw.commands.whitelist=*";
     private static final int DIGEST_INTERVAL = 128;
 
-    private static Server ours;
+    private static Member ours;
     private static ApacheServer theirs;
     private static Client ourClient;
     private static Client theirClient;
 
     @BeforeAll
     static void startBoth(@TempDir Path directory) throws Exception {
-        ours = Server.start(Distribution.built(), directory.resolve("ours"), ALLOW_ALL);
+        ours = Member.standalone(Distribution.built(), directory.resolve("ours"), ALLOW_ALL);
         theirs = ApacheServer.start(directory.resolve("theirs"), ALLOW_ALL);
         ourClient = Client.connect(ours);
         theirClient = Client.connect(theirs.connectString());
@@ -176,7 +177,8 @@ class FourLetterCommandsIT {
 
     @Test
     void lastOperationAbbreviationsMatchApache() throws Exception {
-        assertEquals(lastOperations(theirClient.zk(), theirs.port()), lastOperations(ourClient.zk(), ours.port()));
+        assertEquals(
+                lastOperations(theirClient.zk(), theirs.port()), lastOperations(ourClient.zk(), ours.clientPort()));
     }
 
     /** A request on the znodes of this test. */
@@ -224,17 +226,17 @@ class FourLetterCommandsIT {
             // Both servers reject some of the requests, as intended.
         }
         Matcher line = Pattern.compile("sid=0x" + Long.toHexString(zk.getSessionId()) + ",lop=([A-Z]+),")
-                .matcher(Server.word(port, "cons"));
+                .matcher(FourLetterWords.send(port, "cons"));
         assertTrue(line.find(), "the connection is not among them");
         return line.group(1);
     }
 
     private static String queryZookit(String word) throws IOException {
-        return Server.word(ours.port(), word);
+        return FourLetterWords.send(ours.clientPort(), word);
     }
 
     private static String queryApache(String word) throws IOException {
-        return Server.word(theirs.port(), word);
+        return FourLetterWords.send(theirs.port(), word);
     }
 
     private static String hideSessions(String answer) {

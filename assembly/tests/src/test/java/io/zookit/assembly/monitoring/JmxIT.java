@@ -10,8 +10,8 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ class JmxIT {
     @Test
     void aStandaloneServerHasApachesBeans() throws Exception {
         try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"));
-                Server server = Server.start(Distribution.built(), directory.resolve("ours"));
+                Member server = Member.standalone(Distribution.built(), directory.resolve("ours"));
                 Client theirClient = Client.connect(apache.connectString());
                 Client client = Client.connect(server);
                 JMXConnector theirConnector = attach(apache.process());
@@ -176,7 +176,7 @@ class JmxIT {
     @Test
     void theScriptsJmxPortServesTheBeans() throws Exception {
         int port = Ports.free();
-        Server.writeConfiguration(directory, Ports.free());
+        ZooCfg.write(directory, Ports.free());
         Map<String, String> environment = Map.of(
                 "JMXDISABLE",
                 "false",
@@ -189,7 +189,7 @@ class JmxIT {
         List<String> command =
                 List.of(Distribution.built().script().toString(), "--config", directory.toString(), "start-foreground");
         try (Running server = Running.start(directory, environment, command)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             JMXServiceURL url = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:" + port + "/jmxrmi");
             try (JMXConnector connector = JMXConnectorFactory.connect(url)) {
                 MBeanServerConnection beans = connector.getMBeanServerConnection();

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -50,7 +51,7 @@ class LoggingIT {
     }
 
     private Running start(Distribution distribution, int port, Map<String, String> environment, String verb) {
-        Server.writeConfiguration(directory, port);
+        ZooCfg.write(directory, port);
         return Running.start(
                 directory,
                 environment,
@@ -128,7 +129,7 @@ class LoggingIT {
 
     private static boolean answers(int port) throws IOException {
         try {
-            return Server.word(port, "srvr").contains("Mode: ");
+            return FourLetterWords.send(port, "srvr").contains("Mode: ");
         } catch (ConnectException notYet) {
             return false;
         }
@@ -152,7 +153,7 @@ class LoggingIT {
     }
 
     private Running startFromClassPath(String more) {
-        Path file = Server.writeConfiguration(directory, Ports.free());
+        Path file = ZooCfg.write(directory, Ports.free());
         return Running.start(
                 directory,
                 Map.of(),

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.HttpPage;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import java.net.InetAddress;
@@ -44,11 +45,11 @@ class MonitoringIT {
     @Test
     void aScrapeHasTheMetricsOfMntrUnderTheSameNames() throws Exception {
         int port = Ports.free();
-        try (Server server = Server.start(Distribution.built(), directory, metricsOn(port));
+        try (Member server = Member.standalone(Distribution.built(), directory, metricsOn(port));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String scrape = HttpPage.get(port, "/metrics").body();
-            Set<String> mntrNames = FourLetterCommandsIT.metrics(Server.word(server.port(), "mntr"))
+            Set<String> mntrNames = FourLetterCommandsIT.metrics(FourLetterWords.send(server.clientPort(), "mntr"))
                     .keySet();
             Set<String> missing = new TreeSet<>();
             int count = 0;
@@ -70,7 +71,7 @@ class MonitoringIT {
     @Test
     void quotasAreExportedWithTheirNamespaceAsALabel() throws Exception {
         int port = Ports.free();
-        try (Server server = Server.start(Distribution.built(), directory, metricsOn(port));
+        try (Member server = Member.standalone(Distribution.built(), directory, metricsOn(port));
                 Client client = Client.connect(server)) {
             byte[] numbers = "count=5,bytes=100".getBytes(StandardCharsets.UTF_8);
             String quota = "/zookeeper/quota/app";
@@ -94,7 +95,7 @@ class MonitoringIT {
     @Test
     void serverServesClientsWhileItsMetricsPortIsInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Server server = Server.start(Distribution.built(), directory, metricsOn(taken.getLocalPort()));
+                Member server = Member.standalone(Distribution.built(), directory, metricsOn(taken.getLocalPort()));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String output = server.process().text();

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -61,7 +61,7 @@ class MonitorsIT {
 
     private static String word(int id, String word) throws Exception {
         String connect = ensemble.member(id).connectString();
-        return Server.word(Integer.parseInt(connect.substring(connect.indexOf(':') + 1)), word);
+        return FourLetterWords.send(Integer.parseInt(connect.substring(connect.indexOf(':') + 1)), word);
     }
 
     private static double valueOf(String line) {

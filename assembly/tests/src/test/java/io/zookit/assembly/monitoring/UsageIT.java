@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.HttpPage;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.model.ErrorCode;
@@ -47,7 +48,7 @@ class UsageIT {
     void topShowsTheBusiestClients() throws Exception {
         int port = Ports.free();
         String address = "127.0.0.1:" + port;
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         DISTRIBUTION, directory, "admin.serverPort=" + port, "admin.serverAddress=127.0.0.1");
                 Client client = Client.connect(server)) {
             client.zk().addAuthInfo("digest", "bob:secret".getBytes(StandardCharsets.UTF_8));
@@ -76,7 +77,7 @@ class UsageIT {
                         HttpPage.get(port, "/commands/top?count=1").body().replaceAll("[0-9.]+", "N"),
                         top.text().replaceAll("[0-9.]+", "N"));
             }
-            try (Running anonymous = top("127.0.0.1:" + server.port())) {
+            try (Running anonymous = top("127.0.0.1:" + server.clientPort())) {
                 assertEquals(3, anonymous.exitCode(), anonymous::text);
                 assertTrue(anonymous.text().contains("Permission denied"), anonymous::text);
             }
@@ -86,23 +87,23 @@ class UsageIT {
     @Test
     void aRequestAboveTheLimitOfItsPathIsRefusedWhereLimitsAreEnforced() throws Exception {
         String[] limits = {"limits.path.app=5 /app", "limits.user.all=1000 *", "4lw.commands.whitelist=mntr"};
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("observing"), limits)) {
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("observing"), limits)) {
             assertEquals(REQUESTS, carriedOut(server));
-            String numbers = Server.word(server.port(), "mntr");
+            String numbers = FourLetterWords.send(server.clientPort(), "mntr");
             assertTrue(numbers.matches("(?s).*zk_path_rate_exceeded\t[1-9].*"), numbers);
             assertTrue(numbers.contains("zk_path_rate_rejected\t0\n"), numbers);
         }
         String[] enforced = {limits[0], limits[1], limits[2], "limits.enforceRates=true"};
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("refusing"), enforced)) {
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("refusing"), enforced)) {
             int carriedOut = carriedOut(server);
             assertTrue(carriedOut >= 4 && carriedOut < REQUESTS, () -> "carried out: " + carriedOut);
-            String numbers = Server.word(server.port(), "mntr");
+            String numbers = FourLetterWords.send(server.clientPort(), "mntr");
             assertTrue(numbers.contains("zk_path_rate_rejected\t" + (REQUESTS - carriedOut) + "\n"), numbers);
             assertEachClientCanDecodeItsRefusal(server);
         }
     }
 
-    private static void assertEachClientCanDecodeItsRefusal(Server server) throws Exception {
+    private static void assertEachClientCanDecodeItsRefusal(Member server) throws Exception {
         try (Client apache = Client.connect(server);
                 var own = io.zookit.client.Client.connect(ClientOptions.of(server.connectString()))) {
             KeeperException multi = assertThrows(KeeperException.APIErrorException.class, () -> {
@@ -121,7 +122,7 @@ class UsageIT {
     }
 
     /** Returns how many requests succeed. The client continues after a rejected one. */
-    private static int carriedOut(Server server) throws Exception {
+    private static int carriedOut(Member server) throws Exception {
         int count = 0;
         try (Client client = Client.connect(server)) {
             client.zk().create("/app", new byte[3], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Logins;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -82,8 +84,8 @@ class ImageEntryIT {
         variables.put("ZOO_4LW_COMMANDS_WHITELIST", "srvr, conf");
         variables.put("ZOO_CFG_EXTRA", "snapCount=5000 minSessionTimeout=4000");
         try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
-            server.awaitLine(Server.READY);
-            String effective = Server.word(port, "conf");
+            server.awaitLine(Member.READY);
+            String effective = FourLetterWords.send(port, "conf");
             for (String line : List.of(
                     "dataDir=" + directory.resolve("data"),
                     "dataLogDir=" + directory.resolve("datalog"),
@@ -162,11 +164,11 @@ class ImageEntryIT {
     void existingConfigurationOverridesEnvironmentVariables() throws Exception {
         int port = Ports.free();
         Map<String, String> variables = official(Ports.free());
-        Path own = Server.writeConfiguration(directory.resolve("conf"), port);
+        Path own = ZooCfg.write(directory.resolve("conf"), port);
         String before = Files.readString(own);
         try (Running server = enter("docker-entrypoint.sh", variables, "start-foreground")) {
-            server.awaitLine(Server.READY);
-            assertTrue(Server.word(port, "srvr").contains("Mode: standalone"));
+            server.awaitLine(Member.READY);
+            assertTrue(FourLetterWords.send(port, "srvr").contains("Mode: standalone"));
         }
         assertEquals(before, Files.readString(own));
     }
@@ -192,7 +194,7 @@ class ImageEntryIT {
                         "clientPortAddress=127.0.0.1",
                         "admin.enableServer=false"));
         try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 assertTrue(client.zk().exists("/from-apache", false) != null);
             }
@@ -205,21 +207,21 @@ class ImageEntryIT {
         Map<String, String> variables = official(port);
         variables.put("ZOO_CONF_DIR", directory.resolve("none").toString());
         try (Running server = enter("docker-entrypoint.sh", variables, "zkServer.sh", "start-foreground")) {
-            server.awaitLine(Server.READY);
-            assertTrue(Server.word(port, "srvr").contains("Mode: standalone"));
+            server.awaitLine(Member.READY);
+            assertTrue(FourLetterWords.send(port, "srvr").contains("Mode: standalone"));
         }
         assertTrue(Files.readString(directory.resolve("zookeeper-conf/zoo.cfg")).contains("server.3=127.0.0.1:"));
     }
 
     @Test
     void aLogBesideItsSnapshotsStaysThere() throws Exception {
-        try (Server before = Server.start(DISTRIBUTION, directory);
+        try (Member before = Member.standalone(DISTRIBUTION, directory);
                 Client client = Client.connect(before)) {
             client.zk().create("/before", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         int port = Ports.free();
         try (Running server = enter("docker-entrypoint.sh", official(port), "zkServer.sh", "start-foreground")) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 assertTrue(client.zk().exists("/before", false) != null);
             }
@@ -240,7 +242,7 @@ class ImageEntryIT {
                 "ZOO_SERVER_ID_FILE",
                 Files.writeString(directory.resolve("id"), "2\n").toString());
         try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 assertTrue(client.zk().exists("/from-apache", false) != null);
                 client.zk().create("/from-zookit", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -269,7 +271,7 @@ class ImageEntryIT {
         variables.put("ZOO_SERVER_PASSWORDS", "a\\\"b;c*");
         try (Logins logins = new Logins();
                 Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             String address = "127.0.0.1:" + port;
             for (Map.Entry<String, String> user :
                     Map.of("alice", "a\\\"b", "bob", "c*").entrySet()) {

@@ -9,10 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.ZooCfg;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -90,7 +91,7 @@ class AssembleIT {
                 Distribution.list(made.lib()).stream()
                         .filter(jar -> jar.getFileName().toString().startsWith("jline"))
                         .toList());
-        try (Server server = Server.start(made, directory.resolve("server"), settings.toArray(String[]::new));
+        try (Member server = Member.standalone(made, directory.resolve("server"), settings.toArray(String[]::new));
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
             assertLinesAreReadAtATerminal(made, server);
@@ -113,7 +114,7 @@ class AssembleIT {
     }
 
     /** Without line editing, the shell still prompts, and confirms a large deletion. */
-    private void assertLinesAreReadAtATerminal(Distribution made, Server server) throws Exception {
+    private void assertLinesAreReadAtATerminal(Distribution made, Member server) throws Exception {
         StringBuilder typed = new StringBuilder("create /a\n");
         for (int i = 0; i < 20; i++) {
             typed.append("create /a/").append(i).append('\n');
@@ -186,7 +187,7 @@ class AssembleIT {
         }
         Path lists = Distribution.built().directory().resolve("lists");
         String[] settings = MINIMAL_SELECTION.toArray(String[]::new);
-        Server.writeConfiguration(directory.resolve("conf"), 2181, settings);
+        ZooCfg.write(directory.resolve("conf"), 2181, settings);
 
         ToolRun.of(
                         directory,
@@ -207,7 +208,7 @@ class AssembleIT {
         Distribution moved = new Distribution(Files.move(directory.resolve("made"), directory.resolve("moved")));
         String release = Files.readString(moved.directory().resolve("runtime/release"));
         assertTrue(release.contains("jdk.security.auth") && release.contains("jdk.security.jgss"), release);
-        try (Server server = Server.start(moved, directory.resolve("server"), settings);
+        try (Member server = Member.standalone(moved, directory.resolve("server"), settings);
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
         }
@@ -225,7 +226,7 @@ class AssembleIT {
         }
         Path production = Files.writeString(kit.directory().resolve("conf/zoo.cfg"), "production");
         Files.writeString(production.resolveSibling("server.keytab"), "secret");
-        Server.writeConfiguration(directory.resolve("conf"), 2181, "plugin.storage=memory", "plugin.auth=world");
+        ZooCfg.write(directory.resolve("conf"), 2181, "plugin.storage=memory", "plugin.auth=world");
         Files.write(directory.resolve("my.list"), SMALL);
 
         ToolRun.of(
@@ -303,7 +304,7 @@ class AssembleIT {
     })
     void anUnsafeSelectionIsNotImplied(String storages, String settings, String reason) throws Exception {
         Path conf = directory.resolve("conf");
-        Server.writeConfiguration(conf, 2181, settings.split(" ", -1));
+        ZooCfg.write(conf, 2181, settings.split(" ", -1));
         Files.writeString(
                 directory.resolve("my.list"),
                 ("transport-netty consensus-single auth-world session-buckets " + storages).replace(' ', '\n'));
@@ -345,7 +346,7 @@ class AssembleIT {
             assertFalse(run.text().contains("kept lib/zookit-tls-"), run.text());
         }
         Distribution made = new Distribution(directory.resolve("made"));
-        try (Server server = Server.start(made, directory.resolve("server"), settings);
+        try (Member server = Member.standalone(made, directory.resolve("server"), settings);
                 Client client = Client.connect(server)) {
             assertEquals(List.of("zookeeper"), client.zk().getChildren("/", false));
         }

@@ -11,7 +11,6 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.ports.Ports;
 import java.net.URI;
@@ -82,7 +81,7 @@ class AuthorizationIT {
     @Test
     void thePolicyAppliesToTheConsoleSnapshotsTheHistoryAndTheTools() throws Exception {
         int admin = Ports.free();
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         kit,
                         directory,
                         "plugin.authorization=file",

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.ports.Ports;
 import java.io.File;
@@ -138,7 +138,7 @@ class EmbeddingIT {
         try (Client client = Client.connect(servers)) {
             client.zk().create("/a-", new byte[1], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         }
-        String status = Server.word(Integer.parseInt(servers.substring(servers.indexOf(':') + 1)), "srvr");
+        String status = FourLetterWords.send(Integer.parseInt(servers.substring(servers.indexOf(':') + 1)), "srvr");
         assertTrue(status.contains("-zookit-" + System.getProperty("zookit.version") + ","), status);
     }
 

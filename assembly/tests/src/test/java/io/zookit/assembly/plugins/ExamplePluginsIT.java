@@ -14,9 +14,9 @@ import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +89,7 @@ class ExamplePluginsIT {
                 "preAllocSize=64",
                 "storage.encrypted.keyFile=" + directory.resolve("keys"));
         Path project = directory.resolve("project");
-        Server.writeConfiguration(project.resolve("conf"), Ports.free(), with("encrypted+mapdb"));
+        ZooCfg.write(project.resolve("conf"), Ports.free(), with("encrypted+mapdb"));
         Files.writeString(
                 project.resolve("pom.xml"),
                 String.join("\n", Page.of("docs/extend/custom-distributions.md").shown("pom.xml"))
@@ -316,15 +316,15 @@ class ExamplePluginsIT {
         keys("A");
         Path home = directory.resolve("standalone");
         Path config = home.resolve("zoo.cfg");
-        try (Server server = Server.start(made, home, with("mapdb"));
+        try (Member server = Member.standalone(made, home, with("mapdb"));
                 Client client = Client.connect(server)) {
             client.zk().create("/earlier", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        Server.writeConfiguration(home, Ports.free(), with("encrypted+mapdb"));
+        ZooCfg.write(home, Ports.free(), with("encrypted+mapdb"));
         tool("convert", "mapdb:" + home.resolve("data"), config).expect(0, "without the codec encrypted remains in");
         tool("check-config", config).expect(0, "remains in " + home.resolve("data/data.until-"));
         assertRefused(home, "mapdb", "plugin.storage=encrypted+mapdb");
-        try (Server server = Server.start(made, home, with("encrypted+mapdb"))) {
+        try (Member server = Member.standalone(made, home, with("encrypted+mapdb"))) {
             try (Client client = Client.connect(server)) {
                 assertNotNull(client.zk().exists("/earlier", false));
                 client.zk().create(PATH, Client.bytes(SECRET), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -355,7 +355,7 @@ class ExamplePluginsIT {
     }
 
     private void assertRefused(Path home, String storage, String reason) throws Exception {
-        try (Running server = Server.refused(made, home, with(storage))) {
+        try (Running server = Member.refused(made, home, with(storage))) {
             assertNotEquals(0, server.exitCode());
             assertTrue(server.text().contains(reason), server.text());
         }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.PluginCompiler;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -37,7 +37,7 @@ class GuidePluginsIT {
         String hash =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
 
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         kit,
                         directory.resolve("server"),
                         "plugin.auth=world,key",

@@ -11,7 +11,6 @@ import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -87,7 +86,7 @@ class NewPluginsIT {
         }
     }
 
-    private static void assertStartNames(Server server, String plugin) {
+    private static void assertStartNames(Member server, String plugin) {
         String text = server.process().text();
         assertTrue(text.contains(plugin), text);
     }
@@ -97,7 +96,7 @@ class NewPluginsIT {
         List<String> lines = install("session", "patient", "PatientExpiryTest", "PackagingIT", "ServedIT");
         lines.addAll(PAGE.linesFrom("session.patient."));
         lines.add("minSessionTimeout=" + TIMEOUT_MILLIS);
-        try (Server server = Server.start(kit, directory.resolve("session"), lines.toArray(String[]::new))) {
+        try (Member server = Member.standalone(kit, directory.resolve("session"), lines.toArray(String[]::new))) {
             assertStartNames(server, "session patient: com.example.zookit.patient@1.0.0");
             beginSessionAndGo(server);
             server.process().awaitLine("Session 0x[0-9a-f]+ expired after " + TIMEOUT_MILLIS + " ms");
@@ -105,8 +104,8 @@ class NewPluginsIT {
     }
 
     /** Opens a session, and abandons it. */
-    private static void beginSessionAndGo(Server server) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+    private static void beginSessionAndGo(Member server) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.clientPort())) {
             ByteBuffer connect = ByteBuffer.allocate(Integer.BYTES + CONNECT_BYTES);
             connect.putInt(CONNECT_BYTES).putInt(0).putLong(0).putInt(TIMEOUT_MILLIS);
             connect.putLong(0).putInt(PASSWORD_BYTES);
@@ -124,7 +123,7 @@ class NewPluginsIT {
             PAGE.linesFrom("metrics.graphite.address=")
                     .forEach(line -> lines.add(line.replace(":2003", ":" + graphite.getLocalPort())));
             lines.add("metrics.graphite.everyMillis=100");
-            try (Server server = Server.start(kit, directory.resolve("metrics"), lines.toArray(String[]::new));
+            try (Member server = Member.standalone(kit, directory.resolve("metrics"), lines.toArray(String[]::new));
                     Socket report = graphite.accept()) {
                 assertStartNames(server, "metrics graphite: com.example.zookit.graphite@1.0.0");
                 String reportText = Client.text(report.getInputStream().readAllBytes());
@@ -204,7 +203,7 @@ class NewPluginsIT {
     void aTransportCarriesTheBytesOfAServer() throws Exception {
         List<String> lines =
                 install("transport", "selector", "SelectorTransportTest", "CutOffTest", "PackagingIT", "ServedIT");
-        try (Server server = Server.start(kit, directory.resolve("transport"), lines.toArray(String[]::new));
+        try (Member server = Member.standalone(kit, directory.resolve("transport"), lines.toArray(String[]::new));
                 Client client = Client.connect(server)) {
             assertStartNames(server, "transport selector: com.example.zookit.selector@1.0.0");
             client.zk().create("/a", Client.bytes("carried"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.assembly.fixture.Chromium;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.client.ClientOptions;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
@@ -47,7 +49,7 @@ class OptionalPartsIT {
             "auth-super");
 
     private static Distribution classic;
-    private static Server server;
+    private static Member server;
     private static int adminPort;
 
     @TempDir
@@ -62,7 +64,7 @@ class OptionalPartsIT {
                 Distribution.built().plugins().resolve("console"),
                 classic.plugins().resolve("console"));
         adminPort = Ports.free();
-        server = Server.start(
+        server = Member.standalone(
                 classic,
                 shared.resolve("server"),
                 "admin.serverPort=" + adminPort,
@@ -98,7 +100,7 @@ class OptionalPartsIT {
 
     @Test
     void diagnosticsCommandsNameTheOmittedModule() throws Exception {
-        String address = "127.0.0.1:" + server.port();
+        String address = "127.0.0.1:" + server.clientPort();
         tool(classic, "top", address).expect(1, NO_DIAGNOSTICS);
         tool(classic, "slow", address).expect(1, NO_DIAGNOSTICS);
         tool(classic, "session", "close", address, "0x1").expect(1, NO_DIAGNOSTICS);
@@ -109,7 +111,7 @@ class OptionalPartsIT {
 
     @Test
     void historyCommandsNameTheOmittedModuleAndPurgeWorks() throws Exception {
-        String option = "--server=127.0.0.1:" + server.port();
+        String option = "--server=127.0.0.1:" + server.clientPort();
         tool(classic, "history", option).expect(2, "needs the module history");
         ToolRun remote = tool(Distribution.built(), "undelete", option, "/app")
                 .expect(3, "its distribution omits the module history");
@@ -140,7 +142,7 @@ class OptionalPartsIT {
     @Test
     void aTrustedGatewayNeedsSessionMoves() throws Exception {
         String message = "this key needs the module session-moves";
-        try (Running refused = Server.refused(classic, directory, "gateway.trusted.1=ip:127.0.0.1")) {
+        try (Running refused = Member.refused(classic, directory, "gateway.trusted.1=ip:127.0.0.1")) {
             new ToolRun(refused.exitCode(), refused.text()).expect(2, message);
         }
         tool(
@@ -154,7 +156,7 @@ class OptionalPartsIT {
     /** {@code GatewayIT} expects the same in front of Apache ZooKeeper. */
     @Test
     void aGatewayUsesAServerWithoutSessionMovesOnlyIfAllowed() throws Exception {
-        String address = "127.0.0.1:" + server.port();
+        String address = "127.0.0.1:" + server.clientPort();
         try (GatewayProcess strict = new GatewayProcess(directory, address, List.of())) {
             strict.process().awaitLine("requires --allow-plain-proxy");
             assertEquals(503, strict.page("/readyz").status());
@@ -177,7 +179,7 @@ class OptionalPartsIT {
             assertFalse(names(path.getParent()).contains(path.getFileName().toString()), file);
         }
         int port = Ports.free();
-        Path file = Server.writeConfiguration(directory, port);
+        Path file = ZooCfg.write(directory, port);
         try {
             script(made, "start", file).expect(0, "STARTED");
             assertServes("127.0.0.1:" + port, "/app");
@@ -202,7 +204,7 @@ class OptionalPartsIT {
     void aStandaloneServerLoadsNoClassOfTheEnsemble() throws Exception {
         Path log = directory.resolve("classes.log");
         Map<String, String> environment = Map.of("JVMFLAGS", "-Xlog:class+load:file=" + log + ":none");
-        try (Server standalone = Server.start(
+        try (Member standalone = Member.standalone(
                 Distribution.built(),
                 directory,
                 environment,
@@ -212,9 +214,9 @@ class OptionalPartsIT {
             assertServes(standalone.connectString(), "/app");
             assertServesMovingClient(standalone);
             for (String word : List.of("srvr", "mntr", "conf")) {
-                assertFalse(Server.word(standalone.port(), word).isEmpty(), word);
+                assertFalse(FourLetterWords.send(standalone.clientPort(), word).isEmpty(), word);
             }
-            tool(Distribution.built(), "reload", "127.0.0.1:" + standalone.port())
+            tool(Distribution.built(), "reload", "127.0.0.1:" + standalone.clientPort())
                     .expect(0);
         }
         List<String> loaded = Files.readAllLines(log);
@@ -233,8 +235,8 @@ class OptionalPartsIT {
         }
     }
 
-    private static void assertServesMovingClient(Server target) throws Exception {
-        ClientOptions options = ClientOptions.of("127.0.0.1:" + target.port())
+    private static void assertServesMovingClient(Member target) throws Exception {
+        ClientOptions options = ClientOptions.of("127.0.0.1:" + target.clientPort())
                 .withProperties(Map.of(ClientOptions.MOVE_SESSION, "true"));
         try (var client = io.zookit.client.Client.connect(options)) {
             assertEquals(

@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Maven;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +73,7 @@ class OwnDistributionIT {
         Path installed = kit.plugins().resolve("storage-journal");
         Files.writeString(installed.resolve("left-behind"), "");
 
-        try (Server server = Server.start(kit, directory.resolve("running"), "plugin.storage=journal")) {
+        try (Member server = Member.standalone(kit, directory.resolve("running"), "plugin.storage=journal")) {
             String second = tool(kit, "plugin", "install", "storage-journal");
             assertTrue(second.contains("replaced storage journal: com.example.zookit.journal@1.0.0"), second);
             assertEquals(List.of("storage-journal-1.0.0.jar"), names(installed));
@@ -164,13 +165,13 @@ class OwnDistributionIT {
     private static void assertServes(Distribution made) throws Exception {
         Path home = directory.resolve("server");
         int port = Ports.free();
-        Path configuration = Server.writeConfiguration(home, port, "plugin.storage=journal", "plugin.auth=world");
+        Path configuration = ZooCfg.write(home, port, "plugin.storage=journal", "plugin.auth=world");
         Path tools = directory.resolve("tools");
         copyPrograms(tools);
         Map<String, String> noJava = Map.of("PATH", tools.toString(), "JAVA_HOME", "", "ZOO_LOG_DIR", home + "/logs");
         List<String> command = List.of("bash", made.script().toString(), "start-foreground", configuration.toString());
         try (Running server = Running.start(home, noJava, command)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 client.zk()
                         .create(

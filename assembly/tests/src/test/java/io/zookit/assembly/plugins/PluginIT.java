@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ class PluginIT {
 
     private void assertTokensWork(Distribution kit) throws Exception {
         Path tokens = Files.writeString(directory.resolve("tokens"), "s3cret=alice\n");
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 kit,
                 directory.resolve("server"),
                 "plugin.auth=world,ip,digest,super,token",
@@ -89,7 +90,7 @@ class PluginIT {
     void separatelyBuiltStoragePluginKeepsDataAcrossAKill() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         PluginCompiler.build(directory, kit, STORAGE, kit.plugins().resolve("storage-journal"));
-        try (Server server = Server.start(kit, directory.resolve("server"), "plugin.storage=journal")) {
+        try (Member server = Member.standalone(kit, directory.resolve("server"), "plugin.storage=journal")) {
             try (Client client = Client.connect(server)) {
                 client.zk().create("/a", Client.bytes("kept"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -103,7 +104,7 @@ class PluginIT {
 
     @Test
     void pluginListShowsInstalledAndSelectedPlugins() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Ports.free());
+        Path configuration = ZooCfg.write(directory, Ports.free());
         Distribution kit = Distribution.built();
         try (Running list = Running.start(
                 directory,
@@ -138,8 +139,8 @@ class PluginIT {
         assertRefused(kit, storage.getFileName().toString(), "kotlin.stdlib");
     }
 
-    private void assertRefused(Distribution kit, String... parts) throws InterruptedException {
-        try (Running server = Server.refused(kit, directory.resolve("server"))) {
+    private void assertRefused(Distribution kit, String... parts) throws Exception {
+        try (Running server = Member.refused(kit, directory.resolve("server"))) {
             assertEquals(2, server.exitCode(), server.text());
             for (String part : parts) {
                 assertTrue(server.text().contains(part), () -> part + " is not in:\n" + server.text());

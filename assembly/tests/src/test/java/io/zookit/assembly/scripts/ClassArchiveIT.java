@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class ClassArchiveIT {
     void firstStartupCreatesTheClassArchive() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
         Path archive = kit.directory().resolve("classes.jsa");
-        Server.writeConfiguration(directory, Ports.free());
+        ZooCfg.write(directory, Ports.free());
 
         assertDone(kit, Map.of("ZOO_CLASS_ARCHIVE", "none"), "start");
         assertDone(kit, Map.of(), "stop");
@@ -99,7 +100,7 @@ class ClassArchiveIT {
         assertArchived(loadedByTool, "picocli.CommandLine ");
         Path loaded = directory.resolve("loaded");
         try (Running server = run(kit, Map.of("JVMFLAGS", "-Xlog:class+load:file=" + loaded), "start-foreground")) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
         }
         assertArchived(loaded, "io.zookit.server.ZookitServer ");
         assertArchived(loaded, "io.netty.channel.DefaultChannelPipeline ");
@@ -153,7 +154,7 @@ class ClassArchiveIT {
     @Test
     void theTrainingServerOmitsPluginsThatMayWriteElsewhere() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Server.writeConfiguration(
+        ZooCfg.write(
                 directory,
                 Ports.free(),
                 "plugin.session=retained",
@@ -178,7 +179,7 @@ class ClassArchiveIT {
     @Test
     void theTrainingServerNeedsOneOfTheStandardStorages() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Server.writeConfiguration(directory, Ports.free(), "plugin.session=missing", "plugin.storage=own");
+        ZooCfg.write(directory, Ports.free(), "plugin.session=missing", "plugin.storage=own");
         List<String> command = List.of(kit.directory() + "/bin/zkArchive.sh", "--config", directory.toString());
         Distribution.delete(kit.plugins().resolve("storage-mapdb"));
         String text = ToolRun.of(directory, Map.of(), command)

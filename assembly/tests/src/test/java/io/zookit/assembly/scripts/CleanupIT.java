@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class CleanupIT {
     void oldSnapshotsArePurgedWhileTheServerRuns(String storage, String folder, String place) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         int written = 0;
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage, "snapCount=50");
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=" + storage, "snapCount=50");
                 Client client = Client.connect(server)) {
             while (snapshots(data) < SNAPSHOTS && written < WRITES_MAX) {
                 create(client, written++);
@@ -52,7 +52,7 @@ class CleanupIT {
             }
             server.process().kill();
         }
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=" + storage);
                 Client client = Client.connect(server)) {
             for (int i = 0; i < written; i++) {
                 assertNotNull(client.zk().exists("/" + i, false), "/" + i);
@@ -64,7 +64,7 @@ class CleanupIT {
     @CsvSource({"mapdb, version-2/mapdb-1", "files, version-2"})
     void reclaimLeavesOneNewSnapshotAndLosesNothing(String storage, String folder) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=" + storage);
                 Client client = Client.connect(server)) {
             create(client, 0);
             ToolRun.tool(directory, Map.of(), "purge", storage + ":data", "--reclaim")
@@ -73,7 +73,7 @@ class CleanupIT {
             create(client, 1);
             server.process().kill();
         }
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=" + storage);
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=" + storage);
                 Client client = Client.connect(server)) {
             assertNotNull(client.zk().exists("/0", false));
             assertNotNull(client.zk().exists("/1", false));
@@ -83,7 +83,7 @@ class CleanupIT {
     @ParameterizedTest
     @CsvSource({"mapdb, 0, 1", "mapdb, 1, 0", "files, 0, 0"})
     void aStorageThatNothingPurgesIsReportedOnce(String storage, int interval, long warnings) throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 DISTRIBUTION, directory, "plugin.storage=" + storage, "autopurge.purgeInterval=" + interval)) {
             ToolRun check =
                     ToolRun.tool(directory, Map.of(), "check-config", "zoo.cfg").expect(0);

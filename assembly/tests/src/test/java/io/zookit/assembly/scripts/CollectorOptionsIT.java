@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,8 +174,7 @@ class CollectorOptionsIT {
         environment.put("ZK_SERVER_HEAP", "4000");
         environment.put("JVMFLAGS", "-XX:+PrintCommandLineFlags -version");
         environment.put("ZOO_LOG_DIR", directory.resolve("logs").toString());
-        String configuration =
-                Server.writeConfiguration(directory, Ports.free()).toString();
+        String configuration = ZooCfg.write(directory, Ports.free()).toString();
         List<String> command = List.of(Distribution.built().script().toString(), "start-foreground", configuration);
         return printedFlags(environment, command);
     }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ class ExistingJobsIT {
 
     @Test
     void keepingOnlyTheNewestLogAndSnapshotLosesNothing() throws Exception {
-        try (Server server = Server.start(distribution, directory, "plugin.storage=files")) {
+        try (Member server = Member.standalone(distribution, directory, "plugin.storage=files")) {
             for (int restart = 0; restart < 2; restart++) {
                 List<Path> before = snapshots(server);
                 create(server.connectString(), "/before" + restart);
@@ -95,7 +95,7 @@ class ExistingJobsIT {
                 .expect(0)
                 .text();
         assertEquals(outside, checked.contains("version-2 is no longer updated"), checked);
-        try (Server server = Server.start(distribution, directory)) {
+        try (Member server = Member.standalone(distribution, directory)) {
             assertEquals(
                     outside,
                     server.process().text().contains("version-2 is no longer updated"),
@@ -113,7 +113,7 @@ class ExistingJobsIT {
         }
     }
 
-    private static List<Path> snapshots(Server server) {
+    private static List<Path> snapshots(Member server) {
         return Distribution.list(server.data().resolve("version-2")).stream()
                 .filter(file -> file.getFileName().toString().startsWith("snapshot."))
                 .toList();

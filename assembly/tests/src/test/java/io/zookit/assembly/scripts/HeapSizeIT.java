@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class HeapSizeIT {
         environment.merge("SERVER_JVMFLAGS", " -XX:MaxRAM=" + memory, String::concat);
         environment.put("JVMFLAGS", PRINT);
         environment.put("ZOO_LOG_DIR", directory.toString());
-        String file = Server.writeConfiguration(directory, Ports.free()).toString();
+        String file = ZooCfg.write(directory, Ports.free()).toString();
 
         assertEquals(megabytes, heapMegabytes(run(environment, "zkServer.sh", "start-foreground", file)));
         assertEquals(megabytes, heapMegabytes(run(environment, "zkTool.sh", "check-config", file)));
@@ -62,7 +63,7 @@ class HeapSizeIT {
     @ParameterizedTest
     @CsvSource({"'', false", "-Xmx280m, false", "-Xmx300m, true", "-XX:MaxRAMPercentage=90, true"})
     void checkConfigWarnsAboutAHeapThatDoesNotFit(String option, boolean warns) throws Exception {
-        String file = Server.writeConfiguration(directory, Ports.free()).toString();
+        String file = ZooCfg.write(directory, Ports.free()).toString();
 
         String text = run(Map.of("SERVER_JVMFLAGS", "-XX:MaxRAM=512m " + option), "zkTool.sh", "check-config", file);
 
@@ -72,7 +73,7 @@ class HeapSizeIT {
     @Test
     void aServerWhoseHeapDoesNotFitWarnsAndStarts() throws Exception {
         Map<String, String> environment = Map.of("SERVER_JVMFLAGS", "-XX:MaxRAM=512m", "ZK_SERVER_HEAP", "1000");
-        try (Server server = Server.start(Distribution.built(), directory, environment)) {
+        try (Member server = Member.standalone(Distribution.built(), directory, environment)) {
             String text = server.process().text();
             assertTrue(text.contains("the container or machine has 512 MB. " + WARNING), text);
         }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +68,7 @@ class OldNamesIT {
     /** Both tools read the same file while a server writes it. */
     @Test
     void fileToolOutputMatchesApache() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=files");
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=files");
                 Client client = Client.connect(server)) {
             client.zk().create("/a", "hello".getBytes("UTF-8"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.zk().create("/a/b", null, Ids.READ_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -108,15 +110,15 @@ class OldNamesIT {
             assertEquals(
                     "super:secret->super:lK75jTNcA+U9vtVEw5vB51mj/w4=",
                     java(0, lib, theirPackage + "auth.DigestAuthenticationProvider", "super:secret"));
-            String word =
-                    java(0, lib, "org.apache.zookeeper.client.FourLetterWordMain", "127.0.0.1", server.port(), "srvr");
+            String word = java(
+                    0, lib, "org.apache.zookeeper.client.FourLetterWordMain", "127.0.0.1", server.clientPort(), "srvr");
             assertTrue(word.contains("Mode: standalone"), word);
         }
     }
 
     @Test
     void dataDirectoriesArePreparedOnce() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Ports.free());
+        Path configuration = ZooCfg.write(directory, Ports.free());
         Path data = directory.resolve("data");
         script(0, "zkServer-initialize.sh", "--configfile=" + configuration, "--myid=7");
         assertEquals("7\n", Files.readString(data.resolve("myid")));
@@ -151,7 +153,7 @@ class OldNamesIT {
 
     @Test
     void theDataOfOtherStoragesIsFoundThroughItsRecord() throws Exception {
-        Path configuration = Server.writeConfiguration(directory, Ports.free());
+        Path configuration = ZooCfg.write(directory, Ports.free());
         Path stored = Files.createDirectories(directory.resolve("data/encrypted+mapdb/mapdb-1"));
         Path copy = Files.createDirectories(directory.resolve("data/encrypted+mapdb-copy"));
         Path record = Files.writeString(directory.resolve("data/storage-owner"), "owner=own\npaths.own=\n");
@@ -169,7 +171,7 @@ class OldNamesIT {
     @Test
     void filesCreatedByRootBelongToTheServerUser() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "needs to be root");
-        Path configuration = Server.writeConfiguration(directory, Ports.free());
+        Path configuration = ZooCfg.write(directory, Ports.free());
         var user = directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
         Files.setOwner(directory, user);
         script(0, "zkServer-initialize.sh", "--configfile", configuration, "--myid", 1);
@@ -180,7 +182,7 @@ class OldNamesIT {
 
     @Test
     void dataOfARunningServerIsRefused() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory)) {
+        try (Member server = Member.standalone(DISTRIBUTION, directory)) {
             String refused =
                     script(1, "zkServer-initialize.sh", "--force", "--configfile", directory.resolve("zoo.cfg"));
             assertTrue(refused.contains("stop it first"), refused);
@@ -190,7 +192,7 @@ class OldNamesIT {
             Files.writeString(directory.resolve("silent.cfg"), "dataDir=data\nclientPort=1\n");
             refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", "silent.cfg");
             assertTrue(refused.contains("is in use by another server"), refused);
-            assertTrue(Server.word(server.port(), "srvr").contains("Mode: standalone"));
+            assertTrue(FourLetterWords.send(server.clientPort(), "srvr").contains("Mode: standalone"));
         }
     }
 }

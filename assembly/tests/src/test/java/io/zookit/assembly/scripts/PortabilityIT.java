@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.ports.Ports;
 import java.io.IOException;
@@ -161,7 +161,7 @@ class PortabilityIT {
                 "exec kit/bin/zkServer.sh start-foreground",
                 ". kit/bin/zkEnv.sh; exec $JAVA -cp \"$CLASSPATH\" org.apache.zookeeper.server.quorum.QuorumPeerMain kit/conf/zoo.cfg")) {
             try (Running server = Running.start(directory, Map.of(), List.of("bash", "-c", start))) {
-                server.awaitLine(Server.READY);
+                server.awaitLine(Member.READY);
                 run("kit/bin/zkCli.sh ls /").expect(0);
             }
         }

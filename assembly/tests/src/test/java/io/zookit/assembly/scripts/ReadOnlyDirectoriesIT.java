@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,11 +45,10 @@ class ReadOnlyDirectoriesIT {
         Path log = Files.createDirectories(directory.resolve("log/version-2")).getParent();
         assertTrue(log.toFile().setWritable(false, false));
         int port = Ports.free();
-        String file =
-                Server.writeConfiguration(directory, port, "dataLogDir=" + log).toString();
+        String file = ZooCfg.write(directory, port, "dataLogDir=" + log).toString();
         try (Running server =
                 Running.start(directory, Map.of(), unprivileged("zkServer.sh", "start-foreground", file))) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             try (Client client = Client.connect("127.0.0.1:" + port)) {
                 client.zk().create("/kept", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +26,7 @@ class RefusalIT {
         Files.write(theirs.resolve("log.1"), new byte[] {'Z', 'K', 'L', 'G'});
         // The second attempt must not mistake files from the first one for Zookit data.
         for (int attempt = 0; attempt < 2; attempt++) {
-            try (Running server = Server.refused(distribution, directory, "plugin.storage=mapdb")) {
+            try (Running server = Member.refused(distribution, directory, "plugin.storage=mapdb")) {
                 assertEquals(3, server.exitCode(), server.text());
                 assertTrue(server.text().contains(theirs.toString()), server.text());
             }
@@ -36,7 +36,7 @@ class RefusalIT {
 
     @Test
     void aWrongConfigurationIsReportedAsAWholeWithItsLines() throws Exception {
-        try (Running server = Server.refused(
+        try (Running server = Member.refused(
                 distribution,
                 directory,
                 "tickTime=soon",
@@ -53,7 +53,7 @@ class RefusalIT {
     @Test
     void allWrongPluginLinesAreReportedTogether() throws Exception {
         try (Running server =
-                Server.refused(distribution, directory, "plugin.storage=rocks", "storage.mapdb.nosuchsetting=1")) {
+                Member.refused(distribution, directory, "plugin.storage=rocks", "storage.mapdb.nosuchsetting=1")) {
             assertEquals(2, server.exitCode(), server.text());
             String text = server.text();
             assertTrue(text.contains("zoo.cfg:7") && text.contains("plugin.storage=rocks"), text);
@@ -64,7 +64,7 @@ class RefusalIT {
 
     @Test
     void anUnknownKeyIsAWarningWithItsLineAndTheNearestName() throws Exception {
-        try (Server server = Server.start(distribution, directory, "maxClientCnxs=10")) {
+        try (Member server = Member.standalone(distribution, directory, "maxClientCnxs=10")) {
             String warning = server.process().awaitLine("maxClientCnxs\\b");
             assertTrue(warning.contains("zoo.cfg:7"), warning);
             assertTrue(
@@ -75,17 +75,18 @@ class RefusalIT {
 
     @Test
     void aPortInUseNamesThePort() throws Exception {
-        try (Server first = Server.start(distribution, directory.resolve("one"));
-                Running second = Server.refused(distribution, directory.resolve("two"), "clientPort=" + first.port())) {
+        try (Member first = Member.standalone(distribution, directory.resolve("one"));
+                Running second =
+                        Member.refused(distribution, directory.resolve("two"), "clientPort=" + first.clientPort())) {
             assertEquals(1, second.exitCode(), second.text());
-            assertTrue(second.text().contains(Integer.toString(first.port())), second.text());
+            assertTrue(second.text().contains(Integer.toString(first.clientPort())), second.text());
         }
     }
 
     /** DNS may start after the server. The systemd unit restarts the server after exit code 1, but not after 2. */
     @Test
     void unresolvedHostNameIsNotAConfigurationError() throws Exception {
-        try (Running server = Server.refused(distribution, directory, "clientPortAddress=zk1.invalid")) {
+        try (Running server = Member.refused(distribution, directory, "clientPortAddress=zk1.invalid")) {
             assertEquals(1, server.exitCode(), server.text());
             assertTrue(server.text().contains("the host name zk1.invalid cannot be resolved"), server.text());
         }
@@ -93,8 +94,8 @@ class RefusalIT {
 
     @Test
     void oneDirectoryServesOneServer() throws Exception {
-        try (Server first = Server.start(distribution, directory.resolve("one"));
-                Running second = Server.refused(distribution, directory.resolve("two"), "dataDir=" + first.data())) {
+        try (Member first = Member.standalone(distribution, directory.resolve("one"));
+                Running second = Member.refused(distribution, directory.resolve("two"), "dataDir=" + first.data())) {
             assertTrue(second.exitCode() != 0, second.text());
             assertTrue(second.text().contains(first.data().toString()), second.text());
         }
@@ -103,7 +104,7 @@ class RefusalIT {
     @Test
     void uncreatableDataDirectoryHasItsOwnExitCode() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "no directory");
-        try (Running server = Server.refused(distribution, directory, "dataDir=" + file.resolve("data"))) {
+        try (Running server = Member.refused(distribution, directory, "dataDir=" + file.resolve("data"))) {
             assertEquals(3, server.exitCode(), server.text());
             assertTrue(server.text().contains(file.resolve("data").toString()), server.text());
         }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -201,7 +203,7 @@ class ScriptIT {
         Path configuration = configure(directory);
         try (Running server =
                 run(Map.of("JVMFLAGS", "-Dmarker.of.this.test=1"), "start-foreground", configuration.toString())) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             String command = Files.readString(Path.of("/proc/" + server.pid() + "/cmdline"));
             assertTrue(command.contains("-Dmarker.of.this.test=1"), command);
             assertTrue(command.contains("--module-path"), command);
@@ -234,8 +236,8 @@ class ScriptIT {
                 List.of("tickTime=2000", "dataDir=my data", "clientPort=" + port, "clientPortAddress=127.0.0.1"));
         try (Running server =
                 Running.start(home, Map.of(), List.of("links/zkServer.sh", "start-foreground", "./my zoo.cfg"))) {
-            server.awaitLine(Server.READY);
-            assertTrue(Server.word(port, "srvr").contains("Mode: standalone"));
+            server.awaitLine(Member.READY);
+            assertTrue(FourLetterWords.send(port, "srvr").contains("Mode: standalone"));
         }
         assertTrue(Files.isDirectory(home.resolve("my data")));
         assertTrue(Files.isDirectory(copy.directory().resolve("logs")), "logs lie beside bin unless told otherwise");
@@ -263,7 +265,7 @@ class ScriptIT {
             assertEquals(0, freeze.exitCode());
         }
         try (Running server = Running.start(directory, Map.of(), command)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
         } finally {
             Running thaw = Running.start(
                     directory,
@@ -334,7 +336,7 @@ class ScriptIT {
                 "dataDir=" + directory.resolve("data") + "\nclientPort=0\nclientPortAddress=127.0.0.1\n");
         List<String> start = List.of(copy.script().toString(), "start-foreground");
         try (Running server = Running.start(directory, Map.of(), start)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             assertTrue(server.text().contains("copy it to " + conf.resolve("zoo.cfg")), server.text());
         }
         Files.writeString(conf.resolve("zoo.cfg"), "clientPort=notANumber\n");
@@ -354,7 +356,7 @@ class ScriptIT {
                 "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                 configuration.toString());
         try (Running server = Running.start(directory, Map.of(), command)) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
         }
     }
 
@@ -394,12 +396,12 @@ class ScriptIT {
         Files.createDirectories(directory.resolve("logs"));
         try (Running server =
                 Running.start(directory, Map.of(), List.of("bash", "-c", "exec " + command.replaceFirst("> .*", "")))) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
         }
     }
 
     private Path configure(Path home) {
-        Path configuration = Server.writeConfiguration(home, Ports.free());
+        Path configuration = ZooCfg.write(home, Ports.free());
         pidFiles.add(home.resolve("data/zookeeper_server.pid"));
         return configuration;
     }
@@ -450,7 +452,7 @@ class ScriptIT {
         long deadline = System.nanoTime() + Running.PATIENCE.toNanos();
         while (true) {
             try {
-                if (Server.word(port, "srvr").contains("Mode: ")) {
+                if (FourLetterWords.send(port, "srvr").contains("Mode: ")) {
                     return;
                 }
             } catch (ConnectException notYet) {

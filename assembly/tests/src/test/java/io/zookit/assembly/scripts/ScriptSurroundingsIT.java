@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -242,7 +243,8 @@ class ScriptSurroundingsIT {
     @Test
     void aStalePidFileDoesNotStopAnotherServer() throws Exception {
         String file = configure("dataDir=" + directory, "clientPort=2181");
-        try (Server other = Server.start(distribution, Files.createDirectory(directory.resolve("other")), Map.of())) {
+        try (Member other =
+                Member.standalone(distribution, Files.createDirectory(directory.resolve("other")), Map.of())) {
             long pid = other.process().pid();
             long thread;
             try (Stream<Path> tasks = Files.list(Path.of("/proc/" + pid + "/task"))) {
@@ -255,7 +257,7 @@ class ScriptSurroundingsIT {
             for (long number : List.of(pid, thread)) {
                 Files.writeString(directory.resolve("zookeeper_server.pid"), Long.toString(number));
                 run(0, directory, Map.of(), List.of(distribution.script().toString(), "stop", file));
-                assertTrue(Server.word(other.port(), "srvr").contains("Mode: standalone"));
+                assertTrue(FourLetterWords.send(other.clientPort(), "srvr").contains("Mode: standalone"));
             }
         }
     }

@@ -10,7 +10,7 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.ConsoleLogin;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.GeneratedEnsemble;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
@@ -75,7 +75,7 @@ class SetupScriptIT {
 
         page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + ports + "'");
         ensemble.start(4);
-        ensemble.server(4).awaitLine(Server.READY);
+        ensemble.server(4).awaitLine(Member.READY);
         page.run("member add", 0);
         assertNoClientPorts(ensemble);
         page.runThrough("revoke billing");

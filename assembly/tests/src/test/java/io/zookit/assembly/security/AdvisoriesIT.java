@@ -8,8 +8,8 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Kerberos;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import java.net.URI;
@@ -39,8 +39,8 @@ class AdvisoriesIT {
 
     private final int admin = Ports.free();
 
-    private Server start(String... lines) throws InterruptedException {
-        return Server.start(Distribution.built(), directory, lines);
+    private Member start(String... lines) throws Exception {
+        return Member.standalone(Distribution.built(), directory, lines);
     }
 
     private int send(String method, String command, String... headers) throws Exception {
@@ -61,7 +61,7 @@ class AdvisoriesIT {
 
     @Test
     void aForwardedAddressDoesNotAuthenticate() throws Exception {
-        try (Server server = start("admin.serverPort=" + admin);
+        try (Member server = start("admin.serverPort=" + admin);
                 Client client = Client.connect(server)) {
             client.zk().setACL("/", acl(new ACL(Perms.ALL, new Id("ip", "192.0.2.7"))), -1);
             assertEquals(403, send("GET", "snapshot", "Authorization", "ip", "X-Forwarded-For", "192.0.2.7"));
@@ -71,7 +71,7 @@ class AdvisoriesIT {
 
     @Test
     void snapshotAndRestoreNeedEveryPermissionOnTheRoot() throws Exception {
-        try (Server server = start("admin.serverPort=" + admin);
+        try (Member server = start("admin.serverPort=" + admin);
                 Client client = Client.connect(server)) {
             client.zk().addAuthInfo("digest", Client.bytes("owner:secret"));
             for (int missing : new int[] {Perms.READ, Perms.WRITE, Perms.CREATE, Perms.DELETE, Perms.ADMIN}) {
@@ -91,7 +91,7 @@ class AdvisoriesIT {
 
     @Test
     void aRevocationInFlightAppliesToTheWritesAfterIt() throws Exception {
-        try (Server server = start();
+        try (Member server = start();
                 Client client = Client.connect(server)) {
             for (int round = 0; round < 20; round++) {
                 String path = client.zk().create("/n" + round, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -105,7 +105,7 @@ class AdvisoriesIT {
 
     @Test
     void anEnsembleNameCannotForgeALogLine() throws Exception {
-        try (Server server = start(
+        try (Member server = start(
                         "ensembleAuthName=orders",
                         "authProvider.1=org.apache.zookeeper.server.auth.EnsembleAuthenticationProvider");
                 Client client = Client.connect(server)) {
@@ -122,7 +122,7 @@ class AdvisoriesIT {
         Map<String, String> environment = Map.of(
                 "CLIENT_JVMFLAGS", "-Dzookeeper.ssl.keyStore.password=do-not-log", "ZOO_LOG4J_PROP", "DEBUG,CONSOLE");
         String shell = Distribution.built().directory().resolve("bin/zkCli.sh").toString();
-        try (Server server = start();
+        try (Member server = start();
                 Running client = Running.start(
                         directory, environment, List.of(shell, "-server", server.connectString(), "ls", "/"))) {
             assertEquals(0, client.exitCode(), client::text);

@@ -11,8 +11,8 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -103,12 +103,12 @@ class AuditIT {
         Path ours = directory.resolve("ours");
         logback(ours);
         int port = Ports.free();
-        Server.writeConfiguration(ours, port, "extendedTypesEnabled=true");
+        ZooCfg.write(ours, port, "extendedTypesEnabled=true");
         try (Running server = Running.start(
                 ours,
                 Map.of("JVMFLAGS", "-Dzookeeper.audit.enable=true"),
                 List.of(Distribution.built().script().toString(), "--config", ours.toString(), "start-foreground"))) {
-            server.awaitLine(Server.READY);
+            server.awaitLine(Member.READY);
             use("127.0.0.1:" + port);
             server.terminate();
             server.exitCode();

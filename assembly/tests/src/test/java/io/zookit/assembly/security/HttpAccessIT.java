@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.HttpPage;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -150,7 +150,7 @@ class HttpAccessIT {
 
     @Test
     void noRouteGivesDataToACallerWithoutRead() throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         "admin.serverPort=" + admin,
@@ -219,7 +219,7 @@ class HttpAccessIT {
 
     @Test
     void snapshotAndRestoreHonorEnforcedAuthentication() throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 Distribution.built(),
                 directory,
                 "admin.serverPort=" + admin,
@@ -237,7 +237,7 @@ class HttpAccessIT {
 
     @Test
     void aSmallHeapSurvivesAWrongLengthAndLongNames() throws Exception {
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(), directory, Map.of("ZK_SERVER_HEAP", "128"), "admin.serverPort=" + admin);
                 Client client = Client.connect(server)) {
             // A header, no sessions and no ACLs, then the root with a corrupt data length.

@@ -12,8 +12,8 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.security.KeyUpdatePeer.Outcome;
 import io.zookit.ports.Ports;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class KeyUpdatesIT {
         String[] stores = Keys.linesFor(secret);
         SSLContext tls = SSLContext.getInstance("TLSv1.3");
         tls.init(keys.issue("peer").toKeyManagerFactory().getKeyManagers(), new TrustManager[] {keys.trust()}, null);
-        try (Server server = start(secret);
+        try (Member server = start(secret);
                 GatewayProcess gateway = new GatewayProcess(
                         directory,
                         Map.of("GATEWAY_JVMFLAGS", JVM),
@@ -62,7 +62,7 @@ class KeyUpdatesIT {
                 Client direct = Client.connect("127.0.0.1:" + secure, 30_000, keys.client(keys.issue("direct")));
                 Client relayed = Client.connect("127.0.0.1:" + secureGateway, 30_000, keys.client())) {
             // Netty's handler limits its pending responses.
-            for (int port : List.of(secure, server.port(), admin, metrics, secureGateway)) {
+            for (int port : List.of(secure, server.clientPort(), admin, metrics, secureGateway)) {
                 try (KeyUpdatePeer peer = new KeyUpdatePeer(tls, port)) {
                     assertEquals(Outcome.DISCONNECTED, peer.requestUpdates(Running.PATIENCE), "port " + port);
                     assertServed(direct, relayed);
@@ -83,10 +83,10 @@ class KeyUpdatesIT {
     }
 
     /** Starts an ensemble of one member, whose client port also accepts TLS. */
-    private Server start(Path secret) throws Exception {
+    private Member start(Path secret) throws Exception {
         Files.writeString(Files.createDirectories(directory.resolve("data")).resolve("myid"), "1");
         Files.createFile(directory.resolve("data/initialize"));
-        return Server.start(
+        return Member.standalone(
                 Distribution.built(),
                 directory,
                 Map.of("SERVER_JVMFLAGS", JVM),

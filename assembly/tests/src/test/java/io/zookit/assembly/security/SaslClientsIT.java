@@ -11,7 +11,7 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Kerberos;
 import io.zookit.assembly.fixture.Logins;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -42,15 +42,15 @@ class SaslClientsIT {
     @TempDir
     Path directory = Path.of("");
 
-    private Server server(Path logins, String more, String... lines) throws Exception {
-        return Server.start(
+    private Member server(Path logins, String more, String... lines) throws Exception {
+        return Member.standalone(
                 distribution,
                 directory.resolve("server"),
                 Map.of("SERVER_JVMFLAGS", "-Xmx256m -Djava.security.auth.login.config=" + logins + " " + more),
                 lines);
     }
 
-    private static Client connect(Server server, Logins logins, AppConfigurationEntry login) throws Exception {
+    private static Client connect(Member server, Logins logins, AppConfigurationEntry login) throws Exception {
         Client client = Client.begin(server.connectString(), logins.client(login));
         client.await(KeeperState.SaslAuthenticated);
         return client;
@@ -70,7 +70,7 @@ class SaslClientsIT {
                 };
                 """);
         try (Logins logins = new Logins();
-                Server server = server(file, "", "superUser.1=root", "SASLAuthenticationProvider.superPassword=above");
+                Member server = server(file, "", "superUser.1=root", "SASLAuthenticationProvider.superPassword=above");
                 Client alice = connect(server, logins, Logins.byPassword("alice", "wonder"));
                 Client bob = connect(server, logins, Logins.byPassword("bob", "builder"));
                 Client all = connect(server, logins, Logins.byPassword("super", "above"))) {
@@ -86,7 +86,7 @@ class SaslClientsIT {
         }
     }
 
-    private static void assertRefused(Server server, Logins logins, AppConfigurationEntry login, String reason)
+    private static void assertRefused(Member server, Logins logins, AppConfigurationEntry login, String reason)
             throws Exception {
         try (Client client = Client.begin(server.connectString(), logins.client(login))) {
             client.await(KeeperState.AuthFailed);
@@ -108,7 +108,7 @@ class SaslClientsIT {
             System.setProperty("java.security.krb5.conf", realms.toString());
             Path file = Files.writeString(
                     directory.resolve("jaas.conf"), "Server {\n" + kerberos.loginLine(SERVICE) + "};\n");
-            try (Server server = server(
+            try (Member server = server(
                             file,
                             "-Djava.security.krb5.conf=" + realms,
                             "sessionRequireClientSASLAuth=true",
@@ -146,7 +146,7 @@ class SaslClientsIT {
             System.setProperty("java.security.krb5.conf", realms.toString());
             Path file = Files.writeString(
                     directory.resolve("jaas.conf"), "Zookit {\n" + kerberos.loginLine(SERVICE) + "};\n");
-            try (Server server = server(
+            try (Member server = server(
                             file,
                             "-Djava.security.krb5.conf=" + realms,
                             "sasl.serverconfig=Zookit",

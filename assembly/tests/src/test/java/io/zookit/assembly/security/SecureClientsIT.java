@@ -10,9 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.pkitesting.X509Bundle;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.FourLetterWords;
 import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.io.Writer;
 import java.net.Socket;
@@ -55,7 +56,7 @@ class SecureClientsIT {
         this.keys = new Keys(files);
     }
 
-    private static Client connect(Server server, ZKClientConfig settings) throws Exception {
+    private static Client connect(Member server, ZKClientConfig settings) throws Exception {
         Client client = Client.begin(server.connectString(), settings);
         client.await(KeeperState.SyncConnected);
         return client;
@@ -72,7 +73,7 @@ class SecureClientsIT {
         String[] lines = with(
                 Keys.linesFor(keys.secret("server", keys.issue("server"))),
                 "X509AuthenticationProvider.superUser=CN=admin");
-        try (Server server = Server.startForTls(distribution, directory.resolve("server"), lines);
+        try (Member server = Member.standaloneWithTls(distribution, directory.resolve("server"), lines);
                 Client alice = connect(server, keys.client(keys.issue("alice")));
                 Client bob = connect(server, keys.client(keys.issue("bob")));
                 Client admin = connect(server, keys.client(keys.issue("admin")))) {
@@ -99,7 +100,7 @@ class SecureClientsIT {
         // A client presents its certificate only if the server names its CA, so both CAs have the same name.
         Keys elsewhere = new Keys(directory.resolve("elsewhere").resolve(files.getFileName()));
         X509Bundle stranger = elsewhere.issue("stranger");
-        try (Server server = Server.startForTls(
+        try (Member server = Member.standaloneWithTls(
                 distribution, directory.resolve("server"), keys.linesForStores(keys.issue("server")))) {
             assertRefused(server, keys.client(), "the client presented no certificate from a CA");
             assertRefused(server, keys.client(stranger), "the client's certificate is not signed by a CA");
@@ -114,14 +115,14 @@ class SecureClientsIT {
     void aCertificateWithoutASubjectIsLoggedAsTheCauseOfARejection() throws Exception {
         String[] lines = with(
                 keys.linesForStores(keys.issue("server")), "enforce.auth.enabled=true", "enforce.auth.schemes=x509");
-        try (Server server = Server.startForTls(distribution, directory.resolve("server"), lines);
+        try (Member server = Member.standaloneWithTls(distribution, directory.resolve("server"), lines);
                 Client client = Client.begin(server.connectString(), keys.client(keys.issueWithoutSubject()))) {
             assertThrows(KeeperException.class, () -> client.zk().exists("/", false));
             server.process().awaitLine("must authenticate .* Its certificate has no subject");
         }
     }
 
-    private static void assertRefused(Server server, ZKClientConfig settings, String reason) throws Exception {
+    private static void assertRefused(Member server, ZKClientConfig settings, String reason) throws Exception {
         try (Client client = Client.begin(server.connectString(), settings)) {
             server.process().awaitLine("No TLS with .*" + reason);
             assertFalse(client.zk().getState().isConnected());
@@ -132,7 +133,7 @@ class SecureClientsIT {
     @Test
     void curatorAndApachesCommandLineConnectToo() throws Exception {
         ZKClientConfig settings = keys.client(keys.issue("app"));
-        try (Server server = Server.startForTls(
+        try (Member server = Member.standaloneWithTls(
                 distribution,
                 directory.resolve("server"),
                 Keys.linesFor(keys.secret("server", keys.issue("server"))))) {
@@ -185,13 +186,13 @@ class SecureClientsIT {
                 Keys.linesFor(keys.secret("server", keys.issue("server"))),
                 "client.portUnification=true",
                 "ssl.clientAuth=want");
-        try (Server server = Server.start(distribution, directory.resolve("server"), lines);
+        try (Member server = Member.standalone(distribution, directory.resolve("server"), lines);
                 Client plain = Client.connect(server);
                 Client secure = connect(server, keys.client())) {
             plain.zk().create("/a", bytes("plain"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             assertEquals("plain", text(secure.zk().getData("/a", false, null)));
-            assertTrue(Server.word(server.port(), "srvr").contains("Mode: standalone"));
-            assertTrue(wordByTls(server.port(), "srvr").contains("Mode: standalone"));
+            assertTrue(FourLetterWords.send(server.clientPort(), "srvr").contains("Mode: standalone"));
+            assertTrue(wordByTls(server.clientPort(), "srvr").contains("Mode: standalone"));
         }
     }
 
@@ -199,7 +200,8 @@ class SecureClientsIT {
     void aRenewedCertificateTakesEffectWithoutARestart() throws Exception {
         Path first = keys.secret("first", keys.issue("first"));
         Path mounted = Files.createSymbolicLink(directory.resolve("tls"), first);
-        try (Server server = Server.startForTls(distribution, directory.resolve("server"), Keys.linesFor(mounted));
+        try (Member server =
+                        Member.standaloneWithTls(distribution, directory.resolve("server"), Keys.linesFor(mounted));
                 Client before = connect(server, keys.client(keys.issue("client")))) {
             before.zk().create("/a", bytes("a"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             Path second = keys.secret("second", keys.issue("second"));
@@ -219,7 +221,7 @@ class SecureClientsIT {
 
     @Test
     void aServerWithoutUsableKeysDoesNotStart() throws Exception {
-        try (Running server = Server.refused(
+        try (Running server = Member.refused(
                 distribution,
                 directory.resolve("server"),
                 "secureClientPort=" + Ports.free(),

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Kerberos;
 import io.zookit.assembly.fixture.Keys;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ class SecureCommandLineIT {
                 "zookeeper.ssl.keyStore.location=" + own,
                 "zookeeper.ssl.trustStore.location=" + own);
         String flags = "-D" + String.join(" -D", client);
-        try (Server server = Server.startForTls(distribution, directory.resolve("server"), lines)) {
+        try (Member server = Member.standaloneWithTls(distribution, directory.resolve("server"), lines)) {
             assertContains(run(0, flags, "zkCli.sh", "-server", server.connectString(), "whoami"), "x509: CN=app");
             Path file = Files.write(directory.resolve("client.properties"), client);
             assertContains(
@@ -104,7 +104,7 @@ class SecureCommandLineIT {
                   org.apache.zookeeper.server.auth.DigestLoginModule required user_alice="wonder";
                 };
                 """);
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 distribution,
                 directory.resolve("server"),
                 "java.security.auth.login.config=" + users,
@@ -138,7 +138,7 @@ class SecureCommandLineIT {
                     directory.resolve("client.conf"), "Client {\n" + kerberos.loginLine("alice") + "};\n");
             Map<String, String> environment =
                     Map.of("SERVER_JVMFLAGS", "-Xmx256m -Djava.security.auth.login.config=" + services + " " + realms);
-            try (Server server = Server.start(distribution, directory.resolve("server"), environment)) {
+            try (Member server = Member.standalone(distribution, directory.resolve("server"), environment)) {
                 String flags = realms + " -Djava.security.auth.login.config=" + client
                         + " -Dzookeeper.server.principal=zookeeper/localhost";
                 assertContains(

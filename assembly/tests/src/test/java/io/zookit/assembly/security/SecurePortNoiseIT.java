@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Keys;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -74,7 +74,7 @@ class SecurePortNoiseIT {
         String[] lines = Arrays.copyOf(Keys.linesFor(keys.secret("server", keys.issue("server"))), 4);
         lines[2] = "maxClientCnxns=0";
         lines[3] = "ssl.enabledProtocols=TLSv1.3";
-        try (Server server = Server.startForTls(
+        try (Member server = Member.standaloneWithTls(
                         distribution, directory.resolve("server"), Map.of("SERVER_JVMFLAGS", HEAP), lines);
                 Client client = Client.begin(server.connectString(), keys.client(keys.issue("client")));
                 Selector selector = Selector.open()) {
@@ -84,7 +84,7 @@ class SecurePortNoiseIT {
             try {
                 for (int i = 0; i < OF_EACH_KIND; i++) {
                     for (byte[] first : kinds) {
-                        open(server.port(), first, selector);
+                        open(server.clientPort(), first, selector);
                     }
                     client.zk().setData("/a", bytes("after " + i), i);
                 }

@@ -8,7 +8,7 @@ import io.netty.pkitesting.X509Bundle;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Keys;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.ports.Ports;
 import java.io.IOException;
 import java.net.URI;
@@ -53,7 +53,7 @@ class SecurePortsIT {
         X509Bundle client = keys.issue("client");
         KeyManager[] own = client.toKeyManagerFactory().getKeyManagers();
         Path secret = keys.secret("server", keys.issue("server"));
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                 Distribution.built(),
                 directory,
                 "authProvider.1=org.apache.zookeeper.server.auth.X509AuthenticationProvider",

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ApacheCommandLineIT {
-    private static Server server;
+    private static Member server;
 
     @TempDir
     Path directory = Path.of("");
 
     @BeforeAll
     static void startTheServer(@TempDir Path directory) throws Exception {
-        server = Server.start(Distribution.built(), directory);
+        server = Member.standalone(Distribution.built(), directory);
     }
 
     @AfterAll

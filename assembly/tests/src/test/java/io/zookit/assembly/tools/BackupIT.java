@@ -10,8 +10,8 @@ import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Znodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class BackupIT {
 
     @Test
     void backupIsConsistentDuringWrites() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("from"))) {
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("from"))) {
             checkBesideWriter(server.connectString());
         }
     }
@@ -80,7 +80,7 @@ class BackupIT {
             }
             writer.stop();
         }
-        try (Server target = Server.start(DISTRIBUTION, directory.resolve("to"));
+        try (Member target = Member.standalone(DISTRIBUTION, directory.resolve("to"));
                 Client client = Client.connect(target)) {
             for (int i = 0; i < BACKUPS; i++) {
                 tool(0, "restore", "backup-" + i, target.connectString() + "/copy-" + i);
@@ -110,7 +110,7 @@ class BackupIT {
         Map<String, String> expected = new TreeMap<>();
         String next;
         String content;
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("from"), TTL);
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("from"), TTL);
                 Client client = Client.connect(server)) {
             Znodes.authenticate(client.zk());
             Znodes.fill(client.zk(), "/app", 500, 42);
@@ -128,7 +128,7 @@ class BackupIT {
         }
         String sound = tool(0, "verify", "nightly").text();
         assertTrue(sound.contains("backup: valid") && sound.contains(content), sound + " instead of " + content);
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("to"), TTL);
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("to"), TTL);
                 Client client = Client.connect(server)) {
             Znodes.authenticate(client.zk());
             tool(0, "restore", "nightly", server.connectString());
@@ -142,7 +142,7 @@ class BackupIT {
         }
     }
 
-    private void checkWhatExistsStays(Server server, ZooKeeper client) throws Exception {
+    private void checkWhatExistsStays(Member server, ZooKeeper client) throws Exception {
         client.setData("/queue", Client.bytes("newer"), -1);
         String refused = tool(3, "restore", "nightly", server.connectString()).text();
         assertTrue(refused.contains("exist already") && refused.contains("nothing was written"), refused);
@@ -169,7 +169,7 @@ class BackupIT {
 
     /** Takes a backup in which /numbers has version 2 and /queue has the counter 31. */
     private void backUpNumbers() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("from"));
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("from"));
                 Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             zk.create("/numbers", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -204,7 +204,7 @@ class BackupIT {
         }
         // Apache ZooKeeper replays the log of the restore.
         Path files = directory.resolve("files");
-        try (Server server = Server.start(DISTRIBUTION, files, "plugin.storage=files")) {
+        try (Member server = Member.standalone(DISTRIBUTION, files, "plugin.storage=files")) {
             tool(0, "restore", "numbers", server.connectString(), "--epoch-margin", "7", "--version-margin", "50");
         }
         try (ApacheServer server = ApacheServer.start(files);
@@ -236,7 +236,7 @@ class BackupIT {
 
     @Test
     void aDamagedBackupIsNamedAndNotRestored() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("server"));
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("server"));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             tool(0, "backup", server.connectString(), "nightly", "--path", "/app");
@@ -254,7 +254,7 @@ class BackupIT {
     @Test
     void authenticationRequirementIsReportedAsTheCause() throws Exception {
         String[] enforced = {"enforce.auth.enabled=true", "enforce.auth.schemes=digest"};
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("server"), enforced)) {
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("server"), enforced)) {
             String reason = "requires authentication";
             String refused = toolOf("ip:", 3, "backup", server.connectString(), "nightly")
                     .text();

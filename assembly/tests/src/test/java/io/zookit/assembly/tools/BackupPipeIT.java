@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class BackupPipeIT {
     @TempDir
     Path directory = Path.of("");
 
-    private ToolRun shell(Server server, String commands) throws Exception {
+    private ToolRun shell(Member server, String commands) throws Exception {
         Map<String, String> variables = Map.of(
                 "TOOL",
                 Distribution.built().directory().resolve("bin/zkTool.sh").toString(),
@@ -36,7 +36,7 @@ class BackupPipeIT {
 
     @Test
     void aBackupPassesThroughAPipeAndFailuresShowInTheExitCode() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory.resolve("server"));
+        try (Member server = Member.standalone(Distribution.built(), directory.resolve("server"));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", Client.bytes("value"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             shell(server, "$TOOL backup $SERVER -").expect(3, "Set TMPDIR");

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -111,7 +111,7 @@ class CheckConfigIT {
 
     @Test
     void theJvmOptionsAreThoseOfTheServer() throws Exception {
-        String file = Server.writeConfiguration(directory, Ports.free()).toString();
+        String file = ZooCfg.write(directory, Ports.free()).toString();
         ToolRun.tool(directory, Map.of("SERVER_JVMFLAGS", "-XX:+PrintGCDateStamps"), "check-config", file)
                 .expect(2, "PrintGCDateStamps", "a server would not start");
         Map<String, String> unrelated = Map.of(

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.ApacheServer;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.client.ClientOptions;
 import io.zookit.model.CreateMode;
 import java.io.File;
@@ -46,8 +46,8 @@ class CommandLineIT {
 
     @Test
     void theSameSessionGivesTheSameOutputOnThisServer() throws Exception {
-        try (Server one = startOurs("one");
-                Server other = startOurs("other")) {
+        try (Member one = startOurs("one");
+                Member other = startOurs("other")) {
             assertSame(play(apaches(one.connectString())), play(ours(other.connectString())));
         }
     }
@@ -60,8 +60,8 @@ class CommandLineIT {
         }
     }
 
-    private Server startOurs(String name) throws Exception {
-        return Server.start(Distribution.built(), directory.resolve(name), "extendedTypesEnabled=true");
+    private Member startOurs(String name) throws Exception {
+        return Member.standalone(Distribution.built(), directory.resolve(name), "extendedTypesEnabled=true");
     }
 
     private static void assertSame(Output apaches, Output ours) {
@@ -111,7 +111,7 @@ class CommandLineIT {
 
     @Test
     void oneCommandHasTheExitCodeOfApachesCommandLine() throws Exception {
-        try (Server server = startOurs("server")) {
+        try (Member server = startOurs("server")) {
             for (String line : List.of("create /NAME x", "get /NAME", "get /missing", "get", "nonsense")) {
                 Running apaches = run(apaches(server.connectString()), words(line.replace("NAME", "apaches")));
                 Running ours = run(ours(server.connectString()), words(line.replace("NAME", "ours")));
@@ -132,7 +132,7 @@ class CommandLineIT {
     void nonAsciiTextIsPreservedInAnyLocale() throws Exception {
         byte[] word = "gr\u00f6\u00dfe".getBytes(StandardCharsets.UTF_8);
         Path bin = Distribution.built().directory().resolve("bin");
-        try (Server server = startOurs("server");
+        try (Member server = startOurs("server");
                 io.zookit.client.Client client =
                         io.zookit.client.Client.connect(ClientOptions.of(server.connectString()))) {
             client.blocking().create("/a", null, CreateMode.PERSISTENT);
@@ -159,7 +159,7 @@ class CommandLineIT {
         }
         Path in = Files.write(directory.resolve("in"), bytes);
         Path out = directory.resolve("out");
-        try (Server server = startOurs("server")) {
+        try (Member server = startOurs("server")) {
             List<String> zkCli = ours(server.connectString());
             assertEquals(
                     0,
@@ -186,7 +186,7 @@ class CommandLineIT {
 
     @Test
     void subtreesAreShownSearchedComparedAndCopied() throws Exception {
-        try (Server server = startOurs("server");
+        try (Member server = startOurs("server");
                 ApacheServer other = ApacheServer.start(directory.resolve("other"))) {
             List<String> zkCli = ours(server.connectString());
             try (Running prepared = Running.start(directory, Map.of(), zkCli)) {

@@ -12,7 +12,6 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
@@ -235,7 +234,8 @@ class HistoryIT {
     @Test
     void recoverRevertsOneSubtreeOfTheFilesStorage() throws Exception {
         Path home = directory.resolve("server");
-        try (Server server = Server.start(DISTRIBUTION, home, "extendedTypesEnabled=true", "plugin.storage=files");
+        try (Member server =
+                        Member.standalone(DISTRIBUTION, home, "extendedTypesEnabled=true", "plugin.storage=files");
                 Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             Znodes.authenticate(zk);
@@ -292,7 +292,7 @@ class HistoryIT {
         assertTrue(Distribution.list(copy.resolve("history-index")).size() > 1);
         String last = tool(0, "history", "/load/7", "--data", copy.resolve("version-2"));
         assertTrue(last.contains("delete /load/7") && last.contains("2 changes"), last);
-        try (Server server = Server.start(DISTRIBUTION, directory.resolve("to"));
+        try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("to"));
                 Client client = Client.connect(server)) {
             tool(0, "restore", "load.zkb", server.connectString());
             Stat stat = new Stat();
@@ -320,8 +320,8 @@ class HistoryIT {
     @Test
     void theAdminPortServesHistoryToAdministratorsOnly() throws Exception {
         int port = Ports.free();
-        try (Server server =
-                        Server.start(DISTRIBUTION, directory, "extendedTypesEnabled=true", "admin.serverPort=" + port);
+        try (Member server = Member.standalone(
+                        DISTRIBUTION, directory, "extendedTypesEnabled=true", "admin.serverPort=" + port);
                 Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             Znodes.authenticate(zk);

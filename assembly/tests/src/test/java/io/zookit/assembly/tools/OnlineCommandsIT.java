@@ -8,7 +8,6 @@ import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.client.Client;
@@ -126,7 +125,7 @@ class OnlineCommandsIT {
                                 "dataDir=" + directory.resolve("data"),
                                 "admin.serverPort=" + Ports.free(),
                                 superuserLine()));
-        start(directory).awaitLine(Server.READY);
+        start(directory).awaitLine(Member.READY);
 
         runAll(
                 Map.of("ZOOCFGDIR", directory.toString(), "ZK_AUTH", "digest:" + SUPERUSER),
@@ -170,7 +169,7 @@ class OnlineCommandsIT {
         }
         for (int id = 1; id <= 3; id++) {
             String status = HOME + "/bin/zkServer.sh --config etc-" + id + " status";
-            servers.get(id - 1).awaitLine(Server.READY);
+            servers.get(id - 1).awaitLine(Member.READY);
             Waiting.until(() -> shell(status, Map.of()).exitCode() == 0, servers.get(id - 1)::text);
         }
         shell(

@@ -3,8 +3,8 @@ package io.zookit.assembly.tools;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
@@ -46,7 +46,7 @@ class OwnerIT {
     private static final int STEPS = 120;
 
     private static final List<CuratorFramework> CURATORS = new ArrayList<>();
-    private static Server server;
+    private static Member server;
     private static Client operator;
 
     /** One thread of an application. */
@@ -81,7 +81,7 @@ class OwnerIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        server = Server.start(
+        server = Member.standalone(
                 Distribution.built(),
                 directory,
                 "forceSync=no",

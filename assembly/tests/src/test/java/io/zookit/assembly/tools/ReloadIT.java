@@ -9,7 +9,6 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.client.ClientException;
@@ -109,7 +108,7 @@ class ReloadIT {
 
     @Test
     void aStandaloneServerReplacesItsSuperuser() throws Exception {
-        try (Server server = Server.start(Distribution.built(), directory, superuser(SUPER), "skipACL=yes")) {
+        try (Member server = Member.standalone(Distribution.built(), directory, superuser(SUPER), "skipACL=yes")) {
             set(directory.resolve("zoo.cfg"), superuser("super:new"));
             ToolRun.tool(directory, Map.of(), "reload", server.connectString()).expect(2, "Permission denied");
             ToolRun run = tool("reload", server.connectString()).expect(0, "applied: " + DIGEST_KEY);

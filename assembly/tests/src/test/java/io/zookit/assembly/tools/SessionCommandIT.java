@@ -9,7 +9,6 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PipelinedSession;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.Timing;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ class SessionCommandIT {
     @Test
     void aStandaloneServerListsSeveralPagesAndRefusesAClosedSession() throws Exception {
         int abandoned = 450;
-        try (Server server = Server.start(
+        try (Member server = Member.standalone(
                         Distribution.built(),
                         directory,
                         superuser(),
@@ -41,7 +40,7 @@ class SessionCommandIT {
                         "maxSessionTimeout=600000");
                 Client client = Client.connect(server)) {
             for (int i = 0; i < abandoned; i++) {
-                new PipelinedSession(server.port()).close();
+                new PipelinedSession(server.clientPort()).close();
             }
             client.zk().create("/lock", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             String address = server.connectString();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.charset.Charset;
@@ -41,7 +41,7 @@ class TerminalIT {
     @Test
     void commandsAreCompletedAndLargeDeletionsNeedConfirmation() throws Exception {
         assumeTrue(Files.isExecutable(SCRIPT), "there is no " + SCRIPT + " to play a terminal");
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server);
                 Running terminal = terminal(server, "C")) {
             client.zk().create("/terminal", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -79,7 +79,7 @@ class TerminalIT {
                 "needs script and locales");
         ToolRun.of(directory, Map.of(), List.of("localedef", "-f", "GBK", "-i", "C", "./zh_CN.GBK"))
                 .expect(0);
-        try (Server server = Server.start(Distribution.built(), directory);
+        try (Member server = Member.standalone(Distribution.built(), directory);
                 Client client = Client.connect(server);
                 Running terminal = terminal(server, locale)) {
             client.zk().create("/city", Client.bytes("old"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -90,7 +90,7 @@ class TerminalIT {
         }
     }
 
-    private Running terminal(Server server, String locale) {
+    private Running terminal(Member server, String locale) {
         String zkCli = Distribution.built().directory().resolve("bin/zkCli.sh").toString();
         return Running.start(
                 directory,

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +64,9 @@ class ToolIT {
 
     @Test
     void aConfigurationIsCheckedWithoutStartingAnything() throws Exception {
-        Path good = Server.writeConfiguration(directory, 2181);
+        Path good = ZooCfg.write(directory, 2181);
         assertTrue(run(0, "zkTool.sh", "check-config", good.toString()).text().contains("would start"));
-        Path bad = Server.writeConfiguration(directory, 2181, "plugin.storage=rocks", "tickTimes=1", "syncLimit=x");
+        Path bad = ZooCfg.write(directory, 2181, "plugin.storage=rocks", "tickTimes=1", "syncLimit=x");
         String text = run(2, "zkTool.sh", "check-config", bad.toString()).text();
         assertTrue(text.contains("zoo.cfg:7 plugin.storage=rocks"), text);
         assertTrue(text.contains("zoo.cfg:8 tickTimes=***: unknown key"), text);
@@ -75,7 +76,7 @@ class ToolIT {
 
     @Test
     void dataOfAnotherStorageIsFoundExplainedConvertedAndServed() throws Exception {
-        try (Server server = Server.start(DISTRIBUTION, directory, "plugin.storage=files");
+        try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=files");
                 Client client = Client.connect(server)) {
             client.zk().create("/kept", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             String running = run(
@@ -86,8 +87,8 @@ class ToolIT {
                     .text();
             assertTrue(running.endsWith("a server would start"), running);
         }
-        Path configuration = Server.writeConfiguration(directory, Ports.free());
-        try (Running refused = Server.refused(DISTRIBUTION, directory, "plugin.storage=mapdb")) {
+        Path configuration = ZooCfg.write(directory, Ports.free());
+        try (Running refused = Member.refused(DISTRIBUTION, directory, "plugin.storage=mapdb")) {
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("zkTool.sh convert files:PATH/zoo.cfg PATH/zoo.cfg"), refused.text());
         }
@@ -97,7 +98,7 @@ class ToolIT {
         run(0, "zkTool.sh", "convert", "files:" + configuration, configuration.toString());
         run(0, "zkTool.sh", "doctor", configuration.toString());
         run(0, "zkCleanup.sh", "--config", directory.toString(), "-n", "3");
-        try (Server server = Server.start(DISTRIBUTION, directory);
+        try (Member server = Member.standalone(DISTRIBUTION, directory);
                 Client client = Client.connect(server)) {
             assertTrue(client.zk().exists("/kept", false) != null, "the znode has moved to the other storage");
         }

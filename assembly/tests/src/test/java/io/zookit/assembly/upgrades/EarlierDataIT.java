@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Server;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class EarlierDataIT {
     @ValueSource(strings = {"mapdb", "files"})
     void dataOfTheFirstReleaseIsServedCompletelyAndRemainsWritable(String storage) throws Exception {
         DataArchive.unpack(Path.of("src/test/data/storage-" + storage + ".zip"), directory.resolve("data"));
-        try (Server server = Server.start(Distribution.built(), directory, "plugin.storage=" + storage, TTL)) {
+        try (Member server = Member.standalone(Distribution.built(), directory, "plugin.storage=" + storage, TTL)) {
             try (Client client = Client.connect(server)) {
                 assertWhole(client.zk());
                 client.zk().create("/app/later", Client.bytes("new"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -91,8 +91,8 @@ class EarlierDataIT {
     }
 
     private void assertRecoversFrom(String snapshot) throws Exception {
-        try (Server server =
-                Server.start(Distribution.built(), directory, TTL, "storage.mapdb.snapshotFormat=blocks")) {
+        try (Member server =
+                Member.standalone(Distribution.built(), directory, TTL, "storage.mapdb.snapshotFormat=blocks")) {
             assertTrue(
                     server.process().text().contains("(snapshot " + snapshot + ","),
                     server.process().text());

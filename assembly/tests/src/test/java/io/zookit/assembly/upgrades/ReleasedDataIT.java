@@ -7,7 +7,6 @@ import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Release;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.TreeReading;
 import io.zookit.assembly.fixture.Znodes;
 import java.nio.file.Files;
@@ -64,7 +63,7 @@ class ReleasedDataIT {
     private Map<String, String> readStandalone(Release release, Member member) throws Exception {
         Path copy = directory.resolve("standalone-" + member.id());
         Distribution.copy(member.data(), copy.resolve("data"));
-        try (Server server = Server.start(Distribution.built(), copy, settings(release, member))) {
+        try (Member server = Member.standalone(Distribution.built(), copy, settings(release, member))) {
             return read(server.connectString());
         }
     }

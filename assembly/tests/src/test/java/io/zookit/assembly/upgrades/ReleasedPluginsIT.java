@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.Release;
-import io.zookit.assembly.fixture.Server;
 import io.zookit.assembly.fixture.ToolRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class ReleasedPluginsIT {
         return kit;
     }
 
-    private static void assertSurvivesAKill(Server server) throws Exception {
+    private static void assertSurvivesAKill(Member server) throws Exception {
         try (Client client = Client.connect(server)) {
             client.zk().addAuthInfo("digest", Client.bytes("alice:secret"));
             client.zk().create("/private", DATA, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
@@ -60,7 +60,7 @@ class ReleasedPluginsIT {
                 "session-buckets",
                 "consensus-single",
                 "transport-netty");
-        try (Server server = Server.start(kit, directory.resolve("server"))) {
+        try (Member server = Member.standalone(kit, directory.resolve("server"))) {
             assertSurvivesAKill(server);
         }
     }
@@ -79,7 +79,7 @@ class ReleasedPluginsIT {
         // The path of the socket exceeds the limit of the operating system.
         Path home = directory.resolve("server-" + "x".repeat(100));
         String config = home.resolve("zoo.cfg").toString();
-        try (Server server = Server.start(kit, home, "plugin.storage=journal")) {
+        try (Member server = Member.standalone(kit, home, "plugin.storage=journal")) {
             assertSurvivesAKill(server);
             ToolRun.tool(kit, directory, Map.of(), "history", "/a", "--data", config)
                     .expect(0, "kept");
