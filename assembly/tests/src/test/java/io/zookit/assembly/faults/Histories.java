@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Member;
 import io.zookit.simulator.ClientLedger;
-import io.zookit.simulator.history.Contradiction;
+import io.zookit.simulator.history.Counterexample;
 import io.zookit.simulator.history.LinearizabilityChecker;
 import io.zookit.simulator.history.Operation;
 import io.zookit.simulator.history.Verdict;
@@ -106,7 +106,7 @@ final class Histories {
                     Verdict.LINEARIZABLE,
                     verdict,
                     () -> "The history of " + entry.getKey() + " is not linearizable:\n"
-                            + Contradiction.of(checker, new ZnodeModel(), history, CONTEXT_MAX));
+                            + Counterexample.of(checker, new ZnodeModel(), history, CONTEXT_MAX));
         }
     }
 

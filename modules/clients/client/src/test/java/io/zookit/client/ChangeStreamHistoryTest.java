@@ -20,7 +20,7 @@ class ChangeStreamHistoryTest {
             List.of("/a", "/a/b", "/a/b/c", "/a/b/c/d", "/a/b/e", "/a/f", "/a/f/g", "/a/h");
 
     private interface Server {
-        void begins(TinyTree server, Random random);
+        void begins(FakeStreamServer server, Random random);
     }
 
     @Test
@@ -49,7 +49,7 @@ class ChangeStreamHistoryTest {
     private static void all(Server kind) {
         for (long seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
-            TinyTree server = new TinyTree();
+            FakeStreamServer server = new FakeStreamServer();
             kind.begins(server, random);
             List<WatchEvent> delivered = new ArrayList<>();
             try {
@@ -61,7 +61,7 @@ class ChangeStreamHistoryTest {
         }
     }
 
-    private static void history(TinyTree server, Random random, List<WatchEvent> delivered) {
+    private static void history(FakeStreamServer server, Random random, List<WatchEvent> delivered) {
         server.create("/a");
         ChangeStream stream =
                 new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new RecordingListener(delivered), server);
@@ -84,7 +84,7 @@ class ChangeStreamHistoryTest {
         server.answerAll();
     }
 
-    private static void change(TinyTree server, Random random) {
+    private static void change(FakeStreamServer server, Random random) {
         String path = PATHS.get(random.nextInt(PATHS.size()));
         if (!server.has(path)) {
             server.createWithParents(path);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ChangeStreamTest {
-    private final TinyTree server = new TinyTree();
+    private final FakeStreamServer server = new FakeStreamServer();
     private final List<String> delivered = new ArrayList<>();
     private final ChangeListener listener = new ChangeListener() {
         @Override

@@ -43,7 +43,7 @@ class ConnectingTest {
     /** A thread may be waiting for the second listener, as in the recipes. */
     @Test
     void throwingListenerDoesNotBlockOtherListeners() throws Exception {
-        GreetingServer server = GreetingServer.start();
+        HandshakeOnlyServer server = HandshakeOnlyServer.start();
         try (Client client = Client.connect(ClientOptions.of(server.name()).withStateListener(state -> {
             throw new AssertionError("as a listener of a program does at " + state);
         }))) {
@@ -59,8 +59,8 @@ class ConnectingTest {
         InetAddress here = InetAddress.getByAddress("zk.invalid", new byte[] {127, 0, 0, 1});
         InetAddress there = InetAddress.getByAddress("zk.invalid", new byte[] {127, 0, 0, 2});
         AtomicReference<InetAddress> current = new AtomicReference<>(here);
-        try (GreetingServer first = GreetingServer.start(here, 0);
-                GreetingServer second = GreetingServer.start(there, first.port());
+        try (HandshakeOnlyServer first = HandshakeOnlyServer.start(here, 0);
+                HandshakeOnlyServer second = HandshakeOnlyServer.start(there, first.port());
                 Client client = ClientConnector.connect(
                         options("zk.invalid:" + first.port()), host -> new InetAddress[] {current.get()})) {
             await(SessionState.CONNECTED);
@@ -74,8 +74,8 @@ class ConnectingTest {
 
     @Test
     void unresponsiveServerIsSkipped() throws Exception {
-        try (GreetingServer silent = GreetingServer.startSilent();
-                GreetingServer other = GreetingServer.start();
+        try (HandshakeOnlyServer silent = HandshakeOnlyServer.startSilent();
+                HandshakeOnlyServer other = HandshakeOnlyServer.start();
                 Client client = Client.connect(
                         options(silent.name() + "," + other.name()).withSessionTimeout(Duration.ofSeconds(4)))) {
             await(SessionState.CONNECTED);
@@ -85,16 +85,16 @@ class ConnectingTest {
 
     @Test
     void aServerWithAQuorumIsPreferredToOneWithout() throws Exception {
-        try (GreetingServer lonely = GreetingServer.startReadOnly()) {
-            AtomicReference<GreetingServer> other = new AtomicReference<>();
+        try (HandshakeOnlyServer lonely = HandshakeOnlyServer.startReadOnly()) {
+            AtomicReference<HandshakeOnlyServer> other = new AtomicReference<>();
             int port;
-            try (GreetingServer reserved = GreetingServer.start()) {
+            try (HandshakeOnlyServer reserved = HandshakeOnlyServer.start()) {
                 port = reserved.port();
             }
             try (Client client =
                     Client.connect(options(lonely.name() + ",127.0.0.1:" + port).withReadOnly(true))) {
                 await(SessionState.CONNECTED_READ_ONLY);
-                other.set(GreetingServer.start(InetAddress.getLoopbackAddress(), port));
+                other.set(HandshakeOnlyServer.start(InetAddress.getLoopbackAddress(), port));
                 await(SessionState.CONNECTED);
                 assertEquals(port, client.sessionId(), "a session of its own: no other server knows the first one");
             }
@@ -146,7 +146,7 @@ class ConnectingTest {
 
     @Test
     void waitingForAFutureOnTheCallbackThreadIsRejected() throws Exception {
-        try (GreetingServer server = GreetingServer.startReadOnly();
+        try (HandshakeOnlyServer server = HandshakeOnlyServer.startReadOnly();
                 Client client = Client.connect(options(server.name()).withReadOnly(true))) {
             CompletableFuture<Object> outcome = new CompletableFuture<>();
             client.later(() -> {

@@ -132,7 +132,7 @@ final class FaultyLink implements AutoCloseable {
     /** Lets the client reconnect after the server has ended its session. */
     void healWithoutSession() throws IOException {
         synchronized (this) {
-            SessionEnd.bring(target, greeting);
+            SessionKiller.bring(target, greeting);
             passes = true;
         }
     }

@@ -131,7 +131,8 @@ class WorkQueueTest {
         client.blocking().set(LIMITS, quota("countHardLimit=" + limit), Client.ANY_VERSION);
         boolean broken = true;
         for (int step = 0; broken; step++) {
-            try (BreakingLink link = new BreakingLink(server.port(), BreakingLink.Loss.ANSWER, step)) {
+            try (DisconnectingProxy link =
+                    new DisconnectingProxy(server.port(), DisconnectingProxy.Loss.ANSWER, step)) {
                 WorkQueue.Item item = new WorkQueue(link.client(), "/queue").take();
                 assertEquals(step, item.data()[0]);
                 assertTrue(item.done());

@@ -34,7 +34,7 @@ class PluginPortTest {
             new Setting("ssl.wantClientAuth", "false", "Whether one is wanted."));
 
     private final TestContext context = new TestContext(TLS);
-    private final LinesLogger log = new LinesLogger();
+    private final RecordingLogger log = new RecordingLogger();
 
     private PluginPort open(int number, Encryption encryption) {
         PluginPort port = new PluginPort(new Place("127.0.0.1", number, 60_000), encryption, TLS, context, log, 1);

@@ -314,7 +314,7 @@ class CapturedExchangeTest {
     }
 
     /** A node whose storage completes at once, and which records its messages. */
-    private static final class Played extends QuietEffects {
+    private static final class Played extends NoOpEffects {
         final List<QuorumMessage> sent = new ArrayList<>();
         final List<QuorumMessage> sentTo = new ArrayList<>();
         final List<Long> appended = new ArrayList<>();

@@ -147,7 +147,7 @@ class CapturedVotesTest {
     }
 
     /** A node whose storage completes at once, and which records its votes. */
-    private static final class Voter extends QuietEffects {
+    private static final class Voter extends NoOpEffects {
         private final Map<Long, List<ElectionNotification>> sent = new HashMap<>();
         private final Membership membership;
         private long saved;

@@ -129,7 +129,7 @@ class VoteCountingTest {
                 Branches.NONE,
                 KnownMemberships.NONE,
                 null);
-        QuietEffects effects = new QuietEffects();
+        NoOpEffects effects = new NoOpEffects();
         ZabNode node = new ZabNode(ZabSettings.of(1, 200, 10, 5), weighted, stored, 1, effects, effects);
         node.electionLinkUp(3);
         node.start(0);

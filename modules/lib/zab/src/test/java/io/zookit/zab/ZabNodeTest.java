@@ -17,7 +17,7 @@ class ZabNodeTest {
 
     @Test
     void aDriverWithoutAMemoryAccountReservesNoBacklog() {
-        ZabEffects driver = new QuietEffects();
+        ZabEffects driver = new NoOpEffects();
         assertFalse(driver.reserveBacklog(1));
         assertTrue(driver.reserveBacklog(0), "a release always succeeds");
     }

@@ -37,9 +37,9 @@ final class CapacityEnsemble implements AutoCloseable {
     }
 
     CapacityEnsemble(ServerCommand command, Path directory) throws IOException, InterruptedException {
-        group = ServerGroup.start(command.withJavaOptions(HeapLog.JAVA_OPTIONS), directory, MEMBERS, site -> {
-            site.set(ServerSite.LONG_SESSIONS);
-            site.set(SETTINGS);
+        group = ServerGroup.start(command.withJavaOptions(HeapLog.JAVA_OPTIONS), directory, MEMBERS, resources -> {
+            resources.set(ServerResources.LONG_SESSIONS);
+            resources.set(SETTINGS);
         });
         watchdog = new CapacityWatchdog(group);
         clients = new CapacityClients(() -> group.address(leader), watchdog::reportProgress);
@@ -110,29 +110,29 @@ final class CapacityEnsemble implements AutoCloseable {
         if (snapshotsWhenElected()) {
             return;
         }
-        List<Background<SnapshotTrigger.Cost>> snapshots =
+        List<BackgroundThread<SnapshotTrigger.Cost>> snapshots =
                 IntStream.range(0, MEMBERS).mapToObj(this::startSnapshot).toList();
-        for (Background<SnapshotTrigger.Cost> snapshot : snapshots) {
+        for (BackgroundThread<SnapshotTrigger.Cost> snapshot : snapshots) {
             snapshot.result();
             reportProgress();
         }
     }
 
-    private Background<SnapshotTrigger.Cost> startSnapshot(int member) {
-        SnapshotTrigger trigger = SnapshotTrigger.withoutAdminPort(group.site(member));
-        return Background.start(() -> trigger.take(group.servers().get(member)));
+    private BackgroundThread<SnapshotTrigger.Cost> startSnapshot(int member) {
+        SnapshotTrigger trigger = SnapshotTrigger.withoutAdminPort(group.resources(member));
+        return BackgroundThread.start(() -> trigger.take(group.servers().get(member)));
     }
 
     private void changeLeader() throws IOException, InterruptedException {
         List<Set<Long>> before = new ArrayList<>();
         for (int member = 0; member < MEMBERS; member++) {
-            before.add(group.site(member).snapshots());
+            before.add(group.resources(member).snapshots());
         }
         int killed = group.awaitLeader();
         group.kill(killed);
         leader = group.awaitLeader();
         if (snapshotsWhenElected()
-                && before.get(leader).containsAll(group.site(leader).snapshots())) {
+                && before.get(leader).containsAll(group.resources(leader).snapshots())) {
             startSnapshot(leader).result();
         }
         reportProgress();

@@ -19,7 +19,7 @@ final class CapacityWatchdog {
 
     private final ServerGroup group;
     private final List<HeapLog> logs;
-    private final Background<Boolean> polling;
+    private final BackgroundThread<Boolean> polling;
     private volatile long progressNanos = System.nanoTime();
     private volatile boolean stopped;
     private @Nullable String fault;
@@ -27,9 +27,9 @@ final class CapacityWatchdog {
     CapacityWatchdog(ServerGroup group) {
         this.group = group;
         logs = IntStream.range(0, group.servers().size())
-                .mapToObj(member -> new HeapLog(group.site(member).output()))
+                .mapToObj(member -> new HeapLog(group.resources(member).output()))
                 .toList();
-        polling = Background.start(this::poll);
+        polling = BackgroundThread.start(this::poll);
     }
 
     void reportProgress() {

@@ -56,10 +56,10 @@ record ClientLoad(Opening opening, Duration leadIn) implements MeasuredLoad.Wind
     private static LatencyHistogram operate(ClientWorkload workload, Duration duration)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + duration.toNanos();
-        List<Background<LatencyHistogram>> threads = new ArrayList<>();
+        List<BackgroundThread<LatencyHistogram>> threads = new ArrayList<>();
         for (int number = 0; number < workload.threads(); number++) {
             int thread = number;
-            threads.add(Background.start(() -> {
+            threads.add(BackgroundThread.start(() -> {
                 LatencyHistogram latencies = new LatencyHistogram();
                 for (long began = System.nanoTime(); began - end < 0; began = System.nanoTime()) {
                     workload.operate(thread);
@@ -69,7 +69,7 @@ record ClientLoad(Opening opening, Duration leadIn) implements MeasuredLoad.Wind
             }));
         }
         LatencyHistogram all = new LatencyHistogram();
-        for (Background<LatencyHistogram> thread : threads) {
+        for (BackgroundThread<LatencyHistogram> thread : threads) {
             all.addAll(thread.result());
         }
         return all;

@@ -17,7 +17,7 @@ import java.util.List;
 final class ClientSocket implements AutoCloseable {
     /**
      * The requested session timeout. Servers reduce it to 40 seconds unless they are configured with {@link
-     * ServerSite#LONG_SESSIONS}.
+     * ServerResources#LONG_SESSIONS}.
      */
     private static final int SESSION_TIMEOUT_MILLIS = 600_000;
 

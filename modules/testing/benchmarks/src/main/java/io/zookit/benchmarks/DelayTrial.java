@@ -93,7 +93,8 @@ final class DelayTrial {
 
     private Measurement measure(ServerGroup group, SummaryRow row) throws IOException, InterruptedException {
         AtomicBoolean isLoaded = new AtomicBoolean(true);
-        Background<Double> probe = Background.start(() -> InjectedDelays.probeTripMicros(probes -> isLoaded.get()));
+        BackgroundThread<Double> probe =
+                BackgroundThread.start(() -> InjectedDelays.probeTripMicros(probes -> isLoaded.get()));
         InjectedDelays.Totals before = delays.totals(group.name());
         LoadResult result;
         try {

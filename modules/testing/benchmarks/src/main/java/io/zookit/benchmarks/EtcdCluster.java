@@ -18,7 +18,7 @@ final class EtcdCluster implements LoadTarget {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     /** For each member, its client site and then the site that reserves its peer port. */
-    private final List<ServerSite> sites = new ArrayList<>();
+    private final List<ServerResources> sites = new ArrayList<>();
 
     private final List<ServerProcess> members = new ArrayList<>();
 
@@ -28,8 +28,8 @@ final class EtcdCluster implements LoadTarget {
     static EtcdCluster start(ServerCommand program, Path parent, int size) throws IOException, InterruptedException {
         EtcdCluster cluster = new EtcdCluster();
         try {
-            for (int site = 0; site < 2 * size; site++) {
-                cluster.sites.add(ServerSite.below(parent, cluster.sites));
+            for (int resources = 0; resources < 2 * size; resources++) {
+                cluster.sites.add(ServerResources.below(parent, cluster.sites));
             }
             for (int member = 0; member < size; member++) {
                 cluster.launch(program, member, size);
@@ -43,24 +43,24 @@ final class EtcdCluster implements LoadTarget {
     }
 
     private void launch(ServerCommand program, int member, int size) throws IOException {
-        ServerSite site = sites.get(2 * member);
+        ServerResources resources = sites.get(2 * member);
         String peers = IntStream.range(0, size)
                 .mapToObj(other -> "m" + other + "=" + url(2 * other + 1))
                 .collect(Collectors.joining(","));
         List<String> words = new ArrayList<>(program.words());
         words.addAll(List.of(
                 "--name=m" + member,
-                "--data-dir=" + site.data(),
+                "--data-dir=" + resources.data(),
                 "--listen-client-urls=" + url(2 * member),
                 "--advertise-client-urls=" + url(2 * member),
                 "--listen-peer-urls=" + url(2 * member + 1),
                 "--initial-advertise-peer-urls=" + url(2 * member + 1),
                 "--initial-cluster=" + peers));
-        members.add(ServerProcess.launch(new ServerCommand(NAME, words, Map.of(), Map.of()), site));
+        members.add(ServerProcess.launch(new ServerCommand(NAME, words, Map.of(), Map.of()), resources));
     }
 
-    private String url(int site) {
-        return "http://" + ServerSite.text(sites.get(site).address());
+    private String url(int resources) {
+        return "http://" + ServerResources.text(sites.get(resources).address());
     }
 
     private void awaitWrites() throws IOException, InterruptedException {

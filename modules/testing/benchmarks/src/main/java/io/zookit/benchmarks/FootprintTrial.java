@@ -100,7 +100,7 @@ final class FootprintTrial {
             measureSets(deployment.standalone);
             // The tools do not depend on the variant of a distribution.
             if (deployment.command.isZookit() && options.servers().contains(deployment.command)) {
-                String address = ServerSite.text(deployment.ensemble.address(0));
+                String address = ServerResources.text(deployment.ensemble.address(0));
                 measureTool("zkCli.sh get", deployment, "zkCli.sh", "-server", address, "get", "/");
                 measureTool("zkTool.sh status, three servers", deployment, "zkTool.sh", "status", address);
             }
@@ -112,7 +112,7 @@ final class FootprintTrial {
         watch("idle server", standalone, 0);
         ServerCommand withAdmin = command.withSetting("admin.enableServer", "true")
                 .withSetting("admin.serverAddress", "127.0.0.1")
-                .withSetting("admin.serverPort", Integer.toString(ServerSite.freePort()));
+                .withSetting("admin.serverPort", Integer.toString(ServerResources.freePort()));
         watch("idle server with admin server", start(withAdmin, 1), 0);
         ServerGroup ensemble = start(command, 3);
         int leader = ensemble.awaitLeader();
@@ -126,8 +126,9 @@ final class FootprintTrial {
                 "three members with 300 idle sessions, in total", command.name(), withSessions.processes()));
         if (command.isZookit()) {
             // Its queries and heartbeats must not count for the members above.
-            String servers =
-                    start(command, 3).addresses().stream().map(ServerSite::text).collect(Collectors.joining(","));
+            String servers = start(command, 3).addresses().stream()
+                    .map(ServerResources::text)
+                    .collect(Collectors.joining(","));
             watch(
                     "idle gateway",
                     start(command.script("zkGateway.sh", "--servers", servers, "--port", "{port}"), 1),
@@ -157,13 +158,13 @@ final class FootprintTrial {
 
     private void measureTool(String title, Deployment deployment, String script, String... arguments)
             throws IOException, InterruptedException {
-        ServerSite site = deployment.ensemble.site(0);
+        ServerResources resources = deployment.ensemble.resources(0);
         for (int run = 0; run < TOOL_RUNS; run++) {
             long before = ProcessCpu.endedChildrenMillis();
             int exitCode = deployment
                     .command
                     .script(script, arguments)
-                    .at(site)
+                    .at(resources)
                     .start()
                     .waitFor();
             if (exitCode != 0) {

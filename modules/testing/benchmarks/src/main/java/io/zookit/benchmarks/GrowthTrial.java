@@ -64,12 +64,12 @@ final class GrowthTrial {
 
     private List<Growth> grown(ServerCommand command) throws IOException {
         List<Growth> grown = new ArrayList<>();
-        try (ServerSite site = ServerSite.below(options.directory())) {
-            Map<String, String> settings = new HashMap<>(ServerSite.LONG_SESSIONS);
+        try (ServerResources resources = ServerResources.below(options.directory())) {
+            Map<String, String> settings = new HashMap<>(ServerResources.LONG_SESSIONS);
             settings.put("snapCount", Integer.toString(Integer.MAX_VALUE));
             settings.put("snapSizeLimitInKb", "-1");
-            site.configure(settings);
-            try (ServerProcess server = ServerProcess.start(command, site)) {
+            resources.configure(settings);
+            try (ServerProcess server = ServerProcess.start(command, resources)) {
                 WarmUp.THOROUGH.run(server, MeasuredLoad.of(List.of(GET, SET, CREATE)));
                 for (int count = FEWEST_ZNODES; count <= options.znodes(); count *= STEP) {
                     add(grown, withZnodes(server, Of.ZNODES, count, "-100"));

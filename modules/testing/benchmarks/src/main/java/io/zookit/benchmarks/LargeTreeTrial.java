@@ -60,11 +60,11 @@ final class LargeTreeTrial {
         try {
             for (round = 1; round <= Collections.max(options.measures().values()); round++) {
                 for (ServerCommand command : commands) {
-                    try (ServerSite site = ServerSite.below(options.directory());
-                            ServerSite empty = ServerSite.below(options.directory())) {
-                        configure(List.of(site, empty));
-                        stored.install(command, site);
-                        measure(command, site, empty);
+                    try (ServerResources resources = ServerResources.below(options.directory());
+                            ServerResources empty = ServerResources.below(options.directory())) {
+                        configure(List.of(resources, empty));
+                        stored.install(command, resources);
+                        measure(command, resources, empty);
                     }
                 }
                 Collections.reverse(commands);
@@ -76,21 +76,21 @@ final class LargeTreeTrial {
         return table.print();
     }
 
-    private void configure(List<ServerSite> sites) throws IOException {
+    private void configure(List<ServerResources> sites) throws IOException {
         boolean isEnsemble = options.measures().containsKey(LargeTreeMeasure.FOLLOWER);
         if (isEnsemble) {
-            ServerSite.join(sites);
+            ServerResources.join(sites);
         }
-        for (ServerSite site : sites) {
-            site.set(SETTINGS);
-            site.set(isEnsemble ? ENSEMBLE : Map.of());
+        for (ServerResources resources : sites) {
+            resources.set(SETTINGS);
+            resources.set(isEnsemble ? ENSEMBLE : Map.of());
         }
     }
 
-    private void measure(ServerCommand command, ServerSite site, ServerSite empty)
+    private void measure(ServerCommand command, ServerResources resources, ServerResources empty)
             throws IOException, InterruptedException {
-        SnapshotTrigger trigger = SnapshotTrigger.prepare(command, site);
-        try (ServerProcess server = start("restart until the first write", command, site)) {
+        SnapshotTrigger trigger = SnapshotTrigger.prepare(command, resources);
+        try (ServerProcess server = start("restart until the first write", command, resources)) {
             if (round == 1) {
                 progress.printf("%s: JVM options %s%n", server.name(), server.jvmOptions());
             }
@@ -110,21 +110,21 @@ final class LargeTreeTrial {
                 server.awaitSession();
             }
             if (isDue(LargeTreeMeasure.CRASH)) {
-                crash(command, server, site);
+                crash(command, server, resources);
             }
             server.kill();
         }
     }
 
     /** Measures a startup until the first session, whose creation is a write, and checks that the tree is complete. */
-    private ServerProcess start(String title, ServerCommand command, ServerSite site)
+    private ServerProcess start(String title, ServerCommand command, ServerResources resources)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
-        ServerProcess server = ServerProcess.start(command, site);
+        ServerProcess server = ServerProcess.start(command, resources);
         double seconds = (System.nanoTime() - began) / 1e9;
         double cpuSeconds = ProcessCpu.nanos(server.id()) / 1e9;
         try {
-            if (!tree.isFilled(server) || metric(site, "zk_znode_count") < tree.znodes()) {
+            if (!tree.isFilled(server) || metric(resources, "zk_znode_count") < tree.znodes()) {
                 throw new IOException(server.name() + " has lost znodes. " + server.state());
             }
         } catch (IOException failure) {
@@ -137,7 +137,7 @@ final class LargeTreeTrial {
     }
 
     private void snapshot(ServerProcess server, SnapshotTrigger trigger) throws IOException, InterruptedException {
-        deleteOldSnapshots(trigger.site());
+        deleteOldSnapshots(trigger.resources());
         server.awaitIdle();
         SnapshotTrigger.Cost cost = trigger.take(server);
         add(server, "snapshot without load", "s", cost.seconds());
@@ -146,10 +146,10 @@ final class LargeTreeTrial {
 
     private void snapshotUnderWrites(ServerProcess server, SnapshotTrigger trigger)
             throws IOException, InterruptedException {
-        deleteOldSnapshots(trigger.site());
+        deleteOldSnapshots(trigger.resources());
         server.awaitIdle();
         tree.atRandom(server, Workload.SET, STALL_IN_FLIGHT, TreeLoad.during(WARM_UP));
-        Background<SnapshotTrigger.Cost> snapshot = Background.start(() -> trigger.take(server));
+        BackgroundThread<SnapshotTrigger.Cost> snapshot = BackgroundThread.start(() -> trigger.take(server));
         LoadResult sets = tree.atRandom(server, Workload.SET, STALL_IN_FLIGHT, sent -> !snapshot.isDone());
         String title = "snapshot under writes";
         add(server, title, "s", snapshot.result().seconds());
@@ -157,24 +157,24 @@ final class LargeTreeTrial {
         add(server, title, "longest write ms", sets.worstMicros() / 1_000);
     }
 
-    private void crash(ServerCommand command, ServerProcess server, ServerSite site)
+    private void crash(ServerCommand command, ServerProcess server, ServerResources resources)
             throws IOException, InterruptedException {
         server.awaitIdle();
-        Background<LoadResult> writes = Background.start(() -> {
+        BackgroundThread<LoadResult> writes = BackgroundThread.start(() -> {
             LoadResult sets =
                     tree.atRandom(server, Workload.SET, TreeLoad.SATURATING, TreeLoad.during(options.measured()));
             server.kill();
             return sets;
         });
         while (!writes.isDone()) {
-            deleteOldSnapshots(site);
+            deleteOldSnapshots(resources);
             Thread.sleep(CLEANUP_MILLIS);
         }
         add(server, "sustained writes", "set/s", writes.result().throughput());
         String title = "recovery after a kill";
-        try (ServerProcess recovered = start(title, command, site)) {
-            add(recovered, title, "transactions replayed", (double) metric(site, "zk_sum_startup_txns_loaded"));
-            add(recovered, title, "replay s", metric(site, "zk_sum_startup_txns_load_time") / 1e3);
+        try (ServerProcess recovered = start(title, command, resources)) {
+            add(recovered, title, "transactions replayed", (double) metric(resources, "zk_sum_startup_txns_loaded"));
+            add(recovered, title, "replay s", metric(resources, "zk_sum_startup_txns_load_time") / 1e3);
             recovered.kill();
         }
     }
@@ -188,12 +188,12 @@ final class LargeTreeTrial {
         progress.printf("round %d, %s, %s: %s %s%n", round, server.name(), title, SummaryTable.number(value), unit);
     }
 
-    private static void deleteOldSnapshots(ServerSite site) throws IOException {
-        SnapshotFiles.deleteBefore(site.data(), site.snapshots().last());
+    private static void deleteOldSnapshots(ServerResources resources) throws IOException {
+        SnapshotFiles.deleteBefore(resources.data(), resources.snapshots().last());
     }
 
-    private static long metric(ServerSite site, String name) throws IOException {
-        return FourLetterClient.ask(site.address(), "mntr")
+    private static long metric(ServerResources resources, String name) throws IOException {
+        return FourLetterClient.ask(resources.address(), "mntr")
                 .lines()
                 .filter(line -> line.startsWith(name + "\t"))
                 .map(line -> Long.parseLong(line.substring(name.length() + 1)))

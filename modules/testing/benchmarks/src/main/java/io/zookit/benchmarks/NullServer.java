@@ -46,7 +46,7 @@ final class NullServer implements NullConnection.FrameHandler {
     private NullReplica replica;
     private int leader;
 
-    /** Reads a {@code zoo.cfg} as {@link ServerSite} writes it, and opens the log. */
+    /** Reads a {@code zoo.cfg} as {@link ServerResources} writes it, and opens the log. */
     NullServer(Path config) throws IOException {
         Map<String, String> settings = new HashMap<>();
         for (String line : Files.readAllLines(config)) {

@@ -43,12 +43,12 @@ final class OldDirectoryTrial {
 
     private void measure(ServerCommand command, int snapshots) throws IOException, InterruptedException {
         String size = String.format(Locale.ROOT, ", %,d snapshots", snapshots);
-        try (ServerSite site = ServerSite.below(options.directory())) {
-            ServerSite.join(List.of(site));
-            site.set(Map.of("standaloneEnabled", "false"));
-            OldDirectory.write(site.data().resolve("version-2"), snapshots);
+        try (ServerResources resources = ServerResources.below(options.directory())) {
+            ServerResources.join(List.of(resources));
+            resources.set(Map.of("standaloneEnabled", "false"));
+            OldDirectory.write(resources.data().resolve("version-2"), snapshots);
             long launched = System.nanoTime();
-            try (ServerProcess server = ServerProcess.start(command, site)) {
+            try (ServerProcess server = ServerProcess.start(command, resources)) {
                 table.add("startup" + size, "ms", command.name(), (System.nanoTime() - launched) / 1e6);
                 table.add("startup" + size, "CPU ms", command.name(), ProcessCpu.nanos(server.id()) / 1e6);
                 IdleUsage.idle(List.of(), Objects.requireNonNullElse(options.warmUp(), SETTLING));
@@ -57,19 +57,19 @@ final class OldDirectoryTrial {
                 table.add("idle" + size, "CPU ms/s", command.name(), idle.cpuMillis());
             }
             if (snapshots == OLD_SNAPSHOTS) {
-                measurePurge(command, site, "startup and purge" + size);
+                measurePurge(command, resources, "startup and purge" + size);
             }
         }
     }
 
-    private void measurePurge(ServerCommand command, ServerSite site, String title)
+    private void measurePurge(ServerCommand command, ServerResources resources, String title)
             throws IOException, InterruptedException {
-        site.set(Map.of("autopurge.purgeInterval", "1", "history.retentionHours", "0"));
-        List<Path> purged = SnapshotFiles.all(site.data()).values().stream()
+        resources.set(Map.of("autopurge.purgeInterval", "1", "history.retentionHours", "0"));
+        List<Path> purged = SnapshotFiles.all(resources.data()).values().stream()
                 .limit(OLD_SNAPSHOTS - RECENT_SNAPSHOTS)
                 .toList();
         long launched = System.nanoTime();
-        try (ServerProcess server = ServerProcess.start(command, site)) {
+        try (ServerProcess server = ServerProcess.start(command, resources)) {
             for (Path snapshot : purged) {
                 Path log = snapshot.resolveSibling(
                         String.valueOf(snapshot.getFileName()).replace("snapshot", "log"));

@@ -128,22 +128,23 @@ record ServerCommand(String name, List<String> words, Map<String, String> enviro
     }
 
     /** Returns the process builder for a site. */
-    ProcessBuilder at(ServerSite site) {
+    ProcessBuilder at(ServerResources resources) {
         ProcessBuilder builder = new ProcessBuilder(
-                words.stream().map(word -> filled(word, site)).toList());
+                words.stream().map(word -> filled(word, resources)).toList());
         Map<String, String> variables = builder.environment();
         // Remove server settings inherited from the caller's shell, which would affect only one of the compared
         // servers.
         variables.keySet().removeIf(name -> name.startsWith("ZOO") || name.startsWith("ZK_"));
-        environment.forEach((name, value) -> variables.put(name, filled(value, site)));
-        return builder.directory(site.directory().toFile())
+        environment.forEach((name, value) -> variables.put(name, filled(value, resources)));
+        return builder.directory(resources.directory().toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(site.output().toFile()));
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(resources.output().toFile()));
     }
 
-    private static String filled(String text, ServerSite site) {
-        return text.replace("{config}", site.config().toString())
-                .replace("{directory}", site.directory().toString())
-                .replace("{port}", Integer.toString(site.address().getPort()));
+    private static String filled(String text, ServerResources resources) {
+        return text.replace("{config}", resources.config().toString())
+                .replace("{directory}", resources.directory().toString())
+                .replace("{port}", Integer.toString(resources.address().getPort()));
     }
 }

@@ -19,7 +19,7 @@ final class ServerGroup implements LoadTarget {
     private static final long LEADER_PAUSE_MILLIS = 100;
 
     private final ServerCommand command;
-    private final List<ServerSite> sites = new ArrayList<>();
+    private final List<ServerResources> sites = new ArrayList<>();
     private final List<ServerProcess> servers = new CopyOnWriteArrayList<>();
 
     private ServerGroup(ServerCommand command) {
@@ -34,13 +34,13 @@ final class ServerGroup implements LoadTarget {
      * @throws IOException if a server fails to start; the message includes its output
      */
     static ServerGroup start(ServerCommand command, Path parent, int size) throws IOException, InterruptedException {
-        return start(command, parent, size, site -> {});
+        return start(command, parent, size, resources -> {});
     }
 
     /** Adds files to a site before its server starts. */
     @FunctionalInterface
     interface Preparation {
-        void prepare(ServerSite site) throws IOException;
+        void prepare(ServerResources resources) throws IOException;
     }
 
     /** Like {@link #start(ServerCommand, Path, int)}, but prepares each site first. */
@@ -52,7 +52,7 @@ final class ServerGroup implements LoadTarget {
     /** Like {@link #start(ServerCommand, Path, int)}, optionally with mutual TLS on all ports. */
     static ServerGroup start(ServerCommand command, Path parent, int size, boolean secure)
             throws IOException, InterruptedException {
-        return start(command, parent, size, site -> {}, secure ? ServerKeys.in(parent) : null);
+        return start(command, parent, size, resources -> {}, secure ? ServerKeys.in(parent) : null);
     }
 
     private static ServerGroup start(
@@ -61,15 +61,15 @@ final class ServerGroup implements LoadTarget {
         ServerGroup group = new ServerGroup(command);
         try {
             for (int number = 0; number < size; number++) {
-                ServerSite site = ServerSite.below(parent, group.sites);
-                group.sites.add(keys == null ? site : site.secured(keys));
+                ServerResources resources = ServerResources.below(parent, group.sites);
+                group.sites.add(keys == null ? resources : resources.secured(keys));
             }
             if (size > 1) {
-                ServerSite.join(group.sites);
+                ServerResources.join(group.sites);
             }
-            for (ServerSite site : group.sites) {
-                preparation.prepare(site);
-                group.servers.add(ServerProcess.launch(command, site));
+            for (ServerResources resources : group.sites) {
+                preparation.prepare(resources);
+                group.servers.add(ServerProcess.launch(command, resources));
             }
             for (ServerProcess server : group.servers) {
                 server.awaitSession();
@@ -111,7 +111,7 @@ final class ServerGroup implements LoadTarget {
         return List.copyOf(servers);
     }
 
-    ServerSite site(int place) {
+    ServerResources resources(int place) {
         return sites.get(place);
     }
 
@@ -156,7 +156,7 @@ final class ServerGroup implements LoadTarget {
 
     @Override
     public List<InetSocketAddress> addresses() {
-        return sites.stream().map(ServerSite::address).toList();
+        return sites.stream().map(ServerResources::address).toList();
     }
 
     @Override
@@ -180,11 +180,11 @@ final class ServerGroup implements LoadTarget {
     }
 
     /** Stops servers, and then deletes their directories. */
-    static void close(List<ServerProcess> servers, List<ServerSite> sites) {
+    static void close(List<ServerProcess> servers, List<ServerResources> sites) {
         servers.forEach(ServerProcess::close);
-        for (ServerSite site : sites) {
+        for (ServerResources resources : sites) {
             try {
-                site.close();
+                resources.close();
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -24,13 +24,13 @@ final class ServerProcess implements LoadTarget {
 
     private final String name;
     private final Process process;
-    private final ServerSite site;
+    private final ServerResources resources;
     private volatile boolean stopped;
 
-    private ServerProcess(String name, Process process, ServerSite site) {
+    private ServerProcess(String name, Process process, ServerResources resources) {
         this.name = name;
         this.process = process;
-        this.site = site;
+        this.resources = resources;
     }
 
     /**
@@ -38,8 +38,9 @@ final class ServerProcess implements LoadTarget {
      *
      * @throws IOException if startup fails; the message includes the server's output
      */
-    static ServerProcess start(ServerCommand command, ServerSite site) throws IOException, InterruptedException {
-        ServerProcess server = launch(command, site);
+    static ServerProcess start(ServerCommand command, ServerResources resources)
+            throws IOException, InterruptedException {
+        ServerProcess server = launch(command, resources);
         try {
             server.awaitSession();
             return server;
@@ -50,9 +51,9 @@ final class ServerProcess implements LoadTarget {
     }
 
     /** Starts a server and does not wait for it. */
-    static ServerProcess launch(ServerCommand command, ServerSite site) throws IOException {
-        site.set(command.settings());
-        return new ServerProcess(command.name(), command.at(site).start(), site);
+    static ServerProcess launch(ServerCommand command, ServerResources resources) throws IOException {
+        resources.set(command.settings());
+        return new ServerProcess(command.name(), command.at(resources).start(), resources);
     }
 
     @Override
@@ -62,12 +63,12 @@ final class ServerProcess implements LoadTarget {
 
     /** Returns the client address. */
     InetSocketAddress address() {
-        return site.address();
+        return resources.address();
     }
 
     @Override
     public List<InetSocketAddress> addresses() {
-        return List.of(site.address());
+        return List.of(resources.address());
     }
 
     @Override
@@ -128,7 +129,7 @@ final class ServerProcess implements LoadTarget {
     }
 
     private String lastOutput() throws IOException {
-        List<String> lines = Files.readAllLines(site.output());
+        List<String> lines = Files.readAllLines(resources.output());
         return String.join("\n", lines.subList(Math.max(0, lines.size() - OUTPUT_LINES), lines.size()));
     }
 
@@ -160,7 +161,7 @@ final class ServerProcess implements LoadTarget {
         while (true) {
             // Apache ZooKeeper may neither serve nor close a connection that arrives early in its startup.
             int timeoutMillis = (int) Math.max(FIRST_TIMEOUT_MILLIS, millis);
-            try (ClientSocket socket = ClientSocket.connect(site.address(), SessionKey.none(), timeoutMillis)) {
+            try (ClientSocket socket = ClientSocket.connect(resources.address(), SessionKey.none(), timeoutMillis)) {
                 socket.exists("/");
                 socket.endSession(socket.lastXid());
                 return;

@@ -16,7 +16,7 @@ import java.util.Set;
  * Makes the server of a site write snapshots. Zookit gets the request file of {@code zkTool.sh purge --reclaim}. Builds that
  * ignore this file get the admin command, after which they stay busy reading the snapshot to compute its exported size.
  */
-record SnapshotTrigger(ServerSite site, int adminPort) {
+record SnapshotTrigger(ServerResources resources, int adminPort) {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final long POLL_MILLIS = 10;
     private static final long ACCEPT_MILLIS = 1_500;
@@ -26,9 +26,9 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
     record Cost(double seconds, double cpuSeconds) {}
 
     /** Configures a site whose server has not started yet. */
-    static SnapshotTrigger prepare(ServerCommand command, ServerSite site) throws IOException {
-        int port = ServerSite.freePort();
-        site.set(Map.of(
+    static SnapshotTrigger prepare(ServerCommand command, ServerResources resources) throws IOException {
+        int port = ServerResources.freePort();
+        resources.set(Map.of(
                 "admin.enableServer",
                 Boolean.toString(!command.name().equals(ServerCommand.APACHE)),
                 "admin.serverAddress",
@@ -37,31 +37,31 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
                 Integer.toString(port),
                 "admin.rateLimiterIntervalInMS",
                 "1"));
-        return new SnapshotTrigger(site, port);
+        return new SnapshotTrigger(resources, port);
     }
 
     /** Returns a trigger for a server whose admin port is disabled. */
-    static SnapshotTrigger withoutAdminPort(ServerSite site) {
-        return new SnapshotTrigger(site, NO_PORT);
+    static SnapshotTrigger withoutAdminPort(ServerResources resources) {
+        return new SnapshotTrigger(resources, NO_PORT);
     }
 
     /** Starts a snapshot and waits until its file is complete. */
     Cost take(ServerProcess server) throws IOException, InterruptedException {
-        Set<Long> before = site.snapshots();
-        Background<byte[]> command = null;
+        Set<Long> before = resources.snapshots();
+        BackgroundThread<byte[]> command = null;
         if (server.name().equals(ServerCommand.APACHE)) {
             exceedSnapCount(before);
         } else if (!requestByFile()) {
-            command = Background.start(this::requestByCommand);
+            command = BackgroundThread.start(this::requestByCommand);
         }
         long began = System.nanoTime();
         long cpuBefore = ProcessCpu.nanos(server.id());
-        while (before.containsAll(site.snapshots())) {
+        while (before.containsAll(resources.snapshots())) {
             if (command != null && command.isDone()) {
                 command.result();
             }
             if (!server.isAlive()
-                    || Files.exists(site.data().resolve("snapshot-request.failed"))
+                    || Files.exists(resources.data().resolve("snapshot-request.failed"))
                     || System.nanoTime() - began > TIMEOUT.toNanos()) {
                 throw new IOException(server.name() + " did not complete the snapshot. " + server.state());
             }
@@ -72,7 +72,7 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
 
     /** Returns false if the admin command is needed, because the server did not accept the request by renaming the file. */
     private boolean requestByFile() throws IOException, InterruptedException {
-        Path request = Files.createFile(site.data().resolve("snapshot-request"));
+        Path request = Files.createFile(resources.data().resolve("snapshot-request"));
         if (adminPort == NO_PORT) {
             return true;
         }
@@ -94,8 +94,8 @@ record SnapshotTrigger(ServerSite site, int adminPort) {
 
     /** Sends creates that fail, which are logged but do not change the tree, until a snapshot starts. */
     private void exceedSnapCount(Set<Long> before) throws IOException {
-        try (ClientSocket socket = ClientSocket.open(site.address())) {
-            while (before.containsAll(SnapshotFiles.all(site.data()).keySet())) {
+        try (ClientSocket socket = ClientSocket.open(resources.address())) {
+            while (before.containsAll(SnapshotFiles.all(resources.data()).keySet())) {
                 socket.createAll(Collections.nCopies(500, "/zookeeper"));
             }
             socket.endSession(socket.lastXid());

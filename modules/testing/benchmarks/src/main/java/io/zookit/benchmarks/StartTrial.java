@@ -43,9 +43,9 @@ final class StartTrial {
     }
 
     private long firstWriteMillis(ServerCommand command) throws IOException, InterruptedException {
-        try (ServerSite site = ServerSite.below(options.directory())) {
+        try (ServerResources resources = ServerResources.below(options.directory())) {
             long launched = System.nanoTime();
-            try (ServerProcess server = ServerProcess.start(command, site);
+            try (ServerProcess server = ServerProcess.start(command, resources);
                     ClientSocket socket = ClientSocket.open(server.address())) {
                 socket.create(LoadPaths.ROOT);
                 return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - launched);

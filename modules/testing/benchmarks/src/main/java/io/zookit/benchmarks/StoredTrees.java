@@ -56,8 +56,8 @@ final class StoredTrees {
     }
 
     /** Links the snapshot of a server into an empty site, and reads it into the page cache. */
-    void install(ServerCommand command, ServerSite site) throws IOException {
-        try (FileChannel file = FileChannel.open(linkNewest(of(command), site.data()))) {
+    void install(ServerCommand command, ServerResources resources) throws IOException {
+        try (FileChannel file = FileChannel.open(linkNewest(of(command), resources.data()))) {
             if (file.size() > CACHED_BYTES_MAX) {
                 progress.printf("%s: not reading %,d bytes into the page cache%n", command.name(), file.size());
                 return;
@@ -74,18 +74,18 @@ final class StoredTrees {
     }
 
     private void store(ServerCommand command, @Nullable ServerCommand source) throws IOException, InterruptedException {
-        try (ServerSite site = ServerSite.below(directory)) {
-            site.set(Map.of("limits.dataBytes", "0", "snapSizeLimitInKb", "-1"));
+        try (ServerResources resources = ServerResources.below(directory)) {
+            resources.set(Map.of("limits.dataBytes", "0", "snapSizeLimitInKb", "-1"));
             // A snapshot that starts during the fill would lack znodes. Apache starts one after at least half of
             // snapCount, and has no other trigger here, so its value must remain within reach.
             int snapCount = isApache(command) ? 2 * tree.fillTransactions() + SPARE_TRANSACTIONS : Integer.MAX_VALUE;
-            site.set(Map.of("snapCount", Integer.toString(snapCount)));
+            resources.set(Map.of("snapCount", Integer.toString(snapCount)));
             if (source != null) {
-                linkNewest(of(source), site.data());
+                linkNewest(of(source), resources.data());
             }
-            SnapshotTrigger trigger = SnapshotTrigger.prepare(command, site);
+            SnapshotTrigger trigger = SnapshotTrigger.prepare(command, resources);
             long began = System.nanoTime();
-            try (ServerProcess server = ServerProcess.start(command, site)) {
+            try (ServerProcess server = ServerProcess.start(command, resources)) {
                 if (source == null) {
                     tree.fill(server);
                 }
@@ -97,7 +97,7 @@ final class StoredTrees {
                         (System.nanoTime() - began) / 1e9);
                 double seconds = trigger.take(server).seconds();
                 server.kill();
-                long bytes = Files.size(linkNewest(site.data(), of(command)));
+                long bytes = Files.size(linkNewest(resources.data(), of(command)));
                 progress.printf(Locale.ROOT, "%s: stored %,d bytes in %.1f s%n", command.name(), bytes, seconds);
             }
         }

@@ -186,7 +186,7 @@ record SummaryRow(
                         new ClientLoad(
                                 (provider, target, properties) -> provider.lock(
                                         target.addresses().stream()
-                                                .map(ServerSite::text)
+                                                .map(ServerResources::text)
                                                 .toList(),
                                         properties,
                                         LOCK_SESSIONS),
@@ -196,8 +196,8 @@ record SummaryRow(
                 warm(
                         "load a CuratorCache of 100,000 znodes",
                         new ClientLoad(
-                                (provider, target, properties) ->
-                                        provider.cache(ServerSite.text(follower(target)), properties, CACHED_ZNODES),
+                                (provider, target, properties) -> provider.cache(
+                                        ServerResources.text(follower(target)), properties, CACHED_ZNODES),
                                 Duration.ZERO),
                         List.of(Figure.MILLIS, Figure.CPU_MILLIS));
             case "shared-session" ->
@@ -205,7 +205,7 @@ record SummaryRow(
                         "32 threads share a session",
                         new ClientLoad(
                                 (provider, target, properties) -> provider.sharedSession(
-                                        ServerSite.text(follower(target)), properties, SHARING_THREADS),
+                                        ServerResources.text(follower(target)), properties, SHARING_THREADS),
                                 leadIn),
                         List.of(Figure.THROUGHPUT, Figure.P99, Figure.CPU));
             default -> scenario(Scenario.parse(name), leadIn);

@@ -5,7 +5,7 @@
  * Main ─► SummaryTrial ─► Comparison, FailoverTrial; FootprintTrial, ProfileTrial and others
  *            │ start, kill, restart                   │ load, measure, clear
  *            ▼                                        ▼
- *         ServerProcess (ServerCommand, ServerSite)   LoadDriver ─► LoadConnection ─► FrameBlock
+ *         ServerProcess (ServerCommand, ServerResources)   LoadDriver ─► LoadConnection ─► FrameBlock
  * </pre>
  *
  * <p>The driver has its own protocol code instead of using Zookit's codec. This exposes bugs in that codec, and keeps

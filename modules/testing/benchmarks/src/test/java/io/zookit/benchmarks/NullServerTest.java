@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NullServerTest {
     private static final Duration WINDOW = Duration.ofMillis(20);
 
-    private final List<ServerSite> sites = new ArrayList<>();
+    private final List<ServerResources> sites = new ArrayList<>();
     private final Map<Integer, Thread> threads = new HashMap<>();
 
     @TempDir
@@ -131,10 +131,10 @@ class NullServerTest {
 
     private void start(int members) throws IOException {
         for (int member = 0; member < members; member++) {
-            sites.add(ServerSite.below(directory));
+            sites.add(ServerResources.below(directory));
         }
         if (members > 1) {
-            ServerSite.join(sites);
+            ServerResources.join(sites);
         }
         for (int member = 0; member < members; member++) {
             launch(member);
@@ -199,7 +199,7 @@ class NullServerTest {
 
     private LoadTarget target() {
         return new RunningServers(
-                sites.stream().map(ServerSite::address).toList(),
+                sites.stream().map(ServerResources::address).toList(),
                 List.of(ProcessHandle.current().pid()));
     }
 }

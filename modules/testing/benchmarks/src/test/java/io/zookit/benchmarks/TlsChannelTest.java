@@ -35,7 +35,7 @@ class TlsChannelTest {
         try (SSLServerSocket port = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port.setNeedClientAuth(true);
-            Background<String> echo = Background.start(() -> {
+            BackgroundThread<String> echo = BackgroundThread.start(() -> {
                 try (SSLSocket client = (SSLSocket) port.accept()) {
                     client.getOutputStream().write(client.getInputStream().readNBytes(text.length()));
                     return client.getSession().getPeerPrincipal().getName();

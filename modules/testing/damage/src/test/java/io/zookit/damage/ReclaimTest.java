@@ -133,7 +133,7 @@ class ReclaimTest {
     @ParameterizedTest
     @EnumSource(names = {"RECORDS", "FILES", "ENCRYPTED"})
     void aNearlyFullDiskFreesTheCurrentLogFileWithoutAWrite(Layout layout) throws IOException {
-        SmallDisk disk = new SmallDisk(directory);
+        ModelDisk disk = new ModelDisk(directory);
         try (Server server = new Server(directory, layout).on(disk)) {
             server.set("autopurge.purgeInterval", 1)
                     .set("limits.freeSpaceFloorBytes", 4 << 20)
@@ -202,11 +202,11 @@ class ReclaimTest {
     }
 
     /** Reports the free space of a volume that holds only one directory. */
-    private static final class SmallDisk extends FailingDisk {
+    private static final class ModelDisk extends FailingDisk {
         private final Path root;
         private volatile long capacityBytes = 1L << 40;
 
-        SmallDisk(Path root) {
+        ModelDisk(Path root) {
             this.root = root;
         }
 
@@ -223,7 +223,7 @@ class ReclaimTest {
             File[] children = file.listFiles();
             return children == null
                     ? file.length()
-                    : Stream.of(children).mapToLong(SmallDisk::size).sum();
+                    : Stream.of(children).mapToLong(ModelDisk::size).sum();
         }
     }
 

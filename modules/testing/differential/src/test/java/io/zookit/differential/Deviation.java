@@ -13,7 +13,7 @@ enum Deviation {
     /** A client may not send deleteContainer and createSession. */
     INTERNAL_OPERATIONS {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             // Events may come before the refusal.
             int refusal = ours.size() - 2;
             return (isRequest(step, OpCode.DELETE_CONTAINER) || isRequest(step, OpCode.CREATE_SESSION))
@@ -21,14 +21,14 @@ enum Deviation {
                     && ours.get(refusal).isReply()
                     && ours.get(refusal).zxid() == -1
                     && ours.get(refusal).error() == ErrorCode.UNIMPLEMENTED.code()
-                    && last(ours).equals(Seen.closed());
+                    && last(ours).equals(ClientObservation.closed());
         }
     },
 
     /** A write that cannot be decoded is still ordered as a transaction, and uses a zxid. */
     UNREADABLE_WRITE_HAS_A_ZXID {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             return isWrite(step) && differ(ours, theirs, MARSHALLING_ERROR, MARSHALLING_ERROR, 1);
         }
     },
@@ -36,7 +36,7 @@ enum Deviation {
     /** A null ACL list, or a null id in an entry, is rejected like any other invalid ACL. */
     NULL_IN_ACL_IS_INVALID {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             if (isRequest(step, OpCode.MULTI)) {
                 return mayHaveNull(step)
                         && (differ(ours, theirs, 0, MARSHALLING_ERROR, 0)
@@ -51,7 +51,7 @@ enum Deviation {
     /** An error response has no body, even if the request was partly executed. */
     ERROR_REPLY_HAS_NO_BODY {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             return isRequest(step, OpCode.MULTI_READ) && differ(ours, theirs, MARSHALLING_ERROR, MARSHALLING_ERROR, 0);
         }
     },
@@ -59,8 +59,8 @@ enum Deviation {
     /** A null path cannot be watched. A list that contains one sets no watches and triggers no events. */
     NULL_PATH_IS_NOT_WATCHED {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
-            Seen our = last(ours);
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
+            ClientObservation our = last(ours);
             return (isRequest(step, OpCode.SET_WATCHES)
                             || isRequest(step, OpCode.SET_WATCHES2)
                             || isRequest(step, OpCode.ADD_WATCH))
@@ -74,28 +74,28 @@ enum Deviation {
     /** Null credentials in an auth packet are treated as empty. */
     NULL_CREDENTIALS_ARE_EMPTY {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             return step instanceof Step.Request request
                     && request.operation() == OpCode.AUTH.code()
                     && request.text().contains("null")
-                    && last(theirs).equals(Seen.closed());
+                    && last(theirs).equals(ClientObservation.closed());
         }
     },
 
     /** A SASL request without a token gets the same response as one with a token, because SASL is not configured. */
     SASL_WITHOUT_TOKEN_IS_ANSWERED {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             return isRequest(step, OpCode.SASL)
                     && last(ours).isReply()
-                    && last(theirs).equals(Seen.closed());
+                    && last(theirs).equals(ClientObservation.closed());
         }
     },
 
     /** A character beyond U+FFFF is encoded as four bytes of standard UTF-8, not as two three-byte surrogates. */
     CHARACTERS_OF_FOUR_BYTES {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             return theirs.stream().map(Deviation::withWholeCharacters).toList().equals(ours);
         }
     },
@@ -103,9 +103,12 @@ enum Deviation {
     /** A connect request with a wrong password does not close the session's existing connection. */
     WRONG_PASSWORD_DISTURBS_NOBODY {
         @Override
-        boolean allows(Step step, List<Seen> ours, List<Seen> theirs) {
+        boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
             boolean intruding = step instanceof Step.Connect connect && connect.how() == Step.Connecting.INTRUDES;
-            return intruding && ours.size() == 1 && ours.get(0).isReply() && theirs.equals(List.of(Seen.closed()));
+            return intruding
+                    && ours.size() == 1
+                    && ours.get(0).isReply()
+                    && theirs.equals(List.of(ClientObservation.closed()));
         }
     };
 
@@ -131,8 +134,8 @@ enum Deviation {
                 && (request.text().contains("null") || request.text().contains(" at byte "));
     }
 
-    private static Seen last(List<Seen> seen) {
-        return seen.isEmpty() ? Seen.silence() : seen.get(seen.size() - 1);
+    private static ClientObservation last(List<ClientObservation> seen) {
+        return seen.isEmpty() ? ClientObservation.silence() : seen.get(seen.size() - 1);
     }
 
     private static boolean isWrite(Step step) {
@@ -140,7 +143,8 @@ enum Deviation {
     }
 
     /** Returns whether the responses are equal except for the last, which has the given errors and zxid difference. */
-    private static boolean differ(List<Seen> ours, List<Seen> theirs, int our, int their, long zxidsAhead) {
+    private static boolean differ(
+            List<ClientObservation> ours, List<ClientObservation> theirs, int our, int their, long zxidsAhead) {
         int last = ours.size() - 1;
         return last >= 0
                 && last == theirs.size() - 1
@@ -153,22 +157,22 @@ enum Deviation {
     }
 
     /** Returns whether this deviation is the only difference between the two sides. */
-    abstract boolean allows(Step step, List<Seen> ours, List<Seen> theirs);
+    abstract boolean allows(Step step, List<ClientObservation> ours, List<ClientObservation> theirs);
 
     /**
      * Returns whether the two connections may differ without a visible difference. For a watch list that cannot be
      * fully decoded (see {@link #NULL_PATH_IS_NOT_WATCHED}), one side may have set some watches without sending an
      * event.
      */
-    static boolean mayHide(Step step, List<Seen> seen) {
+    static boolean mayHide(Step step, List<ClientObservation> seen) {
         return (isRequest(step, OpCode.SET_WATCHES) || isRequest(step, OpCode.SET_WATCHES2))
                 && last(seen).error() == MARSHALLING_ERROR;
     }
 
     /** Converts the only test string with a supplementary character, a path, to Zookit's encoding. */
-    private static Seen withWholeCharacters(Seen seen) {
+    private static ClientObservation withWholeCharacters(ClientObservation seen) {
         String body = HexFormat.of().formatHex(seen.body()).replace("000000072feda0bdedb880", "000000052ff09f9880");
-        return new Seen(
+        return new ClientObservation(
                 seen.kind(),
                 seen.xid(),
                 seen.zxid(),
@@ -181,7 +185,7 @@ enum Deviation {
         return name().toLowerCase(Locale.ENGLISH).replace('_', '-');
     }
 
-    static Optional<Deviation> of(Step step, List<Seen> ours, List<Seen> theirs) {
+    static Optional<Deviation> of(Step step, List<ClientObservation> ours, List<ClientObservation> theirs) {
         for (Deviation deviation : values()) {
             if (deviation.allows(step, ours, theirs)) {
                 return Optional.of(deviation);

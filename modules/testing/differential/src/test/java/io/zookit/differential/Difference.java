@@ -10,11 +10,11 @@ final class Difference extends Exception {
         super(message, null, false, false);
     }
 
-    static Difference between(String where, List<Seen> ours, List<Seen> theirs) {
+    static Difference between(String where, List<ClientObservation> ours, List<ClientObservation> theirs) {
         StringBuilder text = new StringBuilder(where);
         for (int i = 0; i < Math.max(ours.size(), theirs.size()); i++) {
-            Seen our = i < ours.size() ? ours.get(i) : null;
-            Seen their = i < theirs.size() ? theirs.get(i) : null;
+            ClientObservation our = i < ours.size() ? ours.get(i) : null;
+            ClientObservation their = i < theirs.size() ? theirs.get(i) : null;
             if (our == null || !our.equals(their)) {
                 text.append("\n  Zookit  ").append(our == null ? "nothing" : our);
                 text.append("\n  Apache  ").append(their == null ? "nothing" : their);

@@ -41,7 +41,7 @@ class DifferentialTest {
         long firstSeed = seed.isEmpty() ? USUAL_SEED : Long.parseLong(seed);
         int operations = Integer.getInteger(PROPERTY + "operations", 10_000);
         int slices = Math.max(1, operations / Mode.SLICE_REQUESTS * (only.isEmpty() ? mode.tenths : 10) / 10);
-        Match match = new Match(mode);
+        DifferentialSuite match = new DifferentialSuite(mode);
         try (match) {
             match.play(firstSeed, slices);
         }
@@ -53,7 +53,7 @@ class DifferentialTest {
         }
     }
 
-    private static String described(Mode mode, Match.Differing differing) {
+    private static String described(Mode mode, DifferentialSuite.Differing differing) {
         return "%s%nagain with: %s%n%s"
                 .formatted(differing.what(), command(mode, differing.seed()), shortest(mode, differing.steps()));
     }
@@ -76,8 +76,8 @@ class DifferentialTest {
 
     private static boolean differs(Mode mode, List<Step> steps) {
         try (ServerPair servers = ServerPair.start(mode.extendedTypes);
-                Duel duel = new Duel(servers, StepGenerator.CLIENTS)) {
-            new SliceRun(duel).run(steps);
+                DifferentialRun differential = new DifferentialRun(servers, StepGenerator.CLIENTS)) {
+            new SliceRun(differential).run(steps);
             return false;
         } catch (Difference difference) {
             return true;

@@ -29,11 +29,11 @@ final class SettingsComparison {
         List<Differing> differing = new ArrayList<>();
         new TreeMap<>(ApacheSettingsMain.run(directory))
                 .forEach((file, theirs) ->
-                        differing.addAll(compare(new OwnSettings(directory.resolve(file)), file, theirs)));
+                        differing.addAll(compare(new ZookitSettings(directory.resolve(file)), file, theirs)));
         return differing;
     }
 
-    private static List<Differing> compare(OwnSettings own, String file, Map<String, String> theirs) {
+    private static List<Differing> compare(ZookitSettings own, String file, Map<String, String> theirs) {
         String refused = ApacheSettings.REFUSED;
         List<String> refusals = own.refusals();
         if (theirs.containsKey(refused)) {

@@ -13,11 +13,11 @@ import java.util.List;
 final class SliceRun {
     private static final int AT_ONCE = 32;
 
-    private final Duel duel;
+    private final DifferentialRun differential;
     private int played;
 
-    SliceRun(Duel duel) {
-        this.duel = duel;
+    SliceRun(DifferentialRun differential) {
+        this.differential = differential;
     }
 
     /** Returns the number of steps that ran without a difference. */
@@ -30,13 +30,13 @@ final class SliceRun {
      */
     void run(List<Step> steps) throws Difference {
         for (Step step : steps) {
-            duel.play(step);
+            differential.play(step);
             played++;
         }
-        duel.drainAll();
+        differential.drainAll();
         List<String> paths = compareTrees();
         for (int slot = 0; slot < StepGenerator.CLIENTS; slot++) {
-            duel.play(new Step.Request(slot, OpCode.CLOSE_SESSION.code(), new byte[0], "closes its session"));
+            differential.play(new Step.Request(slot, OpCode.CLOSE_SESSION.code(), new byte[0], "closes its session"));
         }
         clean(paths);
     }
@@ -64,7 +64,8 @@ final class SliceRun {
             requests.add(request(OpCode.GET_DATA, path, RequestBody.pathAndFlag(text(path), false)));
             requests.add(request(OpCode.GET_ACL, path, RequestBody.path(text(path))));
         }
-        List<Seen> replies = duel.exchange(new Step.Burst(duel.control(), requests), requests);
+        List<ClientObservation> replies =
+                differential.exchange(new Step.Burst(differential.control(), requests), requests);
         List<String> children = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             JuteReader reader = JuteReader.of(replies.get(3 * i).body());
@@ -83,12 +84,12 @@ final class SliceRun {
             for (String path : deepestFirst.subList(from, Math.min(from + AT_ONCE, deepestFirst.size()))) {
                 requests.add(request(OpCode.DELETE, path, RequestBody.pathAndNumber(text(path), -1)));
             }
-            duel.exchange(new Step.Burst(duel.control(), requests), requests);
+            differential.exchange(new Step.Burst(differential.control(), requests), requests);
         }
     }
 
     private Step.Request request(OpCode operation, String path, byte[] body) {
-        return new Step.Request(duel.control(), operation.code(), body, operation + " " + path);
+        return new Step.Request(differential.control(), operation.code(), body, operation + " " + path);
     }
 
     private static RequestBody.Text text(String path) {

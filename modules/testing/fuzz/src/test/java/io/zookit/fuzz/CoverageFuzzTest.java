@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("full")
 class CoverageFuzzTest {
-    private final Oracle oracle = new Oracle();
+    private final DecoderOracle oracle = new DecoderOracle();
 
     @FuzzTest(maxDuration = "5m")
     void connectRequest(byte[] input) {
@@ -34,7 +34,7 @@ class CoverageFuzzTest {
     @FuzzTest(maxDuration = "5m")
     void request(byte[] input) {
         if (input.length > 0) {
-            OpCode operation = Bodies.OPERATIONS.get((input[0] & 0xff) % Bodies.OPERATIONS.size());
+            OpCode operation = RequestBodies.OPERATIONS.get((input[0] & 0xff) % RequestBodies.OPERATIONS.size());
             oracle.any(RequestDecoder.of(operation), Arrays.copyOfRange(input, 1, input.length));
         }
     }

@@ -32,11 +32,11 @@ class DecoderFuzzTest {
 
     private final long seed = Long.getLong("fuzz.seed", 20261122L);
     private final long executions = Long.getLong("fuzz.executions", 100_000);
-    private final Chance chance = new Chance(seed);
-    private final Damage damage = new Damage(chance);
-    private final Bodies bodies = new Bodies(chance);
-    private final Transactions transactions = new Transactions(chance);
-    private final Oracle oracle = new Oracle();
+    private final RandomValues random = new RandomValues(seed);
+    private final ByteMutator damage = new ByteMutator(random);
+    private final RequestBodies bodies = new RequestBodies(random);
+    private final Transactions transactions = new Transactions(random);
+    private final DecoderOracle oracle = new DecoderOracle();
     private final JuteWriter writer = new JuteWriter(1 << 10);
     private final List<Subject<?>> subjects = subjects();
 
@@ -45,7 +45,7 @@ class DecoderFuzzTest {
 
     private List<Subject<?>> subjects() {
         List<Subject<?>> all = new ArrayList<>();
-        for (OpCode operation : Bodies.OPERATIONS) {
+        for (OpCode operation : RequestBodies.OPERATIONS) {
             all.add(new Subject<>(RequestDecoder.of(operation), () -> bodies.write(operation, writer)));
         }
         all.add(new Subject<>(new ConnectDecoder(), this::connect));
@@ -55,20 +55,20 @@ class DecoderFuzzTest {
     }
 
     private void connect() {
-        writer.writeInt(chance.anyInt());
-        writer.writeLong(chance.anyLong());
-        writer.writeInt(chance.anyInt());
-        writer.writeLong(chance.anyLong());
-        writer.writeBuffer(chance.oneIn(3) ? chance.anyBytes() : new byte[16]);
-        if (chance.oneIn(2)) {
-            writer.writeBoolean(chance.oneIn(2));
+        writer.writeInt(random.anyInt());
+        writer.writeLong(random.anyLong());
+        writer.writeInt(random.anyInt());
+        writer.writeLong(random.anyLong());
+        writer.writeBuffer(random.oneIn(3) ? random.anyBytes() : new byte[16]);
+        if (random.oneIn(2)) {
+            writer.writeBoolean(random.oneIn(2));
         }
     }
 
     private void auth() {
         writer.writeInt(0);
-        writer.writeString(chance.of("digest", "ip", "world", "", "nosuch"));
-        writer.writeBuffer(chance.anyBytes());
+        writer.writeString(random.of("digest", "ip", "world", "", "nosuch"));
+        writer.writeBuffer(random.anyBytes());
     }
 
     @Test
@@ -92,7 +92,7 @@ class DecoderFuzzTest {
         for (int i = 0; i < 6; i++) {
             oracle.any(subject.decoder(), damage.of(whole));
         }
-        if (chance.oneIn(EVERY_TRUNCATION_ONE_IN) && whole.length < 300) {
+        if (random.oneIn(EVERY_TRUNCATION_ONE_IN) && whole.length < 300) {
             for (int length = 0; length < whole.length; length++) {
                 oracle.any(subject.decoder(), Arrays.copyOf(whole, length));
             }

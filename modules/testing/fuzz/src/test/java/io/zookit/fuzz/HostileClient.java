@@ -19,19 +19,19 @@ final class HostileClient implements AutoCloseable {
     private static final int LAST_XID = Integer.MAX_VALUE;
 
     private final InetSocketAddress server;
-    private final Chance chance;
-    private final Bodies bodies;
-    private final Damage damage;
+    private final RandomValues random;
+    private final RequestBodies bodies;
+    private final ByteMutator damage;
     private final JuteWriter out = new JuteWriter(1 << 10);
     private final JuteWriter body = new JuteWriter(1 << 10);
     private @Nullable Socket socket;
     private boolean isFresh;
 
-    HostileClient(InetSocketAddress server, Chance chance) {
+    HostileClient(InetSocketAddress server, RandomValues random) {
         this.server = server;
-        this.chance = chance;
-        this.bodies = new Bodies(chance);
-        this.damage = new Damage(chance);
+        this.random = random;
+        this.bodies = new RequestBodies(random);
+        this.damage = new ByteMutator(random);
     }
 
     /** Writes a connect request for a new session. */
@@ -57,9 +57,9 @@ final class HostileClient implements AutoCloseable {
         try {
             Socket open = connected();
             for (; frames < FRAMES_OF_A_BURST; frames++) {
-                if (chance.oneIn(300)) {
+                if (random.oneIn(300)) {
                     nonsense();
-                } else if (chance.oneIn(150)) {
+                } else if (random.oneIn(150)) {
                     auth();
                 } else {
                     malformed();
@@ -77,12 +77,12 @@ final class HostileClient implements AutoCloseable {
     private Socket connected() throws IOException {
         Socket open = socket;
         if (open == null) {
-            open = GoodClient.open(server);
+            open = WellBehavedClient.open(server);
             // Skip TIME_WAIT, so that the flood of connections does not exhaust the local ports.
             open.setSoLinger(true, 0);
             socket = open;
             isFresh = true;
-            if (!chance.oneIn(20)) {
+            if (!random.oneIn(20)) {
                 handshake(out, SESSION_MILLIS);
             }
         }
@@ -102,7 +102,7 @@ final class HostileClient implements AutoCloseable {
             xid = in.readInt();
             in.skipNBytes(length - Integer.BYTES);
         } while (xid != LAST_XID);
-        if (chance.oneIn(60)) {
+        if (random.oneIn(60)) {
             throw new IOException("closed by the client, in the middle of whatever it was");
         }
     }
@@ -119,24 +119,24 @@ final class HostileClient implements AutoCloseable {
 
     /** Writes a request that is malformed or has invalid arguments. */
     private void malformed() {
-        OpCode operation = Bodies.OPERATIONS.get(chance.below(Bodies.OPERATIONS.size()));
+        OpCode operation = RequestBodies.OPERATIONS.get(random.below(RequestBodies.OPERATIONS.size()));
         body.clear();
         bodies.write(operation, body);
         byte[] content = damage.of(body.toByteArray());
         int frame = out.beginFrame();
-        out.writeInt(chance.oneIn(4) ? chance.of(-1, -2, -4, -8) : chance.below(1_000));
-        out.writeInt(Bodies.number(operation));
+        out.writeInt(random.oneIn(4) ? random.of(-1, -2, -4, -8) : random.below(1_000));
+        out.writeInt(RequestBodies.number(operation));
         out.writeRaw(content, 0, content.length);
         out.endFrame(frame);
     }
 
     private void auth() {
-        byte[] credentials = chance.oneIn(20) ? new byte[1 << 19] : chance.anyBytes();
+        byte[] credentials = random.oneIn(20) ? new byte[1 << 19] : random.anyBytes();
         int frame = out.beginFrame();
         out.writeInt(-4);
         out.writeInt(OpCode.AUTH.code());
         out.writeInt(0);
-        out.writeString(chance.of("digest", "ip", "world", "nosuch", ""));
+        out.writeString(random.of("digest", "ip", "world", "nosuch", ""));
         out.writeBuffer(credentials);
         out.endFrame(frame);
     }
@@ -146,12 +146,12 @@ final class HostileClient implements AutoCloseable {
      * connect request.
      */
     private void nonsense() {
-        switch (chance.below(4)) {
-            case 0 -> out.writeInt(chance.of(-1, Integer.MIN_VALUE, Integer.MAX_VALUE, 1 << 20));
+        switch (random.below(4)) {
+            case 0 -> out.writeInt(random.of(-1, Integer.MIN_VALUE, Integer.MAX_VALUE, 1 << 20));
             case 1 -> {
                 int frame = out.beginFrame();
-                out.writeInt(chance.anyInt());
-                out.writeInt(chance.anyInt());
+                out.writeInt(random.anyInt());
+                out.writeInt(random.anyInt());
                 out.endFrame(frame);
             }
             case 2 -> {
@@ -174,7 +174,7 @@ final class HostileClient implements AutoCloseable {
     }
 
     private static String sendAndRead(InetSocketAddress server, byte[] bytes) {
-        try (Socket socket = GoodClient.open(server)) {
+        try (Socket socket = WellBehavedClient.open(server)) {
             socket.getOutputStream().write(bytes);
             int answer = socket.getInputStream().read();
             return answer < 0 ? "closed" : "answered " + answer;

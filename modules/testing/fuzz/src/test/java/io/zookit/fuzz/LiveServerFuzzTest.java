@@ -44,7 +44,7 @@ class LiveServerFuzzTest {
                 .build();
         PluginSource plugins = PluginSource.services(getClass().getClassLoader());
         try (ZookitServer server = ZookitServer.start(config, plugins);
-                GoodClient good = GoodClient.connect(server.clientAddress())) {
+                WellBehavedClient good = WellBehavedClient.connect(server.clientAddress())) {
             flood(server, good, Math.min(frames, 5_000), seed);
             settle("connections", () -> connections(good), 2);
             long filesBefore = openFiles();
@@ -62,10 +62,10 @@ class LiveServerFuzzTest {
         }
     }
 
-    private static void flood(ZookitServer server, GoodClient good, long frames, long seed) {
+    private static void flood(ZookitServer server, WellBehavedClient good, long frames, long seed) {
         HostileClient[] hostile = new HostileClient[CONNECTIONS];
         for (int i = 0; i < CONNECTIONS; i++) {
-            hostile[i] = new HostileClient(server.clientAddress(), new Chance(seed + i));
+            hostile[i] = new HostileClient(server.clientAddress(), new RandomValues(seed + i));
         }
         try {
             long sent = 0;
@@ -84,7 +84,7 @@ class LiveServerFuzzTest {
     }
 
     /** The count includes the good client's connection and the one for this query. */
-    private static long connections(GoodClient good) {
+    private static long connections(WellBehavedClient good) {
         return number(good.command("srvr"), "Connections: ");
     }
 

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 class SnapshotBlockFuzzTest {
     private final long seed = Long.getLong("fuzz.seed", 20261227L);
     private final long executions = Long.getLong("fuzz.executions", 100_000) / 40;
-    private final Chance chance = new Chance(seed);
+    private final RandomValues random = new RandomValues(seed);
 
     @Test
     void aCorruptBlockIsRejectedOrYieldsAConsistentTree() {
-        Damage damage = new Damage(chance);
+        ByteMutator damage = new ByteMutator(random);
         byte[] valid = {};
         int accepted = 0;
         for (int i = 0; i < executions; i++) {
@@ -55,15 +55,15 @@ class SnapshotBlockFuzzTest {
         DataTree tree = new DataTree(new TreeOptions(true, true));
         TreeLoader loader = tree.startLoad();
         List<String> paths = new ArrayList<>(List.of("/", "/d"));
-        for (int i = chance.of(3, 10, 100); i > 0; i--) {
-            paths.add((chance.oneIn(4) ? paths.get(1 + chance.below(paths.size() - 1)) : "/d") + "/" + i);
+        for (int i = random.of(3, 10, 100); i > 0; i--) {
+            paths.add((random.oneIn(4) ? paths.get(1 + random.below(paths.size() - 1)) : "/d") + "/" + i);
         }
         for (String path : paths) {
             loader.node(
                     path,
-                    chance.oneIn(4) ? null : ByteBuffer.allocate(chance.below(8)),
-                    chance.oneIn(8) ? Acl.READ_UNSAFE : Acl.OPEN_UNSAFE,
-                    new PersistedStat(1, 2, 3, 4, 5, 0, 0, chance.oneIn(8) ? chance.anyLong() : 0, 1));
+                    random.oneIn(4) ? null : ByteBuffer.allocate(random.below(8)),
+                    random.oneIn(8) ? Acl.READ_UNSAFE : Acl.OPEN_UNSAFE,
+                    new PersistedStat(1, 2, 3, 4, 5, 0, 0, random.oneIn(8) ? random.anyLong() : 0, 1));
         }
         loader.finish(2);
         ByteBuffer block = ByteBuffer.allocate(BlockEncoder.BLOCK_BYTES);

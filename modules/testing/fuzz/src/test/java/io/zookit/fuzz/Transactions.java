@@ -8,54 +8,54 @@ import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Transactions of all kinds, with contents from {@link Chance}. */
+/** Transactions of all kinds, with contents from {@link RandomValues}. */
 final class Transactions {
     private static final int KINDS = 9;
 
-    private final Chance chance;
+    private final RandomValues random;
 
-    Transactions(Chance chance) {
-        this.chance = chance;
+    Transactions(RandomValues random) {
+        this.random = random;
     }
 
     /** Writes a transaction, with or without a digest. */
     void write(JuteWriter output) {
-        TxnHeader header = new TxnHeader(chance.anyLong(), chance.anyInt(), chance.anyLong(), chance.anyLong());
-        TxnCodec.write(output, header, txn(KINDS), chance.oneIn(2) ? chance.anyLong() : null);
+        TxnHeader header = new TxnHeader(random.anyLong(), random.anyInt(), random.anyLong(), random.anyLong());
+        TxnCodec.write(output, header, txn(KINDS), random.oneIn(2) ? random.anyLong() : null);
     }
 
     private Txn txn(int kinds) {
-        return switch (chance.below(kinds)) {
-            case 0 -> new Txn.Delete(chance.of(OpCode.DELETE, OpCode.DELETE_CONTAINER), chance.path());
-            case 1 -> new Txn.SetData(OpCode.SET_DATA, chance.path(), chance.anyBytes(), chance.anyInt());
-            case 2 -> new Txn.SetAcl(chance.path(), chance.acls(), chance.anyInt());
-            case 3 -> new Txn.Check(chance.path(), chance.anyInt());
-            case 4 -> new Txn.Rejected(chance.anyInt());
+        return switch (random.below(kinds)) {
+            case 0 -> new Txn.Delete(random.of(OpCode.DELETE, OpCode.DELETE_CONTAINER), random.path());
+            case 1 -> new Txn.SetData(OpCode.SET_DATA, random.path(), random.anyBytes(), random.anyInt());
+            case 2 -> new Txn.SetAcl(random.path(), random.acls(), random.anyInt());
+            case 3 -> new Txn.Check(random.path(), random.anyInt());
+            case 4 -> new Txn.Rejected(random.anyInt());
             case 5 -> create();
-            case 6 -> new Txn.CreateSession(chance.anyInt());
+            case 6 -> new Txn.CreateSession(random.anyInt());
             case 7 ->
                 new Txn.CloseSession(
-                        chance.paths().stream().filter(path -> !path.isEmpty()).toList());
+                        random.paths().stream().filter(path -> !path.isEmpty()).toList());
             default -> multi();
         };
     }
 
     private Txn create() {
-        OpCode type = chance.of(OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL);
+        OpCode type = random.of(OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL);
         boolean plain = type == OpCode.CREATE || type == OpCode.CREATE2;
         return new Txn.Create(
                 type,
-                chance.path(),
-                chance.anyBytes(),
-                chance.acls(),
-                plain && chance.oneIn(2),
-                type == OpCode.CREATE_TTL ? chance.anyLong() : 0,
-                chance.anyInt());
+                random.path(),
+                random.anyBytes(),
+                random.acls(),
+                plain && random.oneIn(2),
+                type == OpCode.CREATE_TTL ? random.anyLong() : 0,
+                random.anyInt());
     }
 
     private Txn multi() {
         List<Txn> parts = new ArrayList<>();
-        for (int count = chance.below(5); count > 0; count--) {
+        for (int count = random.below(5); count > 0; count--) {
             parts.add(txn(KINDS - 1));
         }
         return new Txn.Multi(parts);

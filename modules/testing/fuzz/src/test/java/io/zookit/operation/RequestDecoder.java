@@ -1,7 +1,7 @@
 package io.zookit.operation;
 
-import io.zookit.fuzz.Bodies;
 import io.zookit.fuzz.Decoder;
+import io.zookit.fuzz.RequestBodies;
 import io.zookit.model.CreateMode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.JuteReader;
@@ -19,7 +19,7 @@ public final class RequestDecoder implements Decoder<RequestBody> {
 
     /** Returns the decoder of an operation that the server supports. */
     public static RequestDecoder of(OpCode code) {
-        Operation<?> operation = new Operations().find(Bodies.number(code));
+        Operation<?> operation = new Operations().find(RequestBodies.number(code));
         if (operation == null) {
             throw new IllegalArgumentException(code + " is not answered");
         }

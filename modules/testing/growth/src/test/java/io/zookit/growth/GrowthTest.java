@@ -65,7 +65,7 @@ class GrowthTest {
 
     @ParameterizedTest
     @EnumSource
-    void theEndOfALoadTakesLinearWork(Ending ending) {
+    void theEndOfALoadTakesLinearWork(LoadTermination ending) {
         Steps steps = STEPS.get(ending.name());
         assertTrue(steps.small() > Measurement.SMALL_SIZE, "the work was not counted: " + steps);
         assertTrue(steps.growLinearly(), ending + ": " + steps);

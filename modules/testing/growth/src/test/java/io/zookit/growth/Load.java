@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A load of a given size on a new server. Each method for {@link Ending} builds a load, and returns the task that ends it and checks
+ * A load of a given size on a new server. Each method for {@link LoadTermination} builds a load, and returns the task that ends it and checks
  * the result.
  */
 final class Load {
@@ -360,7 +360,7 @@ final class Load {
     private void acls() {
         other.create(List.of("/acl"), CreateMode.PERSISTENT);
         other.each(names("/acl", size), OpCode.CREATE, path -> {
-            List<Acl> acl = List.of(Acl.of(Permissions.ALL, OpenScheme.NAME, path));
+            List<Acl> acl = List.of(Acl.of(Permissions.ALL, AnyIdAuthScheme.NAME, path));
             return RequestEncoder.create(path, new byte[0], acl, CreateMode.PERSISTENT, 0);
         });
     }

@@ -27,7 +27,7 @@ final class Measurement {
 
     public static void main(String[] arguments) {
         CONTROLS.forEach(Measurement::measure);
-        for (Ending ending : Ending.values()) {
+        for (LoadTermination ending : LoadTermination.values()) {
             measure(ending.name(), ending::prepare);
         }
     }

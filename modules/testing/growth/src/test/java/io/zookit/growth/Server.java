@@ -44,7 +44,7 @@ final class Server implements Transport {
     private static final int CLOCK_STEP_MILLIS = 500;
     private static final int RING_SLOTS = 1_024;
 
-    final SoleVoter consensus;
+    final SingleVoterConsensus consensus;
     final SessionPasswords passwords = SessionPasswords.compatible();
 
     private final ManualClock clock = new ManualClock(0);
@@ -54,14 +54,14 @@ final class Server implements Transport {
     private ConnectionHandler handler;
 
     Server() {
-        consensus = new SoleVoter(workers);
+        consensus = new SingleVoterConsensus(workers);
         PipelineParts parts = new PipelineParts(
                 this,
                 consensus,
                 repair.storage(),
                 repair,
                 DefaultExpiry.create(),
-                List.of(new OpenScheme()),
+                List.of(new AnyIdAuthScheme()),
                 List.of(),
                 Map.of(),
                 List.of(),

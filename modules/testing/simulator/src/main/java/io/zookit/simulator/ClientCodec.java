@@ -81,7 +81,7 @@ public final class ClientCodec {
             writer.writeInt(set.version());
         } else if (operation instanceof ClientOperation.SetAcl set) {
             writer.writeString(set.path());
-            writer.writeAcls(Access.of(set.client()));
+            writer.writeAcls(SimulatedAuthScheme.of(set.client()));
             writer.writeInt(ANY_VERSION);
         } else if (operation instanceof ClientOperation.Delete delete) {
             writer.writeString(delete.path());

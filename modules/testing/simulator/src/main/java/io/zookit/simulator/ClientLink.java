@@ -2,6 +2,7 @@ package io.zookit.simulator;
 
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.spi.transport.ByteReceiver;
 import io.zookit.spi.transport.Connection;
 import io.zookit.spi.transport.ConnectionHandler;
@@ -21,7 +22,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
 
     private final ServerProcess process;
     private final int client;
-    private final io.zookit.simulator.world.Connection<ClientFrame> line;
+    private final SimulatedConnection<ClientFrame> line;
     private final ConnectionHandler handler;
     private final Consumer<ClientLink> ended;
     private final PeerFacts peer;
@@ -41,7 +42,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     ClientLink(
             ServerProcess process,
             int client,
-            io.zookit.simulator.world.Connection<ClientFrame> line,
+            SimulatedConnection<ClientFrame> line,
             ConnectionHandler handler,
             Consumer<ClientLink> ended) {
         this.process = process;
@@ -49,12 +50,12 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         this.line = line;
         this.handler = handler;
         this.ended = ended;
-        this.peer = new PeerFacts(Access.address(client), SERVER, List.of());
+        this.peer = new PeerFacts(SimulatedAuthScheme.address(client), SERVER, List.of());
     }
 
     /** Returns whether a client expects bytes instead of decoded frames. */
     static boolean decodesResponses(int client) {
-        return client == FollowingClient.NUMBER || KeeperScenario.hasClient(client);
+        return client == ChangeStreamClient.NUMBER || KeeperScenario.hasClient(client);
     }
 
     void open() {
@@ -100,9 +101,9 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     }
 
     /** Called when the server process dies. */
-    void die(boolean powerIsLost, RandomStream chance) {
+    void die(boolean powerIsLost, RandomStream random) {
         closing = true;
-        line.die(false, powerIsLost, chance);
+        line.die(false, powerIsLost, random);
     }
 
     // ---- called by the pipeline

@@ -5,9 +5,9 @@ import io.zookit.client.ClientEnvironment;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
 import io.zookit.client.SteppedClient;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -33,7 +33,7 @@ final class ClientProcess implements ClientEnvironment {
     private static final long TIMEOUT_NANOS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final int machine;
     private final int timeoutMillis;
     private final SteppedClient session;
@@ -50,9 +50,9 @@ final class ClientProcess implements ClientEnvironment {
 
     private int oversizedRequests;
 
-    ClientProcess(World world, RandomStream chance, int machine, int timeoutMillis, SimulatedThread.Body application) {
+    ClientProcess(World world, RandomStream random, int machine, int timeoutMillis, SimulatedThread.Body application) {
         this.world = world;
-        this.chance = chance;
+        this.random = random;
         this.machine = machine;
         this.timeoutMillis = timeoutMillis;
         session = new SteppedClient(
@@ -116,7 +116,7 @@ final class ClientProcess implements ClientEnvironment {
     /** Breaks the current connection, which loses an arbitrary suffix of the packets in flight. */
     void cut() {
         if (socket != null) {
-            socket.connection.cut(chance);
+            socket.connection.cut(random);
         }
     }
 
@@ -132,7 +132,7 @@ final class ClientProcess implements ClientEnvironment {
 
     @Override
     public UUID randomUuid() {
-        return new UUID(chance.any(), chance.any());
+        return new UUID(random.any(), random.any());
     }
 
     @Override
@@ -153,7 +153,7 @@ final class ClientProcess implements ClientEnvironment {
                     thread.resume();
                 }
             };
-            var unused = future.whenComplete((value, failure) -> post(chance.between(0, SWITCH_MICROS_MAX), wake));
+            var unused = future.whenComplete((value, failure) -> post(random.between(0, SWITCH_MICROS_MAX), wake));
             if (timeoutNanos < TIMEOUT_NANOS_MAX) {
                 post(TimeUnit.NANOSECONDS.toMicros(timeoutNanos) + 1, wake);
             }
@@ -169,8 +169,8 @@ final class ClientProcess implements ClientEnvironment {
         }
         tasks.add(task);
         post(0, () -> tasks.remove().run());
-        if (thread.isCurrent() && chance.percent(PREEMPTION_PERCENT)) {
-            sleep(chance.between(0, PREEMPTION_MICROS_MAX));
+        if (thread.isCurrent() && random.percent(PREEMPTION_PERCENT)) {
+            sleep(random.between(0, PREEMPTION_MICROS_MAX));
         }
     }
 
@@ -184,7 +184,7 @@ final class ClientProcess implements ClientEnvironment {
                 return;
             }
             if (nowMicros() < pausedUntilMicros) {
-                post(pausedUntilMicros - nowMicros() + chance.between(0, SWITCH_MICROS_MAX), event);
+                post(pausedUntilMicros - nowMicros() + random.between(0, SWITCH_MICROS_MAX), event);
                 return;
             }
             event.run();
@@ -222,15 +222,15 @@ final class ClientProcess implements ClientEnvironment {
         if (session.state().isFinal()) {
             return;
         }
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = random.of(world.servers);
         ServerProcess process = server.process();
         if (process == null || world.network.isBlocked(machine, server.machine())) {
-            post(chance.between(1_000, RECONNECT_MICROS_MAX), this::connect);
+            post(random.between(1_000, RECONNECT_MICROS_MAX), this::connect);
             return;
         }
         // Use the client number for which the simulated servers send raw protocol bytes, because the production client
         // decodes those bytes itself.
-        Socket opened = new Socket(world.gateways.connect(world, machine, FollowingClient.NUMBER, server, process));
+        Socket opened = new Socket(world.gateways.connect(world, machine, ChangeStreamClient.NUMBER, server, process));
         socket = opened;
         opened.connection.setDialerEndpoint(opened);
         session.connected(nowMillis());
@@ -247,7 +247,7 @@ final class ClientProcess implements ClientEnvironment {
             socket = null;
             old.outgoing.pass(() -> old.connection.close(true));
             session.disconnected(reason, nowMillis());
-            post(chance.between(1_000, RECONNECT_MICROS_MAX), this::connect);
+            post(random.between(1_000, RECONNECT_MICROS_MAX), this::connect);
         }
     }
 
@@ -283,13 +283,13 @@ final class ClientProcess implements ClientEnvironment {
     }
 
     private final class Socket implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private final Direction outgoing = new Direction();
         private final Direction incoming = new Direction();
         private final Queue<Runnable> unread = new ArrayDeque<>();
         private boolean responded;
 
-        Socket(Connection<ClientFrame> connection) {
+        Socket(SimulatedConnection<ClientFrame> connection) {
             this.connection = connection;
         }
 

@@ -15,7 +15,7 @@ final class ClientSession {
     private static final int ALLOWS_READ_ONLY_PERCENT = 70;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final boolean changesTimeout;
     private final boolean allowsReadOnly;
 
@@ -34,9 +34,9 @@ final class ClientSession {
     ClientSession(World world, int client, int timeoutMillis) {
         this.world = world;
         this.timeoutMillis = timeoutMillis;
-        chance = world.chance.named("session " + client);
-        changesTimeout = chance.percent(CHANGES_TIMEOUT_PERCENT);
-        allowsReadOnly = world.deployment.readOnlyMode() && chance.percent(ALLOWS_READ_ONLY_PERCENT);
+        random = world.random.named("session " + client);
+        changesTimeout = random.percent(CHANGES_TIMEOUT_PERCENT);
+        allowsReadOnly = world.deployment.readOnlyMode() && random.percent(ALLOWS_READ_ONLY_PERCENT);
     }
 
     /** Returns the session id, or 0 if there is no session. */
@@ -70,7 +70,7 @@ final class ClientSession {
         awaitsConnectResponse = true;
         if (changesTimeout) {
             timeoutMillis =
-                    chance.coin() ? TIMEOUT_MILLIS_MIN : (int) chance.between(TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
+                    random.coin() ? TIMEOUT_MILLIS_MIN : (int) random.between(TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
             world.checkers.leases().timeoutRequested(id, timeoutMillis);
         }
         return new ClientFrame.Connect(id, lastZxid, timeoutMillis, allowsReadOnly);

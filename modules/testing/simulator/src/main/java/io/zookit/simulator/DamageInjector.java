@@ -26,7 +26,7 @@ final class DamageInjector {
     private static final int POSITION_FIXED_FIELDS = 4;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
 
     /** The content of each file when it was first seen, by server id and path. */
     private final Map<String, byte[]> olderCopies = new HashMap<>();
@@ -35,7 +35,7 @@ final class DamageInjector {
 
     DamageInjector(World world) {
         this.world = world;
-        chance = world.chance.named("file damage");
+        random = world.random.named("file damage");
     }
 
     /** Saves a copy of each new file of a server. */
@@ -54,7 +54,7 @@ final class DamageInjector {
     void checkDeletions(SimulatedServer server) {
         for (Path file : files(server.disk(), "log")) {
             SimulatedDisk damaged = server.disk().afterKill();
-            FileDamage.DELETION.apply(damaged, file, new byte[0], chance);
+            FileDamage.DELETION.apply(damaged, file, new byte[0], random);
             String what = "the deletion of " + file;
             if (losesUnrecordedWrites(server, server.storage(), server.recoveredFromDamage(damaged, what), what)) {
                 world.trace(server.id(), "undetectable deletion", 0, 0);
@@ -63,12 +63,12 @@ final class DamageInjector {
     }
 
     /** Corrupts the newest snapshot of a running server, if an older one and the log can replace it. */
-    static void corruptSnapshot(SimulatedServer server, RandomStream chance) {
+    static void corruptSnapshot(SimulatedServer server, RandomStream random) {
         SimulatedDisk copy = server.disk().afterKill();
         String suffix = Long.toHexString(server.storage().snapshotZxid());
         for (Path file : files(copy, "snapshot")) {
             if (file.toString().endsWith(suffix) && server.disk().files().contains(file)) {
-                FileDamage.FLIP.apply(copy, file, new byte[0], chance);
+                FileDamage.FLIP.apply(copy, file, new byte[0], random);
                 byte[] corrupt = copy.content(file);
                 if (!server.recoveredFromDamage(copy, "FLIP of " + file).awaitsRepair()) {
                     server.overwrite(file, corrupt);
@@ -88,13 +88,13 @@ final class DamageInjector {
     void inject(SimulatedServer server) {
 
         SimulatedDisk damaged = server.disk().afterKill();
-        List<Path> files = files(damaged, chance.of(FILE_KINDS));
+        List<Path> files = files(damaged, random.of(FILE_KINDS));
         if (files.isEmpty()) {
             return;
         }
-        Path file = chance.of(files);
-        FileDamage damage = chance.of(List.of(FileDamage.values()));
-        damage.apply(damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), chance);
+        Path file = random.of(files);
+        FileDamage damage = random.of(List.of(FileDamage.values()));
+        damage.apply(damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), random);
         String what = damage + " of " + file;
         world.trace.log("server " + server.id() + ": " + what);
         if (String.valueOf(file.getFileName()).startsWith("log") && hasDamagedMarker(server)) {

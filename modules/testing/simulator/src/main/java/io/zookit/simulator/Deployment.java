@@ -29,11 +29,11 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
         if (fixed != null) {
             return new Deployment(fixed.sessionScope(), false, fixed.apacheMembers(), false);
         }
-        RandomStream chance = options.choice("deployment");
+        RandomStream random = options.choice("deployment");
         SessionScope scope = SessionScope.GLOBAL;
         if (options.has(Feature.LOCAL_SESSIONS)) {
             // Twins need sessions that can resume on another member.
-            scope = chance.coin() || options.has(Feature.TWINS)
+            scope = random.coin() || options.has(Feature.TWINS)
                     ? SessionScope.LOCAL_UNTIL_EPHEMERAL
                     : SessionScope.LOCAL;
         }
@@ -41,12 +41,12 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
         boolean mixed = options.has(Feature.APACHE_MEMBERS);
         while (mixed && apacheMembers.isEmpty()) {
             for (long id = 1; id <= options.servers(); id++) {
-                if (chance.percent(APACHE_PERCENT)) {
+                if (random.percent(APACHE_PERCENT)) {
                     apacheMembers.add(id);
                 }
             }
         }
-        return new Deployment(scope, options.has(Feature.READ_ONLY_MODE), apacheMembers, mixed && chance.coin());
+        return new Deployment(scope, options.has(Feature.READ_ONLY_MODE), apacheMembers, mixed && random.coin());
     }
 
     boolean isApache(long serverId) {

@@ -18,7 +18,7 @@ final class DiskThread {
     private static final long CALM_MICROS_MAX = 1_000;
 
     private final EventQueue agenda;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final SimulatedDisk disk;
     private final ServerProcess owner;
     private final Deque<Runnable> queue = new ArrayDeque<>();
@@ -39,9 +39,9 @@ final class DiskThread {
     private long taskBeganMicros;
     private long longestLogTaskMicros;
 
-    DiskThread(EventQueue agenda, RandomStream chance, int syncMicros, SimulatedDisk disk, ServerProcess owner) {
+    DiskThread(EventQueue agenda, RandomStream random, int syncMicros, SimulatedDisk disk, ServerProcess owner) {
         this.agenda = agenda;
-        this.chance = chance;
+        this.random = random;
         this.usualMicros = syncMicros;
         this.disk = disk;
         this.owner = owner;
@@ -137,7 +137,7 @@ final class DiskThread {
             return;
         }
         busy = true;
-        agenda.in(chance.duration(1, 50, 500), this::begin);
+        agenda.in(random.duration(1, 50, 500), this::begin);
     }
 
     private void begin() {
@@ -152,7 +152,7 @@ final class DiskThread {
         long wait = stalledUntilMicros > agenda.nowMicros()
                 ? STALL_POLL_MICROS
                 : Math.max(
-                        chance.duration(5, usualMicros, slowest * usualMicros),
+                        random.duration(5, usualMicros, slowest * usualMicros),
                         logTask && disk.isForceNext() ? logForceMicros : 0);
         agenda.in(wait, () -> {
             if (dead) {

@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
 import io.zookit.ensemble.MemberLinks;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import java.util.HashSet;
@@ -24,24 +24,24 @@ final class ElectionLinks implements MemberLinks.Votes {
     private final World world;
     private final SimulatedServer server;
     private final ServerProcess process;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final Map<Long, Link> links = new TreeMap<>();
     private final Set<Long> dialing = new HashSet<>();
 
-    ElectionLinks(World world, SimulatedServer server, ServerProcess process, RandomStream chance) {
+    ElectionLinks(World world, SimulatedServer server, ServerProcess process, RandomStream random) {
         this.world = world;
         this.server = server;
         this.process = process;
-        this.chance = chance;
+        this.random = random;
     }
 
     /** One end of a link. */
     private final class Link implements Endpoint<ElectionNotification> {
         private final long peer;
-        private final Connection<ElectionNotification> connection;
+        private final SimulatedConnection<ElectionNotification> connection;
         private final boolean dialer;
 
-        private Link(long peer, Connection<ElectionNotification> connection, boolean dialer) {
+        private Link(long peer, SimulatedConnection<ElectionNotification> connection, boolean dialer) {
             this.peer = peer;
             this.connection = connection;
             this.dialer = dialer;
@@ -117,12 +117,13 @@ final class ElectionLinks implements MemberLinks.Votes {
         if (links.containsKey(peer)) {
             return;
         }
-        if (there == null || !open || chance.percent(REFUSED_PERCENT)) {
+        if (there == null || !open || random.percent(REFUSED_PERCENT)) {
             if (dialing.add(peer)) {
-                world.agenda.in(chance.between(RETRY_MICROS_MIN, RETRY_MICROS_MAX), () -> reach(peer));
+                world.agenda.in(random.between(RETRY_MICROS_MIN, RETRY_MICROS_MAX), () -> reach(peer));
             }
         } else if (server.id() > peer) {
-            Connection<ElectionNotification> connection = world.network.connect(server.machine(), other.machine());
+            SimulatedConnection<ElectionNotification> connection =
+                    world.network.connect(server.machine(), other.machine());
             Link here = new Link(peer, connection, true);
             Link far = there.election().new Link(server.id(), connection, false);
             connection.setDialerEndpoint(here);
@@ -170,7 +171,7 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     void die(boolean powerIsLost) {
         for (Link link : links.values()) {
-            link.connection.die(link.dialer, powerIsLost, chance);
+            link.connection.die(link.dialer, powerIsLost, random);
         }
         links.clear();
     }

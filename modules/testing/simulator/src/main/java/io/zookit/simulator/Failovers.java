@@ -39,11 +39,11 @@ final class Failovers {
     private static final long ABSENCE_MICROS = 2_500_000;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
 
     Failovers(World world) {
         this.world = world;
-        this.chance = world.chance.named("failovers");
+        this.random = world.random.named("failovers");
     }
 
     /** Returns a server's heartbeat timeout. In some runs, server 1 has disabled heartbeats or lacks the extension. */
@@ -80,7 +80,7 @@ final class Failovers {
     /** Starts the transfers, which end with the other faults. */
     void start() {
         if (world.options.has(Feature.LEADER_TRANSFERS)) {
-            world.again(() -> chance.between(1, TRANSFER_INTERVAL_MICROS_MAX), () -> world.healed, this::transfer);
+            world.again(() -> random.between(1, TRANSFER_INTERVAL_MICROS_MAX), () -> world.healed, this::transfer);
         }
     }
 
@@ -88,7 +88,7 @@ final class Failovers {
         SimulatedServer leader = leader();
         ServerProcess process = leader == null ? null : leader.process();
         if (process != null) {
-            long target = chance.of(world.servers).id();
+            long target = random.of(world.servers).id();
             process.member().transferLeadership(target, result -> transferred(target, result));
         }
     }
@@ -121,7 +121,7 @@ final class Failovers {
         boolean canVote = others.stream()
                 .map(SimulatedServer::process)
                 .noneMatch(other -> other != null && other.election().hasBrokenLink());
-        boolean frozen = chance.coin();
+        boolean frozen = random.coin();
         world.trace(leader.id(), frozen ? "leader freezes" : "leader is isolated", 0, 0);
         if (frozen) {
             process.pause(ABSENCE_MICROS);

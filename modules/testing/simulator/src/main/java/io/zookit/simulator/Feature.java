@@ -42,7 +42,7 @@ public enum Feature {
     KEEPER(30),
     /** Applications run the recipes ({@link RecipeClients}). */
     RECIPES(30),
-    /** A client follows a change stream ({@link FollowingClient}). */
+    /** A client follows a change stream ({@link ChangeStreamClient}). */
     CHANGE_STREAM(25),
     /** Clients never read their responses ({@link StalledReaders}). */
     STALLED_READERS(15),
@@ -59,18 +59,18 @@ public enum Feature {
     FILE_DAMAGE(30),
     /** A snapshot gains a znode ({@link RepairScenario}). */
     DIVERGENCE(25),
-    /** The first leader is wiped ({@link YoungLeaderWipe}). */
+    /** The first leader is wiped ({@link FirstLeaderWipe}). */
     YOUNG_LEADER_WIPE(40),
-    /** The server lines are edited ({@link LineEditor}). */
+    /** The server lines are edited ({@link ServerLineEditor}). */
     EDITED_LINES(55),
 
     // The end of a run.
 
     /** The leader freezes or is isolated ({@link Failovers}). */
     LEADER_LOSS(25),
-    /** The links of a minority fail and recover repeatedly ({@link Flapping}). */
+    /** The links of a minority fail and recover repeatedly ({@link LinkFlapping}). */
     FLAPPING(13),
-    /** One more fault affects the healthy ensemble ({@link Availability}). */
+    /** One more fault affects the healthy ensemble ({@link AvailabilityScenario}). */
     SINGLE_FAULT(45),
     /** Gateway clients are compared with direct ones ({@link TwinScenario}). */
     TWINS(20),
@@ -87,12 +87,12 @@ public enum Feature {
 
     /** Draws the features of a seed. A random order decides which of two exclusive features stays. */
     static Set<Feature> draw(long seed, int voters, Set<Fault> faults) {
-        RandomStream chance = new RandomStream(seed).named("features");
+        RandomStream random = new RandomStream(seed).named("features");
         List<Feature> candidates = new ArrayList<>(List.of(values()));
-        Collections.shuffle(candidates, chance.random());
+        Collections.shuffle(candidates, random.newRandom());
         Set<Feature> features = EnumSet.noneOf(Feature.class);
         for (Feature feature : candidates) {
-            if (chance.named(feature.name()).percent(feature.percent)
+            if (random.named(feature.name()).percent(feature.percent)
                     && feature.fits(voters, faults)
                     && features.stream().allMatch(feature::combinesWith)) {
                 features.add(feature);

@@ -31,18 +31,18 @@ final class ForkScenario {
     }
 
     private final World world;
-    private final Availability.Runner runner;
-    private final RandomStream chance;
+    private final AvailabilityScenario.Runner runner;
+    private final RandomStream random;
 
     /** The voters in random order, and then the observers. */
     private final List<SimulatedServer> servers = new ArrayList<>();
 
-    ForkScenario(World world, Availability.Runner runner) {
+    ForkScenario(World world, AvailabilityScenario.Runner runner) {
         this.world = world;
         this.runner = runner;
-        chance = world.chance.named("forked histories");
+        random = world.random.named("forked histories");
         for (SimulatedServer server : world.servers) {
-            servers.add(server.isVoter() ? chance.below(servers.size() + 1) : servers.size(), server);
+            servers.add(server.isVoter() ? random.below(servers.size() + 1) : servers.size(), server);
         }
     }
 
@@ -80,8 +80,8 @@ final class ForkScenario {
     private void tryEachStandalone() {
         for (SimulatedServer server : servers) {
             server.wipe();
-            for (int runs = chance.below(4); runs > 0; runs--) {
-                new StandaloneRun(server, chance).close();
+            for (int runs = random.below(4); runs > 0; runs--) {
+                new StandaloneRun(server, random).close();
             }
         }
         for (SimulatedServer server : servers) {
@@ -97,17 +97,17 @@ final class ForkScenario {
         SimulatedServer survivor = servers.get(0);
         List<String> writes = new ArrayList<>();
         List<SimulatedDisk> backups = new ArrayList<>();
-        for (int runs = 1 + chance.below(3); runs > 0; runs--) {
+        for (int runs = 1 + random.below(3); runs > 0; runs--) {
             backups.add(survivor.disk().afterKill());
-            try (StandaloneRun run = new StandaloneRun(survivor, chance)) {
-                for (int count = chance.below(5); count > 0; count--) {
+            try (StandaloneRun run = new StandaloneRun(survivor, random)) {
+                for (int count = random.below(5); count > 0; count--) {
                     writes.add(run.write());
                     backups.add(survivor.disk().afterKill());
                 }
             }
         }
         backups.add(survivor.disk().afterKill());
-        servers.stream().skip(1).forEach(server -> server.restoreFrom(survivor, chance.of(backups)));
+        servers.stream().skip(1).forEach(server -> server.restoreFrom(survivor, random.of(backups)));
         return writes;
     }
 
@@ -123,7 +123,7 @@ final class ForkScenario {
 
     private void meetRival(SimulatedServer rival, List<SimulatedServer> others, List<String> writes) {
         String rivalWrite;
-        try (StandaloneRun run = new StandaloneRun(rival, chance)) {
+        try (StandaloneRun run = new StandaloneRun(rival, random)) {
             rivalWrite = run.write();
         }
         rival.start();
@@ -137,7 +137,7 @@ final class ForkScenario {
         await("I41", "only the rival has its write", () -> servers.stream()
                 .allMatch(server -> has(server, rivalWrite) == (server == rival)));
 
-        boolean keepsRival = chance.coin();
+        boolean keepsRival = random.coin();
         List<SimulatedServer> emptied = keepsRival ? others : List.of(rival);
         stop(emptied);
         emptied.forEach(SimulatedServer::wipe);
@@ -151,17 +151,17 @@ final class ForkScenario {
     }
 
     private void crashSome(List<SimulatedServer> group) {
-        for (int crashes = chance.below(4); crashes > 0; crashes--) {
+        for (int crashes = random.below(4); crashes > 0; crashes--) {
             pause();
-            SimulatedServer victim = chance.of(group);
-            victim.crash(chance.of(List.of(CrashMode.values())));
+            SimulatedServer victim = random.of(group);
+            victim.crash(random.of(List.of(CrashMode.values())));
             pause();
             victim.start();
         }
     }
 
     private void pause() {
-        runner.runUntil(() -> false, chance.duration(100, 50_000, SETTLE_MICROS));
+        runner.runUntil(() -> false, random.duration(100, 50_000, SETTLE_MICROS));
     }
 
     /** Waits until the servers have the given znodes, have committed a further write, and have equal trees. */
@@ -169,7 +169,7 @@ final class ForkScenario {
         await(invariant, "all serve with " + writes, () -> group.stream()
                 .allMatch(server ->
                         process(server).replica().isServing() && writes.stream().allMatch(path -> has(server, path))));
-        new Availability(world, runner).writeOnEveryMember(() -> group, WAIT_MICROS_MAX);
+        new AvailabilityScenario(world, runner).writeOnEveryMember(() -> group, WAIT_MICROS_MAX);
         await(
                 invariant,
                 "the trees are equal",

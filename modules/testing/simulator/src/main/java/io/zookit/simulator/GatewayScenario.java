@@ -1,7 +1,7 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.check.Violation;
-import io.zookit.simulator.world.Connection;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class GatewayScenario {
     }
 
     /** Opens a client's connection: to its gateway if the run has gateways, and otherwise to the given server. */
-    Connection<ClientFrame> connect(
+    SimulatedConnection<ClientFrame> connect(
             World world, int machine, int client, SimulatedServer server, ServerProcess process) {
         return world.options.has(Feature.GATEWAY)
                 ? connectToGateway(world, machine, client, null)
@@ -48,16 +48,17 @@ final class GatewayScenario {
     }
 
     /** @param first the member that the gateway tries first, or {@code null} for a random one */
-    Connection<ClientFrame> connectToGateway(World world, int machine, int client, @Nullable SimulatedServer first) {
-        Connection<ClientFrame> local = world.network.connect(machine, machine);
+    SimulatedConnection<ClientFrame> connectToGateway(
+            World world, int machine, int client, @Nullable SimulatedServer first) {
+        SimulatedConnection<ClientFrame> local = world.network.connect(machine, machine);
         local.setAcceptorEndpoint(new SimulatedGateway(
-                world, world.chance.named("gateway " + connections++), machine, client, local, first));
+                world, world.random.named("gateway " + connections++), machine, client, local, first));
         return local;
     }
 
-    static Connection<ClientFrame> connectDirectly(
+    static SimulatedConnection<ClientFrame> connectDirectly(
             World world, int machine, int client, SimulatedServer server, ServerProcess process) {
-        Connection<ClientFrame> direct = world.network.connect(machine, server.machine());
+        SimulatedConnection<ClientFrame> direct = world.network.connect(machine, server.machine());
         process.enter(() -> process.replica().accept(client, direct));
         return direct;
     }

@@ -6,9 +6,9 @@ import io.zookit.simulator.keeper.KeeperChecker;
 import io.zookit.simulator.keeper.KeeperRequest;
 import io.zookit.simulator.keeper.KeeperWorkload;
 import io.zookit.simulator.keeper.ResponseChecker;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.RelayConnect;
@@ -36,7 +36,7 @@ final class KeeperClient {
     private final int number;
     private final int machine;
     private final Id identity;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final KeeperChecker checker;
     private final KeeperWorkload workload;
     private @Nullable Line line;
@@ -54,14 +54,14 @@ final class KeeperClient {
         this.checker = checker;
         // Run on the machine of a standard client, so that the same network faults affect both.
         machine = world.options.servers() + number % Math.max(1, world.options.clients());
-        identity = Access.identity(number);
-        chance = world.chance.named("keeper client " + number);
+        identity = SimulatedAuthScheme.identity(number);
+        random = world.random.named("keeper client " + number);
         workload = new KeeperWorkload(
-                checker, chance.named("workload"), identity, Access.identity(FollowingClient.NUMBER));
+                checker, random.named("workload"), identity, SimulatedAuthScheme.identity(ChangeStreamClient.NUMBER));
     }
 
     void start() {
-        world.agenda.in(chance.between(0, 200_000), this::act);
+        world.agenda.in(random.between(0, 200_000), this::act);
     }
 
     void retire() {
@@ -83,11 +83,11 @@ final class KeeperClient {
         }
         Line current = line;
         boolean idle = retired || world.healed || (current != null && current.responses == null);
-        world.agenda.in(idle ? chance.between(1, IDLE_PAUSE_MICROS) : chance.duration(100, 15_000, 60_000), this::act);
+        world.agenda.in(idle ? random.between(1, IDLE_PAUSE_MICROS) : random.duration(100, 15_000, 60_000), this::act);
         if (current == null) {
             connect();
         } else if (world.agenda.nowMicros() - current.receivedMicros > SILENCE_MICROS_MAX
-                || (!retired && chance.percent(1))) {
+                || (!retired && random.percent(1))) {
             disconnect();
         } else if (current.connected) {
             current.sendRequests();
@@ -95,7 +95,7 @@ final class KeeperClient {
     }
 
     private void connect() {
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = random.of(world.servers);
         ServerProcess process = server.process();
         if (process != null && !retired && !world.network.isBlocked(machine, server.machine())) {
             Line opened = new Line(world.gateways.connect(world, machine, number, server, process));
@@ -119,7 +119,7 @@ final class KeeperClient {
 
     /** One connection. */
     private final class Line implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private final Deque<Outstanding> outstanding = new ArrayDeque<>();
         private ByteBuffer input = ByteBuffer.allocate(0);
         private long receivedMicros = world.agenda.nowMicros();
@@ -127,7 +127,7 @@ final class KeeperClient {
         /** Present once the server has announced the feature flags. */
         private @Nullable ResponseChecker responses;
 
-        Line(Connection<ClientFrame> connection) {
+        Line(SimulatedConnection<ClientFrame> connection) {
             this.connection = connection;
         }
 
@@ -135,7 +135,7 @@ final class KeeperClient {
             if (retired) {
                 connection.send(true, new ClientFrame.Ping());
             } else if (responses != null) {
-                for (int i = chance.below(4); i >= 0 && outstanding.size() < PIPELINED_MAX; i--) {
+                for (int i = random.below(4); i >= 0 && outstanding.size() < PIPELINED_MAX; i--) {
                     send(workload.next(sessionId, !outstanding.isEmpty()));
                 }
             } else if (outstanding.isEmpty()) {
@@ -226,7 +226,7 @@ final class KeeperClient {
                 if (outstanding.stream().anyMatch(each -> each.request().isWrite())) {
                     world.trace(number, "keeper write interrupted", 0, 0);
                 }
-                sessionId = connected && chance.coin() ? 0 : sessionId;
+                sessionId = connected && random.coin() ? 0 : sessionId;
             }
         }
     }

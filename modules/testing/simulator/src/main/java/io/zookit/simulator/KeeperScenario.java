@@ -55,7 +55,7 @@ final class KeeperScenario {
         } else if (!world.options.has(Feature.KEEPER)) {
             return List.of();
         }
-        RandomStream mixed = world.chance.named(PLUGINS_STREAM);
+        RandomStream mixed = world.random.named(PLUGINS_STREAM);
         if (isMixed(world.options)
                 && mixed.named(server.id() + "/" + server.incarnation()).percent(STARTS_WITHOUT_PLUGIN_PERCENT)) {
             world.trace(server.id(), "keeper plugin absent", 0, 0);

@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.check.ReferenceTree;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import java.util.ArrayList;
@@ -33,12 +33,12 @@ final class MajorityLoss {
     static final long OVER_MICROS = LATER_MICROS_MAX + 2_000_000;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private boolean opensSessions;
 
     MajorityLoss(World world) {
         this.world = world;
-        chance = world.chance.named("majority loss");
+        random = world.random.named("majority loss");
     }
 
     /** Returns whether this run includes the scenario. It needs data to lose. */
@@ -51,37 +51,38 @@ final class MajorityLoss {
         world.majorityLost = true;
         List<SimulatedServer> losers = losers();
         for (SimulatedServer server : world.servers) {
-            server.crash(chance.coin() ? CrashMode.KEEPS_ALL : CrashMode.LOSES_ALL);
+            server.crash(random.coin() ? CrashMode.KEEPS_ALL : CrashMode.LOSES_ALL);
             if (losers.contains(server)) {
                 server.wipe();
             }
         }
-        opensSessions = chance.percent(SESSIONS_PERCENT);
+        opensSessions = random.percent(SESSIONS_PERCENT);
         if (opensSessions) {
             world.checkers.suspend();
             long endMicros = world.agenda.nowMicros() + LATER_MICROS_MAX;
             world.again(
-                    () -> chance.between(1, SESSION_MICROS_MAX),
+                    () -> random.between(1, SESSION_MICROS_MAX),
                     () -> world.agenda.nowMicros() > endMicros,
                     this::openSession);
         }
-        boolean deaf = !opensSessions && chance.coin();
+        boolean deaf = !opensSessions && random.coin();
         for (SimulatedServer server : world.servers) {
             boolean lost = losers.contains(server);
             server.deaf(lost && deaf);
-            world.agenda.in(chance.between(1, lost ? FIRST_MICROS_MAX : LATER_MICROS_MAX), server::start);
-            if (lost && chance.below(3) == 0) {
-                world.agenda.in(chance.between(FIRST_MICROS_MAX, RESTART_MICROS_MAX), () -> startAgain(server));
+            world.agenda.in(random.between(1, lost ? FIRST_MICROS_MAX : LATER_MICROS_MAX), server::start);
+            if (lost && random.below(3) == 0) {
+                world.agenda.in(random.between(FIRST_MICROS_MAX, RESTART_MICROS_MAX), () -> startAgain(server));
             }
         }
         world.agenda.in(OVER_MICROS, () -> world.servers.forEach(server -> server.deaf(false)));
     }
 
     private void openSession() {
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = random.of(world.servers);
         ServerProcess process = server.process();
         if (process != null) {
-            Connection<ClientFrame> connection = world.network.connect(world.options.servers(), server.machine());
+            SimulatedConnection<ClientFrame> connection =
+                    world.network.connect(world.options.servers(), server.machine());
             process.enter(() -> process.replica().accept(0, connection));
             connection.send(true, new ClientFrame.Connect(0, 0, SESSION_TIMEOUT_MILLIS));
         }
@@ -116,11 +117,11 @@ final class MajorityLoss {
         int voters = world.options.voters();
         List<SimulatedServer> left = new ArrayList<>(world.servers.subList(0, voters));
         List<SimulatedServer> losers = new ArrayList<>();
-        for (int count = (int) chance.between(voters / 2 + 1, voters - 1); count > 0; count--) {
-            losers.add(left.remove(chance.below(left.size())));
+        for (int count = (int) random.between(voters / 2 + 1, voters - 1); count > 0; count--) {
+            losers.add(left.remove(random.below(left.size())));
         }
         for (SimulatedServer observer : world.servers.subList(voters, world.servers.size())) {
-            losers.addAll(chance.coin() ? List.of(observer) : Collections.emptyList());
+            losers.addAll(random.coin() ? List.of(observer) : Collections.emptyList());
         }
         return losers;
     }

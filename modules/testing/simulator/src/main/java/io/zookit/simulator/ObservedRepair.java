@@ -40,7 +40,7 @@ final class ObservedRepair {
     private final World world;
     private final SimulatedServer server;
     private final ServerProcess process;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final DataRepair repair;
     private final Storage storage;
 
@@ -51,7 +51,7 @@ final class ObservedRepair {
         this.world = world;
         this.server = server;
         this.process = process;
-        chance = process.chance().named("repair");
+        random = process.random().named("repair");
         Storage files = location.newStorage();
         repair = new DataRepair(files, location, options(world));
         if (world.options.has(Feature.DATA_CHECKS)) {
@@ -98,17 +98,17 @@ final class ObservedRepair {
             return;
         }
         checkNoFalseAlarm();
-        world.again(() -> chance.between(1, SAVE_MICROS_MAX), process::isDead, () -> process.disk()
+        world.again(() -> random.between(1, SAVE_MICROS_MAX), process::isDead, () -> process.disk()
                 .soon(() -> {
                     repair.savePosition(false);
-                    if ((server.isTampered() || chance.percent(SCRUB_PERCENT))
+                    if ((server.isTampered() || random.percent(SCRUB_PERCENT))
                             && process.replica().isServing()
                             && !server.disk().hasFailed()) {
                         if (!world.healed
                                 && world.options.has(Feature.FILE_DAMAGE)
                                 && RepairScenario.isAtFullStrength(world)) {
                             DamageInjector.corruptSnapshot(
-                                    server, chance.named("snapshot " + world.agenda.nowMicros()));
+                                    server, random.named("snapshot " + world.agenda.nowMicros()));
                         }
                         scrub(requestSnapshot);
                     }
@@ -213,7 +213,7 @@ final class ObservedRepair {
                 settings.zab().reconfigEnabled() ? members : members.withVersion(0));
         server.setsDataAside();
         server.crash(CrashMode.KEEPS_ALL);
-        SimulatedStorageLocation location = server.location(chance);
+        SimulatedStorageLocation location = server.location(random);
         try (DataRepair tool = new DataRepair(location.newStorage(), location, options(world))) {
             tool.open();
             var unused = tool.resync(epoch, membership);
@@ -261,8 +261,8 @@ final class ObservedRepair {
             throw server.breaks(
                     "I37", "lacks its sync mark, accepted epoch or membership after setting its data aside");
         }
-        if (chance.percent(INTERRUPTED_PERCENT)) {
-            world.agenda.in(chance.between(1, (long) SET_ASIDE_FORCES * world.options.syncMicros()), this::interrupt);
+        if (random.percent(INTERRUPTED_PERCENT)) {
+            world.agenda.in(random.between(1, (long) SET_ASIDE_FORCES * world.options.syncMicros()), this::interrupt);
         }
     }
 
@@ -281,8 +281,8 @@ final class ObservedRepair {
 
     private void interrupt() {
         if (!process.isDead() && !world.healed) {
-            server.crash(chance.of(List.of(CrashMode.values())));
-            world.agenda.in(chance.between(1_000, RESTART_MICROS_MAX), server::start);
+            server.crash(random.of(List.of(CrashMode.values())));
+            world.agenda.in(random.between(1_000, RESTART_MICROS_MAX), server::start);
         }
     }
 }

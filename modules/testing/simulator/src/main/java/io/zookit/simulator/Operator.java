@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.zab.membership.Membership;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,21 +20,21 @@ final class Operator {
 
     private final World world;
     private final int machine;
-    private final RandomStream chance;
+    private final RandomStream random;
     private int requests;
     private boolean stopped;
 
     Operator(World world) {
         this.world = world;
         machine = world.options.servers() + world.options.clients();
-        chance = world.chance.named("operator");
+        random = world.random.named("operator");
     }
 
     void start() {
         stopped = false;
         if (world.options.faults().contains(Fault.RECONFIG)) {
             world.again(
-                    () -> chance.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX),
+                    () -> random.between(PAUSE_MICROS_MIN, PAUSE_MICROS_MAX),
                     () -> stopped,
                     this::requestReconfiguration);
         }
@@ -46,7 +46,7 @@ final class Operator {
     }
 
     private void requestReconfiguration() {
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = random.of(world.servers);
         ServerProcess process = server.process();
         if (process == null || world.network.isBlocked(machine, server.machine())) {
             return;
@@ -57,18 +57,18 @@ final class Operator {
             return;
         }
         String members = next.text();
-        Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
+        SimulatedConnection<ClientFrame> connection = world.network.connect(machine, server.machine());
         connection.setDialerEndpoint(new Request(connection, members));
-        process.enter(() -> process.replica().accept(Access.OPERATOR, connection));
+        process.enter(() -> process.replica().accept(SimulatedAuthScheme.OPERATOR, connection));
         connection.send(true, new ClientFrame.Connect(0, 0, TIMEOUT_MILLIS));
     }
 
     /** One request, sent in its own session. */
     private final class Request implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private final String members;
 
-        Request(Connection<ClientFrame> connection, String members) {
+        Request(SimulatedConnection<ClientFrame> connection, String members) {
             this.connection = connection;
             this.members = members;
         }
@@ -91,13 +91,13 @@ final class Operator {
     /** Chooses the next membership, by changing one member or choosing all of them again. */
     private SortedMap<Long, Boolean> wanted() {
         SortedMap<Long, Boolean> voters = new TreeMap<>();
-        boolean all = chance.percent(30);
-        long changed = chance.of(world.servers).id();
+        boolean all = random.percent(30);
+        long changed = random.of(world.servers).id();
         for (SimulatedServer server : world.servers) {
             if (all || server.id() == changed) {
-                int dice = chance.below(10);
-                if (dice < 7) {
-                    voters.put(server.id(), dice < 5);
+                int roll = random.below(10);
+                if (roll < 7) {
+                    voters.put(server.id(), roll < 5);
                 }
             } else if (world.checkers.members().now().member(server.id()) != null) {
                 voters.put(server.id(), server.isVoter());

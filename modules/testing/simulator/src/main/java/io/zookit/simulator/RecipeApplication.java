@@ -87,7 +87,7 @@ final class RecipeApplication {
     private final World world;
     private final RecipeClients all;
     private final RecipeChecker checker;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final String name;
     private final ClientProcess process;
     private final Client client;
@@ -100,13 +100,13 @@ final class RecipeApplication {
     private boolean settled;
 
     RecipeApplication(
-            World world, RecipeClients all, RandomStream chance, String name, int machine, int timeoutMillis) {
+            World world, RecipeClients all, RandomStream random, String name, int machine, int timeoutMillis) {
         this.world = world;
         this.all = all;
         this.checker = all.checker();
-        this.chance = chance;
+        this.random = random;
         this.name = name;
-        process = new ClientProcess(world, chance, machine, timeoutMillis, this::run);
+        process = new ClientProcess(world, random, machine, timeoutMillis, this::run);
         client = process.client();
         queue = new WorkQueue(client, QUEUE);
     }
@@ -212,7 +212,7 @@ final class RecipeApplication {
             case FOREIGN_LOCK -> tryForeignLock();
             case ELECTION -> lead(timeout());
             case PUT -> put(queue);
-            case TAKE -> consume(queue.take(Duration.ofMillis(chance.below(100))));
+            case TAKE -> consume(queue.take(Duration.ofMillis(random.below(100))));
             case NUMBER -> {
                 int before = checker.highestNumber();
                 int number = Numbers.next(client, NUMBERS);
@@ -239,7 +239,7 @@ final class RecipeApplication {
     }
 
     private Duration timeout() {
-        return Duration.ofMillis(chance.percent(20) ? 0 : chance.below(3_000));
+        return Duration.ofMillis(random.percent(20) ? 0 : random.below(3_000));
     }
 
     private void hold(Optional<Lock> acquired, boolean exclusive) {
@@ -303,8 +303,8 @@ final class RecipeApplication {
         }
         holder = next;
         checker.add(next);
-        long micros = chance.between(0, WORK_MICROS_MAX);
-        if (!world.healed && chance.percent(FAULT_WHILE_HOLDING_PERCENT)) {
+        long micros = random.between(0, WORK_MICROS_MAX);
+        if (!world.healed && random.percent(FAULT_WHILE_HOLDING_PERCENT)) {
             micros += all.injectFault(process);
         }
         process.sleep(world.healed ? 0 : micros);
@@ -334,7 +334,7 @@ final class RecipeApplication {
             AtomicBoolean held = new AtomicBoolean(true);
             work(new Holder(data, true, item.token(), () -> held.get() && client.isSessionCertain()));
             held.set(false);
-            boolean released = !world.healed && chance.percent(30);
+            boolean released = !world.healed && random.percent(30);
             if (released) {
                 releaseEarly(item);
             }
@@ -347,12 +347,12 @@ final class RecipeApplication {
     /** Gives another consumer time to claim the item. */
     private void releaseEarly(WorkQueue.Item item) {
         item.close();
-        process.sleep(chance.between(0, WORK_MICROS_MAX));
+        process.sleep(random.between(0, WORK_MICROS_MAX));
     }
 
     /** Makes a call that cannot succeed. It has to throw, after a bounded number of attempts. */
     private void writeInvalid() {
-        if (chance.percent(70)) {
+        if (random.percent(70)) {
             try {
                 put(new WorkQueue(client, COPIED_QUEUE));
             } catch (ClientException failure) {
@@ -365,7 +365,7 @@ final class RecipeApplication {
         byte[] oversized = new byte[ClientProcess.REQUEST_BYTES_MAX + 1];
         oversizedSendsAllowed = process.oversizedRequests() + OVERSIZED_SENDS_MAX;
         trace("recipe oversized", 0);
-        if (chance.coin()) {
+        if (random.coin()) {
             queue.put(oversized);
         } else {
             Configuration.publish(client, CONFIGURATION, old -> oversized);

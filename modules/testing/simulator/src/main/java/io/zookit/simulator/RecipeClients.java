@@ -38,7 +38,7 @@ final class RecipeClients {
     }
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final RecipeChecker checker;
     private final ForeignLock foreignLock;
     private final List<RecipeApplication> applications = new ArrayList<>();
@@ -48,8 +48,8 @@ final class RecipeClients {
 
     RecipeClients(World world) {
         this.world = world;
-        chance = world.chance.named("recipe clients");
-        foreignLock = chance.of(List.of(ForeignLock.values()));
+        random = world.random.named("recipe clients");
+        foreignLock = random.of(List.of(ForeignLock.values()));
         checker = new RecipeChecker(world.checkers.history(), RecipeApplication.QUEUE);
     }
 
@@ -69,9 +69,9 @@ final class RecipeClients {
         for (int i = 0; i < APPLICATIONS; i++) {
             applications.add(launch(i));
         }
-        world.again(() -> chance.between(1, FAULT_INTERVAL_MICROS_MAX), () -> world.healed, () -> {
-            int victim = chance.below(APPLICATIONS);
-            if (chance.percent(10)) {
+        world.again(() -> random.between(1, FAULT_INTERVAL_MICROS_MAX), () -> world.healed, () -> {
+            int victim = random.below(APPLICATIONS);
+            if (random.percent(10)) {
                 world.trace(TRACE_ID, "recipe process killed", victim, 0);
                 restart(victim);
             } else {
@@ -83,8 +83,8 @@ final class RecipeClients {
     private RecipeApplication launch(int index) {
         String name = "application" + ++started;
         int machine = world.options.servers() + index % (world.options.clients() + 1);
-        int timeout = world.healed ? TIMEOUT_MILLIS_MAX : (int) chance.between(TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
-        RecipeApplication application = new RecipeApplication(world, this, chance.named(name), name, machine, timeout);
+        int timeout = world.healed ? TIMEOUT_MILLIS_MAX : (int) random.between(TIMEOUT_MILLIS_MIN, TIMEOUT_MILLIS_MAX);
+        RecipeApplication application = new RecipeApplication(world, this, random.named(name), name, machine, timeout);
         application.process().start();
         return application;
     }
@@ -103,14 +103,14 @@ final class RecipeClients {
     }
 
     Activity nextActivity() {
-        return chance.of(activities);
+        return random.of(activities);
     }
 
     /** Injects a fault that may outlast the session, and returns its duration in microseconds. */
     long injectFault(ClientProcess process) {
         long timeoutMicros = process.timeoutMillis() * 1_000L;
-        long micros = chance.between(0, chance.coin() ? timeoutMicros / 2 : 2 * timeoutMicros);
-        switch (chance.below(4)) {
+        long micros = random.between(0, random.coin() ? timeoutMicros / 2 : 2 * timeoutMicros);
+        switch (random.below(4)) {
             case 0 -> {
                 world.trace(TRACE_ID, micros > timeoutMicros ? "recipe long pause" : "recipe pause", micros, 0);
                 process.pause(micros);

@@ -31,7 +31,7 @@ final class RepairScenario {
     private static final int FILES_MAX = 3;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final boolean damages;
     private final boolean diverges;
     private final DamageInjector damage;
@@ -41,11 +41,11 @@ final class RepairScenario {
 
     RepairScenario(World world) {
         this.world = world;
-        chance = world.chance.named("repairs");
+        random = world.random.named("repairs");
         damages = world.options.has(Feature.FILE_DAMAGE);
         diverges = world.options.has(Feature.DIVERGENCE);
         damage = new DamageInjector(world);
-        awaitsSnapshot = !damages || chance.coin();
+        awaitsSnapshot = !damages || random.coin();
     }
 
     static boolean tampers(SimulationOptions options) {
@@ -62,13 +62,13 @@ final class RepairScenario {
             world.checkers.history().ignoreDigests();
         }
         if (damages || diverges || world.options.has(Feature.RESTARTS)) {
-            world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::strike);
+            world.again(() -> random.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::strike);
         }
     }
 
     private void strike() {
         world.servers.forEach(damage::copyFiles);
-        SimulatedServer victim = chance.of(world.servers);
+        SimulatedServer victim = random.of(world.servers);
         ServerProcess process = victim.process();
         if (process == null
                 || !process.replica().isServing()
@@ -76,21 +76,21 @@ final class RepairScenario {
                 || (awaitsSnapshot && victim.storage().snapshotZxid() == 0)) {
             return;
         }
-        if (diverges && chance.coin()) {
+        if (diverges && random.coin()) {
             tamperWithNextLeader();
             return;
         }
-        if (chance.coin()) {
+        if (random.coin()) {
             process.repair().shutDown();
         }
         victim.crash(CrashMode.ADVERSARIAL);
         if (!victim.storage().isUnsynced()) {
             tamperWith(victim);
         }
-        if (chance.percent(NO_ROOM_PERCENT)) {
-            victim.lackRoomFor(chance.between(1, DOWN_MICROS_MAX));
+        if (random.percent(NO_ROOM_PERCENT)) {
+            victim.lackRoomFor(random.between(1, DOWN_MICROS_MAX));
         }
-        world.agenda.in(chance.duration(1_000, 50_000, DOWN_MICROS_MAX), victim::start);
+        world.agenda.in(random.duration(1_000, 50_000, DOWN_MICROS_MAX), victim::start);
     }
 
     /** Restarts all servers, because a wrong follower would be outvoted before it could become the leader. */
@@ -127,7 +127,7 @@ final class RepairScenario {
     private void tamperWith(SimulatedServer victim) {
         if (damages) {
             damage.checkDeletions(victim);
-            for (int left = 1 + chance.below(FILES_MAX); left > 0 && !victim.hasLostData(); left--) {
+            for (int left = 1 + random.below(FILES_MAX); left > 0 && !victim.hasLostData(); left--) {
                 damage.inject(victim);
             }
         } else if (diverges && DivergenceInjector.inject(victim)) {

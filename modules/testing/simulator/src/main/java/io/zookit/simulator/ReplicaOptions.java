@@ -48,7 +48,7 @@ final class ReplicaOptions {
                 pipeline(options, serverId),
                 Deployment.of(options).ensembleOptions(),
                 options.faults().contains(Fault.RECONFIG),
-                new GatewayTrust(List.of(Access.identity(GatewayScenario.TRUSTED)), false));
+                new GatewayTrust(List.of(SimulatedAuthScheme.identity(GatewayScenario.TRUSTED)), false));
     }
 
     private static PipelineOptions pipeline(SimulationOptions options, long serverId) {

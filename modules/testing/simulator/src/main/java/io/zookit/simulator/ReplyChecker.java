@@ -57,7 +57,7 @@ final class ReplyChecker {
         if (permission != 0 && (denied || reply.error() == ErrorCode.OK)) {
             long zxid = permission == Permissions.READ ? reply.zxid() : reply.zxid() - 1;
             world.trace(100 + number, denied ? "denied" : "allowed", permission, zxid);
-            Id identity = Access.identity(number);
+            Id identity = SimulatedAuthScheme.identity(number);
             world.checkers.dispatch(checker -> checker.decided(operation.path(), zxid, permission, identity, !denied));
         }
     }

@@ -5,9 +5,9 @@ import io.zookit.ensemble.MemberSettings;
 import io.zookit.ensemble.MembershipListener;
 import io.zookit.simulator.check.HeldResources;
 import io.zookit.simulator.check.Violation;
+import io.zookit.simulator.storage.ObservedStorage;
 import io.zookit.simulator.storage.StorageListener;
 import io.zookit.simulator.storage.StoredDataView;
-import io.zookit.simulator.storage.WitnessedStorage;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.spi.consensus.Role;
@@ -32,13 +32,13 @@ final class ServerProcess implements StorageListener {
 
     private final World world;
     private final SimulatedServer server;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final ObservedRepair repair;
     private final StoredDataView storage;
-    private final WitnessedStorage plugin;
+    private final ObservedStorage plugin;
     private final DiskThread disk;
     private final ElectionLinks election;
-    private final QuorumWires quorum;
+    private final SimulatedQuorumLinks quorum;
     private final ApacheEmulation apache;
     private final SimulatedConsensus member;
     private final Replica replica;
@@ -66,29 +66,29 @@ final class ServerProcess implements StorageListener {
     private long wakeMicros = Long.MAX_VALUE;
     private long awakeSinceMicros;
 
-    ServerProcess(World world, SimulatedServer server, RandomStream chance) {
+    ServerProcess(World world, SimulatedServer server, RandomStream random) {
         this.world = world;
         this.server = server;
-        this.chance = chance;
+        this.random = random;
         SimulationOptions options = world.options;
-        repair = new ObservedRepair(world, server, this, server.location(chance.named("storage")));
+        repair = new ObservedRepair(world, server, this, server.location(random.named("storage")));
         Storage opened = repair.storage();
         storage = new StoredDataView(opened);
         if (server.isTampered()) {
             storage.skipHistory();
         }
         server.settle(storage);
-        plugin = new WitnessedStorage(opened, storage, this);
-        disk = new DiskThread(world.agenda, chance.named("disk"), options.syncMicros(), server.disk(), this);
+        plugin = new ObservedStorage(opened, storage, this);
+        disk = new DiskThread(world.agenda, random.named("disk"), options.syncMicros(), server.disk(), this);
         if (world.healed) {
             disk.calm();
         }
-        election = new ElectionLinks(world, server, this, chance.named("election"));
-        quorum = new QuorumWires(world, server, this, chance.named("quorum"));
-        notifiesCycleEnd = chance.named("rounds").coin();
+        election = new ElectionLinks(world, server, this, random.named("election"));
+        quorum = new SimulatedQuorumLinks(world, server, this, random.named("quorum"));
+        notifiesCycleEnd = random.named("rounds").coin();
         apache = new ApacheEmulation(world, server, this);
         member = newMember();
-        replica = new Replica(world, server, this, chance.named("replica"));
+        replica = new Replica(world, server, this, random.named("replica"));
     }
 
     private SimulatedConsensus newMember() {
@@ -99,7 +99,7 @@ final class ServerProcess implements StorageListener {
                 this::report,
                 this::request,
                 server.clock(),
-                chance.named("member").random(),
+                random.named("member").newRandom(),
                 server.missingData(),
                 new MembershipListener() {
                     @Override
@@ -172,7 +172,7 @@ final class ServerProcess implements StorageListener {
         return election;
     }
 
-    QuorumWires quorum() {
+    SimulatedQuorumLinks quorum() {
         return quorum;
     }
 
@@ -184,8 +184,8 @@ final class ServerProcess implements StorageListener {
         return replica;
     }
 
-    RandomStream chance() {
-        return chance;
+    RandomStream random() {
+        return random;
     }
 
     long nowMillis() {
@@ -431,7 +431,7 @@ final class ServerProcess implements StorageListener {
             awakeSinceMicros = world.agenda.nowMicros();
             // The pause may have begun just after the process read the clock, in which case the process resumes with a
             // stale time.
-            if (chance.coin()) {
+            if (random.coin()) {
                 events.addFirst(() -> member.tick(nowMillis()));
             }
             drain();
@@ -454,7 +454,7 @@ final class ServerProcess implements StorageListener {
         world.agenda.in(0, () -> {
             if (!dead) {
                 server.crash(CrashMode.KEEPS_ALL);
-                world.agenda.in(chance.between(1_000, 500_000), server::start);
+                world.agenda.in(random.between(1_000, 500_000), server::start);
             }
         });
     }

@@ -17,11 +17,11 @@ final class SessionCloser {
     private static final long INTERVAL_MICROS_MAX = 400_000;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
 
     SessionCloser(World world) {
         this.world = world;
-        this.chance = world.chance.named("session closer");
+        this.random = world.random.named("session closer");
     }
 
     /** Checks that a global session whose client has learned of its expiry is closed (invariant I39). */
@@ -37,22 +37,22 @@ final class SessionCloser {
 
     void start() {
         if (world.options.has(Feature.SESSION_CLOSES)) {
-            world.again(() -> chance.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
+            world.again(() -> random.between(1, INTERVAL_MICROS_MAX), () -> world.healed, this::close);
         }
     }
 
     private void close() {
-        SimulatedServer entry = chance.of(world.servers);
+        SimulatedServer entry = random.of(world.servers);
         ServerProcess process = entry.process();
         // A server that has been deposed, or has never led, must refuse.
         SimulatedServer target = world.servers.stream()
-                .filter(server -> server.leads() && chance.percent(90))
+                .filter(server -> server.leads() && random.percent(90))
                 .findFirst()
-                .orElse(chance.of(world.servers));
+                .orElse(random.of(world.servers));
         if (process != null
                 && process.replica().isServing()
                 && !process.replica().state().sessions().isEmpty()) {
-            long sessionId = chance.of(List.copyOf(process.replica().state().sessions()));
+            long sessionId = random.of(List.copyOf(process.replica().state().sessions()));
             process.enter(() -> process.replica()
                     .query(target.id(), new MemberQuery(MemberQuery.Kind.CLOSE_SESSION, sessionId), result -> {
                         if (result.contains("\"accepted\":true")) {

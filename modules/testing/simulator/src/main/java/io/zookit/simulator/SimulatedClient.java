@@ -7,9 +7,9 @@ import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.history.Operation;
 import io.zookit.simulator.history.ZnodeModel.Answer;
 import io.zookit.simulator.history.ZnodeModel.Question;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -34,7 +34,7 @@ final class SimulatedClient {
     private final World world;
     private final int number;
     private final int machine;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final ClientLedger ledger;
     private final Workload workload;
     private final ClientWatches watches = new ClientWatches();
@@ -77,27 +77,27 @@ final class SimulatedClient {
         this.number = number;
         this.ledger = ledger;
         machine = world.options.servers() + number;
-        chance = world.chance.named("client " + number);
+        random = world.random.named("client " + number);
         // A client that only reads is useful only for testing a deposed leader, so include one only with that fault.
         boolean readsOnly = number == 1 && world.options.faults().contains(Fault.OLD_LEADER);
-        workload = new Workload(number, readsOnly, world.chance.named("workload " + number));
-        session = new ClientSession(world, number, (int) chance.between(500, 2_000));
+        workload = new Workload(number, readsOnly, world.random.named("workload " + number));
+        session = new ClientSession(world, number, (int) random.between(500, 2_000));
         replies = new ReplyChecker(world, number, watches);
         order = new SessionOrderChecker(number, workload.privatePath());
-        restartsXids = chance.percent(30);
-        holdsLocks = chance.percent(25);
+        restartsXids = random.percent(30);
+        holdsLocks = random.percent(25);
     }
 
     /** One connection. */
     private final class Line implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private final long server;
         private boolean connected;
         private final long openedMicros = world.agenda.nowMicros();
         private final Deque<Long> pingMicros = new ArrayDeque<>();
         private long lastReceivedMicros = openedMicros;
 
-        private Line(Connection<ClientFrame> connection, long server) {
+        private Line(SimulatedConnection<ClientFrame> connection, long server) {
             this.connection = connection;
             this.server = server;
         }
@@ -119,7 +119,7 @@ final class SimulatedClient {
     }
 
     void start() {
-        world.agenda.in(chance.between(0, 200_000), this::act);
+        world.agenda.in(random.between(0, 200_000), this::act);
     }
 
     /** Stops issuing operations. Outstanding ones still complete. */
@@ -143,8 +143,8 @@ final class SimulatedClient {
             return;
         }
         long pause = world.agenda.nowMicros() < idleUntilMicros
-                ? chance.between(1, session.timeoutMillis() * 1_000L / 3)
-                : chance.duration(100, retired ? 20_000 : 5_000, THINK_MICROS_MAX);
+                ? random.between(1, session.timeoutMillis() * 1_000L / 3)
+                : random.duration(100, retired ? 20_000 : 5_000, THINK_MICROS_MAX);
         world.agenda.in(pause, this::act);
         Line current = line;
         long now = world.agenda.nowMicros();
@@ -152,7 +152,7 @@ final class SimulatedClient {
             return;
         }
         if (current == null) {
-            if (session.id() != 0 && session.allowsReadOnly() && !retired && chance.percent(GIVES_UP_SESSION_PERCENT)) {
+            if (session.id() != 0 && session.allowsReadOnly() && !retired && random.percent(GIVES_UP_SESSION_PERCENT)) {
                 // A read-only server accepts only a new session.
                 endSession();
             }
@@ -165,21 +165,21 @@ final class SimulatedClient {
     }
 
     private void act(Line current) {
-        int dice = chance.below(1_000);
+        int roll = random.below(1_000);
         if (retired || world.agenda.nowMicros() < idleUntilMicros) {
             ping(current);
-        } else if (dice < 4) {
-            silentUntilMicros = world.agenda.nowMicros() + session.timeoutMillis() * 1_000L * chance.between(1, 4) / 2;
-        } else if (dice < 12) {
+        } else if (roll < 4) {
+            silentUntilMicros = world.agenda.nowMicros() + session.timeoutMillis() * 1_000L * random.between(1, 4) / 2;
+        } else if (roll < 12) {
             giveUp();
-        } else if (dice < 16) {
+        } else if (roll < 16) {
             sendRequest(current, new ClientOperation.CloseSession());
-        } else if (dice < (holdsLocks ? 56 : 18)) {
-            idleFor(chance.between(1, IDLE_MICROS_MAX));
-        } else if (dice < 60) {
+        } else if (roll < (holdsLocks ? 56 : 18)) {
+            idleFor(random.between(1, IDLE_MICROS_MAX));
+        } else if (roll < 60) {
             ping(current);
         } else {
-            for (int i = chance.below(3); i >= 0 && pending.size() < PIPELINED_MAX; i--) {
+            for (int i = random.below(3); i >= 0 && pending.size() < PIPELINED_MAX; i--) {
                 sendRequest(current, workload.next());
             }
         }
@@ -217,7 +217,8 @@ final class SimulatedClient {
             if (process == null || line != null || world.network.isBlocked(machine, server.machine())) {
                 return;
             }
-            Connection<ClientFrame> connection = world.gateways.connect(world, machine, number, server, process);
+            SimulatedConnection<ClientFrame> connection =
+                    world.gateways.connect(world, machine, number, server, process);
             Line opened = new Line(connection, server.id());
             line = opened;
             connection.setDialerEndpoint(opened);
@@ -227,8 +228,8 @@ final class SimulatedClient {
 
     /** Chooses a server. A local session can resume only on its own server, so its client often returns there. */
     private SimulatedServer nextServer() {
-        boolean returns = session.id() != 0 && !session.isGlobal() && chance.coin();
-        return returns ? world.server(lastServer) : chance.of(world.servers);
+        boolean returns = session.id() != 0 && !session.isGlobal() && random.coin();
+        return returns ? world.server(lastServer) : random.of(world.servers);
     }
 
     /** Closes the connection. */
@@ -241,7 +242,7 @@ final class SimulatedClient {
     }
 
     private void giveUp() {
-        if (chance.coin()) {
+        if (random.coin()) {
             hangUp();
         } else {
             abandon();
@@ -348,7 +349,7 @@ final class SimulatedClient {
         lastXid = restartsXids ? 0 : lastXid;
         session.responded(current.openedMicros);
         current.connection.send(true, watches.bringAlong(lastZxid));
-        if (!retired && chance.coin()) {
+        if (!retired && random.coin()) {
             // Read the private znode, as an application would to find out whether its interrupted write took effect.
             sendRequest(current, workload.privateRead());
         }

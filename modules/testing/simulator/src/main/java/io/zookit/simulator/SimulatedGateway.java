@@ -6,9 +6,9 @@ import io.zookit.relay.MoveCause;
 import io.zookit.relay.RelayEffects;
 import io.zookit.relay.RelayOptions;
 import io.zookit.relay.SessionRelay;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.RelayConnect.ForwardedClient;
 import io.zookit.wire.RelayNotice;
@@ -36,10 +36,10 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private static final int UNTRUSTED_PERCENT = 10;
 
     private final World world;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final int machine;
     private final int number;
-    private final Connection<ClientFrame> client;
+    private final SimulatedConnection<ClientFrame> client;
     private final ClientCodec codec = new ClientCodec();
     private final SessionRelay<SimulatedServer> relay;
     private final long openedMicros;
@@ -60,20 +60,20 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
 
     SimulatedGateway(
             World world,
-            RandomStream chance,
+            RandomStream random,
             int machine,
             int number,
-            Connection<ClientFrame> client,
+            SimulatedConnection<ClientFrame> client,
             @Nullable SimulatedServer first) {
         this.world = world;
-        this.chance = chance;
+        this.random = random;
         this.machine = machine;
         this.number = number;
         this.client = client;
         this.first = first;
         hasTwin = first != null;
         balanced = GatewayScenario.hasLoadBalancer(world.options) && injectsFaults();
-        InetSocketAddress address = Access.address(number);
+        InetSocketAddress address = SimulatedAuthScheme.address(number);
         relay = new SessionRelay<>(
                 OPTIONS,
                 this,
@@ -163,12 +163,12 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         if (servers.isEmpty()) {
             return null;
         }
-        SimulatedServer address = first != null ? first : chance.of(servers);
+        SimulatedServer address = first != null ? first : random.of(servers);
         first = null;
-        SimulatedServer server = balanced ? chance.of(world.servers) : address;
+        SimulatedServer server = balanced ? random.of(world.servers) : address;
         boolean untrusted = GatewayScenario.hasUntrustedGateway(world.options)
                 && injectsFaults()
-                && chance.percent(UNTRUSTED_PERCENT);
+                && random.percent(UNTRUSTED_PERCENT);
         int source = untrusted ? GatewayScenario.UNTRUSTED : GatewayScenario.TRUSTED;
         MemberLink link = new MemberLink(server, world.network.connect(machine, server.machine()), untrusted);
         candidate = link;
@@ -204,7 +204,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     private void end(@Nullable MemberLink link, MoveCause cause) {
-        if (link != null && cause != MoveCause.REQUESTED && injectsFaults() && chance.coin()) {
+        if (link != null && cause != MoveCause.REQUESTED && injectsFaults() && random.coin()) {
             link.connection.abandon();
         } else if (link != null) {
             link.connection.close(true);
@@ -293,7 +293,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     }
 
     private final class MemberLink implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private final SimulatedServer server;
         private final boolean untrusted;
         private final Queue<byte[]> frames = new ArrayDeque<>();
@@ -307,7 +307,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         /** Whether the member has sent something after which a direct connection would end too. */
         private boolean mayEndSession;
 
-        MemberLink(SimulatedServer server, Connection<ClientFrame> connection, boolean untrusted) {
+        MemberLink(SimulatedServer server, SimulatedConnection<ClientFrame> connection, boolean untrusted) {
             this.server = server;
             this.untrusted = untrusted;
             this.connection = connection;
@@ -374,15 +374,15 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         }
 
         private void injectFault(byte[] frame) {
-            if (chance.percent(isEvent(frame) ? BREAK_AFTER_EVENT_PERCENT : BREAK_PERCENT)) {
+            if (random.percent(isEvent(frame) ? BREAK_AFTER_EVENT_PERCENT : BREAK_PERCENT)) {
                 breakOff();
-            } else if (chance.percent(STALL_PERCENT)) {
+            } else if (random.percent(STALL_PERCENT)) {
                 stalled = true;
-                world.agenda.in(chance.between(1, STALL_MICROS_MAX), () -> {
+                world.agenda.in(random.between(1, STALL_MICROS_MAX), () -> {
                     stalled = false;
                     deliver();
                 });
-            } else if (chance.percent(1)) {
+            } else if (random.percent(1)) {
                 planMove(null);
             }
         }

@@ -5,11 +5,11 @@ import io.zookit.ensemble.MissingData;
 import io.zookit.simulator.check.ServerView;
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.storage.Epochs;
+import io.zookit.simulator.storage.ObservedStorage;
 import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.Storages;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
-import io.zookit.simulator.storage.WitnessedStorage;
 import io.zookit.simulator.world.CrashMode;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.simulator.world.SkewedClock;
@@ -46,7 +46,7 @@ final class SimulatedServer implements ServerView {
     private final boolean keepsOlderLog;
     private final int storagePace;
     private final SkewedClock clock;
-    private final RandomStream chance;
+    private final RandomStream random;
     private @Nullable ServerProcess process;
     private @Nullable StoredDataView found;
     private int incarnation;
@@ -69,10 +69,10 @@ final class SimulatedServer implements ServerView {
         this.world = world;
         this.id = id;
         lines = Ensemble.membership(world.options);
-        chance = world.chance.named("server " + id);
-        interruptions = world.chance.named("interruptions " + id);
+        random = world.random.named("server " + id);
+        interruptions = world.random.named("interruptions " + id);
         missingData = new EmptyStartDeclaration(world, this);
-        RandomStream storage = world.chance.named("storage " + id);
+        RandomStream storage = world.random.named("storage " + id);
         storageId = world.options.has(Feature.MIXED_STORAGES)
                 ? storage.of(world.storages.ids())
                 : world.storages.defaultId();
@@ -81,8 +81,8 @@ final class SimulatedServer implements ServerView {
         world.trace(id, "stores by " + storageId, 0, 0);
         clock = new SkewedClock(
                 world.agenda,
-                chance.between(-SKEW_PPM_MAX, SKEW_PPM_MAX),
-                chance.between(-OFFSET_MILLIS_MAX, OFFSET_MILLIS_MAX));
+                random.between(-SKEW_PPM_MAX, SKEW_PPM_MAX),
+                random.between(-OFFSET_MILLIS_MAX, OFFSET_MILLIS_MAX));
     }
 
     /** Returns the machine's index in the network. */
@@ -156,8 +156,8 @@ final class SimulatedServer implements ServerView {
         }
     }
 
-    private Storage newStorage(SimulatedDisk on, RandomStream dice) {
-        return world.storages.create(storageId, on, new StorageClock(clock, storagePace), dice.random());
+    private Storage newStorage(SimulatedDisk on, RandomStream stream) {
+        return world.storages.create(storageId, on, new StorageClock(clock, storagePace), stream.newRandom());
     }
 
     /**
@@ -177,8 +177,8 @@ final class SimulatedServer implements ServerView {
     }
 
     /** Returns the storage location for a process. */
-    SimulatedStorageLocation location(RandomStream dice) {
-        return new SimulatedStorageLocation(disk, () -> newStorage(disk, dice), this::hasRoom);
+    SimulatedStorageLocation location(RandomStream stream) {
+        return new SimulatedStorageLocation(disk, () -> newStorage(disk, stream), this::hasRoom);
     }
 
     /** Returns whether the disk has enough free space for a repair. */
@@ -249,7 +249,7 @@ final class SimulatedServer implements ServerView {
      * On some servers, keeps the old log when a leader's snapshot is installed. This emulates a data directory that
      * Apache ZooKeeper has used.
      */
-    void leavesOlderLogs(WitnessedStorage storage) {
+    void leavesOlderLogs(ObservedStorage storage) {
         if (keepsOlderLog) {
             storage.keepOlderLog();
         }
@@ -279,7 +279,7 @@ final class SimulatedServer implements ServerView {
     /** Creates a process, or returns {@code null} if a disk failure currently prevents startup. */
     private @Nullable ServerProcess open() {
         try {
-            return new ServerProcess(world, this, chance.named("process " + incarnation));
+            return new ServerProcess(world, this, random.named("process " + incarnation));
         } catch (StorageException e) {
             if (!isOfDisk(e)) {
                 throw new Violation("L7", "server " + id + " cannot start: " + e.getMessage(), e);
@@ -298,7 +298,7 @@ final class SimulatedServer implements ServerView {
         world.trace(id, "crash", mode == CrashMode.KEEPS_ALL ? 0 : 1, 0);
         process = null;
         dying.die(mode != CrashMode.KEEPS_ALL);
-        disk = mode.leaves(disk, chance);
+        disk = mode.leaves(disk, random);
         found = recovered(disk.afterKill(), "server " + id);
         hasOther();
     }
@@ -448,23 +448,23 @@ final class SimulatedServer implements ServerView {
     }
 
     /** Returns the data that startup would recover after a power loss now. Has no side effects. */
-    StoredDataView afterCrash(CrashMode mode, RandomStream dice) {
-        return recovered(mode.leaves(disk, dice), "after a loss of power server " + id);
+    StoredDataView afterCrash(CrashMode mode, RandomStream stream) {
+        return recovered(mode.leaves(disk, stream), "after a loss of power server " + id);
     }
 
     /** Corrupts one byte on a crashed copy of the disk, and checks what startup would recover. */
-    void damage(CrashMode mode, RandomStream dice) {
-        SimulatedDisk left = mode.leaves(disk, dice);
+    void damage(CrashMode mode, RandomStream stream) {
+        SimulatedDisk left = mode.leaves(disk, stream);
         List<Path> files = left.files();
         if (files.isEmpty() || tamperedGeneration >= 0) {
             return;
         }
-        Path file = dice.of(files);
+        Path file = stream.of(files);
         int length = left.content(file).length;
         // Apache ZooKeeper's epoch files hold only a number, with no checksum.
         if (length > 0 && !PLAIN_FILES.contains(String.valueOf(file.getFileName()))) {
             SimulatedDisk flipped = left.afterKill();
-            flipped.flip(file, dice.below(length));
+            flipped.flip(file, stream.below(length));
             StoredDataView before = recovered(left, "after a loss of power server " + id);
             StoredDataView after = openedAnyway(flipped);
             world.checkers.dispatch(checker -> checker.damaged(this, file.toString(), before, after));
@@ -539,7 +539,7 @@ final class SimulatedServer implements ServerView {
 
     @Override
     public Epochs durableEpochs() {
-        Epochs least = afterCrash(CrashMode.LOSES_ALL, chance).epochs();
+        Epochs least = afterCrash(CrashMode.LOSES_ALL, random).epochs();
         if (disk.isForced()) {
             // All data is forced to disk, so every kind of power loss leaves the same epochs.
             return least;

@@ -58,7 +58,7 @@ final class SimulatedTransport implements Transport {
     }
 
     /** Accepts a client connection. */
-    void accept(int client, io.zookit.simulator.world.Connection<ClientFrame> line) {
+    void accept(int client, io.zookit.simulator.world.SimulatedConnection<ClientFrame> line) {
         ConnectionHandler clients = handler;
         if (clients == null) {
             line.close(false);
@@ -71,9 +71,9 @@ final class SimulatedTransport implements Transport {
     }
 
     /** Called when the process dies, possibly together with its machine. */
-    void die(boolean powerIsLost, RandomStream chance) {
+    void die(boolean powerIsLost, RandomStream random) {
         for (ClientLink link : List.copyOf(links)) {
-            link.die(powerIsLost, chance);
+            link.die(powerIsLost, random);
         }
         links.clear();
     }

@@ -32,7 +32,7 @@ final class SimulatedWorkers implements Workers {
     private final SimulatedServer server;
     private final ServerProcess process;
     private final SimulatedTransport transport;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final List<Batches<?>> readers = new ArrayList<>();
 
     SimulatedWorkers(
@@ -40,12 +40,12 @@ final class SimulatedWorkers implements Workers {
             SimulatedServer server,
             ServerProcess process,
             SimulatedTransport transport,
-            RandomStream chance) {
+            RandomStream random) {
         this.world = world;
         this.server = server;
         this.process = process;
         this.transport = transport;
-        this.chance = chance;
+        this.random = random;
     }
 
     @Override
@@ -224,8 +224,8 @@ final class SimulatedWorkers implements Workers {
             try {
                 // Give small batches to a server that lost its data, so that faults can occur while it has only partly
                 // caught up.
-                boolean isShort = server.hasLostData() || chance.percent(SHORT_BATCH_PERCENT);
-                left = isShort ? 1 + chance.below(SHORT_BATCH) : BATCH_MAX;
+                boolean isShort = server.hasLostData() || random.percent(SHORT_BATCH_PERCENT);
+                left = isShort ? 1 + random.below(SHORT_BATCH) : BATCH_MAX;
                 poller.poll((event, sequence, endOfBatch) -> {
                     left--;
                     handle(event, sequence, endOfBatch || left == 0);

@@ -42,10 +42,10 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Nemesis nemesis;
     private final Operator operator;
-    private final LineEditor editor;
-    private final FollowingClient follower;
+    private final ServerLineEditor editor;
+    private final ChangeStreamClient follower;
     private final RecipeClients recipes;
-    private final CrashForks forks;
+    private final PowerLossChecker forks;
     private final MajorityLoss majorityLoss;
     private final Failovers failovers;
     private final KeeperScenario keeper;
@@ -64,10 +64,10 @@ public final class Simulation {
         }
         nemesis = new Nemesis(world, clients);
         operator = new Operator(world);
-        editor = new LineEditor(world);
-        follower = new FollowingClient(world);
+        editor = new ServerLineEditor(world);
+        follower = new ChangeStreamClient(world);
         recipes = new RecipeClients(world);
-        forks = new CrashForks(world);
+        forks = new PowerLossChecker(world);
         majorityLoss = new MajorityLoss(world);
         failovers = new Failovers(world);
         keeper = new KeeperScenario(world);
@@ -190,7 +190,7 @@ public final class Simulation {
         if (!RepairScenario.tampers(options)) {
             return;
         }
-        new Availability(world, this::runUntil).writeOnEveryMember(this::members, SERVING_MICROS_MAX);
+        new AvailabilityScenario(world, this::runUntil).writeOnEveryMember(this::members, SERVING_MICROS_MAX);
         if (!runUntil(() -> allServe() && !repairs.awaitsRepair(members()), SERVING_MICROS_MAX)) {
             throw new Violation(
                     "L19",
@@ -229,7 +229,7 @@ public final class Simulation {
             // fail.
             return;
         }
-        Flapping flapping = new Flapping(world);
+        LinkFlapping flapping = new LinkFlapping(world);
         flapping.start();
         runFor(FLAPPING_MICROS);
         flapping.stop();
@@ -238,12 +238,12 @@ public final class Simulation {
 
     /** Checks that every member completes a write (L11) and, in some runs, the availability under single faults. */
     private void checkAvailability() {
-        Availability availability = new Availability(world, this::runUntil);
+        AvailabilityScenario availability = new AvailabilityScenario(world, this::runUntil);
         availability.writeOnEveryMember(this::members, SERVING_MICROS_MAX);
         if (availability.injectsFault()) {
             leave();
             // Wait until scheduled faults have expired and broken links have been detected.
-            world.network.latency(Availability.LATENCY);
+            world.network.latency(AvailabilityScenario.LATENCY);
             runFor(Nemesis.APART_MICROS_MAX);
             heal();
         }

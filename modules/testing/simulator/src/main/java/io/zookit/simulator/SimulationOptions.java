@@ -92,53 +92,53 @@ public record SimulationOptions(
 
     /** Derives the options from a seed. */
     public static SimulationOptions of(long seed, int steps) {
-        RandomStream chance = new RandomStream(seed).named("options");
+        RandomStream random = new RandomStream(seed).named("options");
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         for (Fault fault : EnumSet.range(Fault.CRASH, Fault.CLIENT_CUT)) {
-            if (chance.percent(60)) {
+            if (random.percent(60)) {
                 faults.add(fault);
             }
         }
-        if (chance.percent(40)) {
+        if (random.percent(40)) {
             faults.add(Fault.DISK_STALL);
         }
-        if (chance.percent(40)) {
+        if (random.percent(40)) {
             faults.add(Fault.OLD_LEADER);
         }
-        if (chance.percent(50)) {
+        if (random.percent(50)) {
             faults.add(Fault.STRANDED_REQUESTS);
         }
-        if (chance.percent(50)) {
+        if (random.percent(50)) {
             faults.add(Fault.WIPE);
-        } else if (chance.percent(70)) {
+        } else if (random.percent(70)) {
             faults.add(Fault.RECONFIG);
         }
-        int size = chance.below(10);
+        int size = random.below(10);
         int voters = size == 0 ? 1 : size < 8 ? 3 : 5;
-        boolean fast = chance.coin();
+        boolean fast = random.coin();
         return new SimulationOptions(
                 seed,
                 voters,
-                chance.below(3) == 0 ? 1 : 0,
-                2 + chance.below(4),
+                random.below(3) == 0 ? 1 : 0,
+                2 + random.below(4),
                 faults,
                 Feature.draw(seed, voters, faults),
-                (int) chance.between(40, 1200),
+                (int) random.between(40, 1200),
                 fast ? new Network.Latency(50, 500, 20_000) : new Network.Latency(500, 8_000, 120_000),
-                chance.coin() ? 500 : 8_000,
-                4 * (int) chance.between(1, 3),
-                snapshotTransactions(chance),
-                (int) chance.between(2, 60),
-                chance.percent(50) ? 0 : 80,
-                chance.percent(10),
+                random.coin() ? 500 : 8_000,
+                4 * (int) random.between(1, 3),
+                snapshotTransactions(random),
+                (int) random.between(2, 60),
+                random.percent(50) ? 0 : 80,
+                random.percent(10),
                 0,
                 steps,
                 null);
     }
 
     /** In some runs, snapshots are so frequent that the log is purged while it is being sent to a learner. */
-    private static int snapshotTransactions(RandomStream chance) {
-        return (int) (chance.percent(8) ? chance.between(5, 15) : chance.between(20, 160));
+    private static int snapshotTransactions(RandomStream random) {
+        return (int) (random.percent(8) ? random.between(5, 15) : random.between(20, 160));
     }
 
     /** Returns a copy with a different hash salt. */

@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
 import io.zookit.simulator.world.RandomStream;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.util.Collections;
 
 /**
@@ -29,12 +29,12 @@ final class StalledReaders {
 
     private final World world;
     private final int machine;
-    private final RandomStream chance;
+    private final RandomStream random;
 
     StalledReaders(World world) {
         this.world = world;
         machine = world.options.servers() + world.options.clients();
-        chance = world.chance.named("silent readers");
+        random = world.random.named("silent readers");
     }
 
     /** Returns whether a client reads its responses. */
@@ -44,12 +44,12 @@ final class StalledReaders {
 
     void start() {
         if (world.options.has(Feature.STALLED_READERS)) {
-            world.agenda.in(chance.between(SESSION_MICROS, PAUSE_MICROS_MAX), this::connect);
+            world.agenda.in(random.between(SESSION_MICROS, PAUSE_MICROS_MAX), this::connect);
         }
     }
 
     private void connect() {
-        SimulatedServer server = chance.of(world.servers);
+        SimulatedServer server = random.of(world.servers);
         ServerProcess process = server.process();
         if (world.healed || process == null || !process.replica().isServing()) {
             return;
@@ -57,7 +57,7 @@ final class StalledReaders {
         world.trace(0, "silent readers", server.id(), 0);
         for (int i = 0; i < CLIENTS; i++) {
             int client = FIRST + i;
-            Connection<ClientFrame> connection = world.network.connect(machine, server.machine());
+            SimulatedConnection<ClientFrame> connection = world.network.connect(machine, server.machine());
             connection.setDialerEndpoint(new IgnoringEndpoint());
             process.enter(() -> process.replica().accept(client, connection));
             connection.send(true, new ClientFrame.Connect(0, 0, TIMEOUT_MILLIS));
@@ -65,7 +65,7 @@ final class StalledReaders {
         }
     }
 
-    private static void sendRequests(Connection<ClientFrame> connection) {
+    private static void sendRequests(SimulatedConnection<ClientFrame> connection) {
         int xid = 1;
         connection.send(true, new ClientFrame.Request(xid, new ClientOperation.Create(PATH, VALUE, false, false)));
         while (xid <= READ_REQUESTS) {

@@ -21,11 +21,11 @@ final class StandaloneRun implements AutoCloseable {
     private final long sessionId;
     private long zxid;
 
-    StandaloneRun(SimulatedServer server, RandomStream chance) {
+    StandaloneRun(SimulatedServer server, RandomStream random) {
         this.server = server;
         zxid = server.storage().lastZxid();
-        sessionId = chance.between(1, Integer.MAX_VALUE);
-        SimulatedStorageLocation location = server.location(chance);
+        sessionId = random.between(1, Integer.MAX_VALUE);
+        SimulatedStorageLocation location = server.location(random);
         data = new DataRepair(location.newStorage(), location, new IntegrityOptions(0, true, true));
         data.open();
         data.recover(() -> data).runsStandalone();

@@ -19,16 +19,16 @@ final class Trace {
     }
 
     /** Records an event of a server or client. The event name determines the meaning of the two numbers. */
-    void add(long timeMicros, long who, String word, long one, long two) {
-        counts.merge(word, 1L, Long::sum);
+    void add(long timeMicros, long who, String event, long one, long two) {
+        counts.merge(event, 1L, Long::sum);
         mix(timeMicros);
         mix(who);
-        mix(word.hashCode());
+        mix(event.hashCode());
         mix(one);
         mix(two);
         if (listener != null) {
             listener.accept(String.format(
-                    "%10d µs  %2d  %-24s %s %s", timeMicros, who, word, Long.toHexString(one), Long.toHexString(two)));
+                    "%10d µs  %2d  %-24s %s %s", timeMicros, who, event, Long.toHexString(one), Long.toHexString(two)));
         }
     }
 
@@ -37,9 +37,9 @@ final class Trace {
         hash ^= hash >>> 32;
     }
 
-    void log(String words) {
+    void log(String message) {
         if (listener != null) {
-            listener.accept("                   " + words);
+            listener.accept("                   " + message);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
 import io.zookit.model.ErrorCode;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -83,13 +83,13 @@ final class TwinClient {
     }
 
     private final class Line implements Endpoint<ClientFrame> {
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private long receivedMicros = world.agenda.nowMicros();
         private long sentMicros;
         private boolean connected;
         private int pending;
 
-        Line(Connection<ClientFrame> connection) {
+        Line(SimulatedConnection<ClientFrame> connection) {
             this.connection = connection;
         }
 
@@ -199,7 +199,7 @@ final class TwinClient {
         }
     }
 
-    private void open(Connection<ClientFrame> connection) {
+    private void open(SimulatedConnection<ClientFrame> connection) {
         Line opened = new Line(connection);
         line = opened;
         connection.setDialerEndpoint(opened);

@@ -52,8 +52,8 @@ final class TwinScenario {
     private record Twins(TwinClient direct, TwinClient relayed) {}
 
     private final World world;
-    private final Availability.Runner runner;
-    private final RandomStream chance;
+    private final AvailabilityScenario.Runner runner;
+    private final RandomStream random;
     private final int machine;
     private final List<Twins> pairs = new ArrayList<>();
 
@@ -62,10 +62,10 @@ final class TwinScenario {
 
     private String situation = "before the outage";
 
-    TwinScenario(World world, Availability.Runner runner) {
+    TwinScenario(World world, AvailabilityScenario.Runner runner) {
         this.world = world;
         this.runner = runner;
-        this.chance = world.chance.named("twins");
+        this.random = world.random.named("twins");
         // The machine of the first client, which random partitions affect.
         this.machine = world.options.servers();
     }
@@ -83,9 +83,9 @@ final class TwinScenario {
     void compare(List<SimulatedServer> members, LongConsumer randomFaults) {
         addPairs(members);
         settle();
-        boolean random = hasRandomFaults(world.options);
-        if (random) {
-            long micros = chance.between(1, TIMEOUT_MICROS * 5 / 4);
+        boolean withRandomFaults = hasRandomFaults(world.options);
+        if (withRandomFaults) {
+            long micros = random.between(1, TIMEOUT_MICROS * 5 / 4);
             situation = "after random faults for " + micros / 1_000 + " ms";
             world.trace(0, "twins under random faults", 0, micros);
             randomFaults.accept(micros);
@@ -107,7 +107,7 @@ final class TwinScenario {
         // Responses that the faults have delayed do not show that a session is still alive.
         runner.runUntil(() -> false, TIMEOUT_MICROS / 6);
         settle();
-        pairs.forEach(twins -> compare(twins.direct(), twins.relayed(), random));
+        pairs.forEach(twins -> compare(twins.direct(), twins.relayed(), withRandomFaults));
         clients().forEach(TwinClient::stop);
     }
 
@@ -118,7 +118,7 @@ final class TwinScenario {
 
     private void addPairs(List<SimulatedServer> members) {
         for (int first = 0; first < members.size(); first++) {
-            TwinClient.Load load = chance.of(List.of(TwinClient.Load.values()));
+            TwinClient.Load load = random.of(List.of(TwinClient.Load.values()));
             pairs.add(new Twins(
                     new TwinClient(world, machine, members, first, load, false),
                     new TwinClient(world, machine, members, first, load, true)));
@@ -126,16 +126,16 @@ final class TwinScenario {
     }
 
     private void slowDisks(List<SimulatedServer> members) {
-        slowForces(members, chance.between(SYNC_LIMIT_MICROS / 4, SLOW_FORCE_MICROS_MAX));
+        slowForces(members, random.between(SYNC_LIMIT_MICROS / 4, SLOW_FORCE_MICROS_MAX));
         for (int i = 0; i < 3; i++) {
-            SimulatedServer victim = chance.of(members);
+            SimulatedServer victim = random.of(members);
             if (victim.leads()) {
                 pairs.stream()
                         .map(Twins::relayed)
                         .filter(relayed -> relayed.hasMovedTo(victim))
                         .forEach(movedToPausedLeader::add);
             }
-            process(victim).pause(chance.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
+            process(victim).pause(random.between(SYNC_LIMIT_MICROS / 2, SYNC_LIMIT_MICROS * 3 / 4));
             runner.runUntil(() -> false, 2 * SYNC_LIMIT_MICROS);
         }
         addPairs(members);
@@ -170,9 +170,9 @@ final class TwinScenario {
     /** A session that expires on a direct connection also expires through a gateway. Only a move may delay that, because it restarts the timeout. */
     private void compareExpiry(List<SimulatedServer> members) {
         clients().forEach(TwinClient::freeze);
-        if (chance.coin()) {
-            runner.runUntil(() -> false, chance.between(1, TIMEOUT_MICROS * 7 / 8));
-            process(chance.of(members)).pause(chance.between(1, SYNC_LIMIT_MICROS * 3 / 4));
+        if (random.coin()) {
+            runner.runUntil(() -> false, random.between(1, TIMEOUT_MICROS * 7 / 8));
+            process(random.of(members)).pause(random.between(1, SYNC_LIMIT_MICROS * 3 / 4));
         }
         runner.runUntil(() -> pairs.stream().allMatch(twins -> twins.direct().isExpired()), 3 * TIMEOUT_MICROS);
         pairs.forEach(twins -> require(twins.direct().isExpired(), twins.direct(), "has kept its session"));
@@ -188,7 +188,7 @@ final class TwinScenario {
     /** Through a gateway, each kind of read mixed with writes reaches 0.8 of the throughput of a direct connection. */
     private void compareThroughput(List<SimulatedServer> members) {
         slowForces(members, MIXED_FORCE_MICROS);
-        Twins twins = chance.of(pairs);
+        Twins twins = random.of(pairs);
         for (ClientOperation read : TwinReads.ALL) {
             int directBefore = twins.direct().responses();
             int relayedBefore = twins.relayed().responses();
@@ -212,7 +212,7 @@ final class TwinScenario {
         return Objects.requireNonNull(server.process(), "the server is running");
     }
 
-    private void compare(TwinClient direct, TwinClient relayed, boolean random) {
+    private void compare(TwinClient direct, TwinClient relayed, boolean withRandomFaults) {
         count("pairs", true);
         count("direct disconnected", direct.hasLostConnection());
         count("direct expired", direct.hasLostSession());
@@ -224,7 +224,7 @@ final class TwinScenario {
                 && !relayed.wasDisconnectedBeforeServiceOf(direct)) {
             // After a move, the twins are on different members, and get different faults. With slow disks, their last
             // responses can be one sync apart, and the twin that was served first times out first.
-            boolean byChance = random
+            boolean byChance = withRandomFaults
                     ? relayed.hasMoved()
                     : (outageOf(world.options) == Outage.SLOW_DISKS
                             && (relayed.timedOutJustBefore(direct, SLOW_FORCE_MICROS_MAX)
@@ -244,10 +244,10 @@ final class TwinScenario {
     }
 
     private void runOutage(Outage outage, List<SimulatedServer> members) {
-        boolean ofAll = chance.percent(35);
-        List<SimulatedServer> victims = ofAll ? members : List.of(chance.of(members));
+        boolean ofAll = random.percent(35);
+        List<SimulatedServer> victims = ofAll ? members : List.of(random.of(members));
         // If no member served until shortly before a timeout, chance would decide which twin is in time.
-        long micros = chance.between(1, ofAll ? TIMEOUT_MICROS / 2 : TIMEOUT_MICROS * 5 / 4);
+        long micros = random.between(1, ofAll ? TIMEOUT_MICROS / 2 : TIMEOUT_MICROS * 5 / 4);
         situation = "after " + outage + " of "
                 + victims.stream().map(SimulatedServer::id).toList() + " for " + micros / 1_000 + " ms";
         victims.forEach(victim -> inject(outage, victim, micros));
@@ -265,8 +265,8 @@ final class TwinScenario {
             case CUT_OFF_FROM_PEERS -> world.servers.forEach(peer -> partition(victim.machine(), peer.machine()));
             case CUT_OFF_FROM_CLIENTS -> partition(victim.machine(), machine);
             case SLOW_CLIENT_LINKS -> {
-                world.network.slow(victim.machine(), machine, (int) chance.between(50, 400));
-                world.network.slow(machine, victim.machine(), (int) chance.between(50, 400));
+                world.network.slow(victim.machine(), machine, (int) random.between(50, 400));
+                world.network.slow(machine, victim.machine(), (int) random.between(50, 400));
             }
             default -> throw new IllegalArgumentException(outage + " has no victim");
         }

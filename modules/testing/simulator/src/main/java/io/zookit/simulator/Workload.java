@@ -22,17 +22,17 @@ final class Workload {
 
     private final int client;
     private final boolean readsOnly;
-    private final RandomStream chance;
+    private final RandomStream random;
     private boolean privateCreated;
     private int values;
     private int ephemerals;
     private int privateZnodes;
 
     /** @param readsOnly whether the client only reads, so that no response waits behind a write that cannot commit */
-    Workload(int client, boolean readsOnly, RandomStream chance) {
+    Workload(int client, boolean readsOnly, RandomStream random) {
         this.client = client;
         this.readsOnly = readsOnly;
-        this.chance = chance;
+        this.random = random;
     }
 
     void newSession() {
@@ -43,26 +43,26 @@ final class Workload {
         if (readsOnly) {
             return new ClientOperation.Sync();
         }
-        if (chance.percent(PRIVATE_PERCENT)) {
+        if (random.percent(PRIVATE_PERCENT)) {
             return onPrivateZnode();
         }
-        int dice = chance.below(100);
-        if (dice < 14) {
-            return new ClientOperation.Create(chance.of(SINGLE), value(), false, false);
-        } else if (dice < 38) {
-            return new ClientOperation.SetData(chance.of(SINGLE), value(), version());
-        } else if (dice < 46) {
-            return new ClientOperation.Delete(chance.of(SINGLE), version());
-        } else if (dice < 52) {
+        int roll = random.below(100);
+        if (roll < 14) {
+            return new ClientOperation.Create(random.of(SINGLE), value(), false, false);
+        } else if (roll < 38) {
+            return new ClientOperation.SetData(random.of(SINGLE), value(), version());
+        } else if (roll < 46) {
+            return new ClientOperation.Delete(random.of(SINGLE), version());
+        } else if (roll < 52) {
             return pair();
-        } else if (dice < 58) {
+        } else if (roll < 58) {
             return sequential();
-        } else if (dice < 64) {
+        } else if (roll < 64) {
             return new ClientOperation.Create("/e" + client + "." + ephemerals++ % 4, value(), true, false);
-        } else if (dice < 75) {
+        } else if (roll < 75) {
             return new ClientOperation.Sync();
         }
-        return dice < 92 ? read() : guarded();
+        return roll < 92 ? read() : guarded();
     }
 
     /** Returns the znode that only this client writes; {@link SessionOrderChecker} models it. */
@@ -77,11 +77,11 @@ final class Workload {
     }
 
     private ClientOperation onPrivateZnode() {
-        if (!privateCreated || chance.percent(5)) {
+        if (!privateCreated || random.percent(5)) {
             privateCreated = true;
             return new ClientOperation.Create(privatePath(), value(), false, false);
         }
-        return chance.percent(60) ? privateWrite() : privateRead();
+        return random.percent(60) ? privateWrite() : privateRead();
     }
 
     ClientOperation privateWrite() {
@@ -89,40 +89,40 @@ final class Workload {
     }
 
     ClientOperation privateRead() {
-        return new ClientOperation.Read(privatePath(), chance.percent(30));
+        return new ClientOperation.Read(privatePath(), random.percent(30));
     }
 
     private ClientOperation read() {
         String path = anyPath();
-        boolean watch = chance.percent(40);
-        return watch && chance.coin() ? new ClientOperation.Exists(path) : new ClientOperation.Read(path, watch);
+        boolean watch = random.percent(40);
+        return watch && random.coin() ? new ClientOperation.Exists(path) : new ClientOperation.Read(path, watch);
     }
 
     /** Returns an operation on a znode whose ACL may restrict it to one client. */
     private ClientOperation guarded() {
-        String path = chance.of(GUARDED);
-        int dice = chance.below(10);
-        if (dice < 2) {
+        String path = random.of(GUARDED);
+        int roll = random.below(10);
+        if (roll < 2) {
             return new ClientOperation.Create(path, value(), false, false);
-        } else if (dice < 5) {
-            return new ClientOperation.SetAcl(path, chance.below(3) == 0 ? -1 : client);
-        } else if (dice < 6) {
+        } else if (roll < 5) {
+            return new ClientOperation.SetAcl(path, random.below(3) == 0 ? -1 : client);
+        } else if (roll < 6) {
             return new ClientOperation.SetData(path, value(), -1);
         }
-        return dice < 7 ? new ClientOperation.Delete(path, -1) : new ClientOperation.Read(path, false);
+        return roll < 7 ? new ClientOperation.Delete(path, -1) : new ClientOperation.Read(path, false);
     }
 
     private ClientOperation sequential() {
-        String parent = chance.of(PARENTS);
-        return chance.percent(20)
+        String parent = random.of(PARENTS);
+        return random.percent(20)
                 ? new ClientOperation.Create(parent, value(), false, false)
-                : new ClientOperation.Create(parent + "/q-", value(), chance.coin(), true);
+                : new ClientOperation.Create(parent + "/q-", value(), random.coin(), true);
     }
 
     private ClientOperation pair() {
         String value = value();
-        boolean fails = chance.percent(30);
-        if (chance.percent(40)) {
+        boolean fails = random.percent(30);
+        if (random.percent(40)) {
             return new ClientOperation.Multi(List.of(
                     new ClientOperation.Create(PAIR.get(0), value, false, false),
                     new ClientOperation.Create(PAIR.get(1), value, false, false)));
@@ -134,24 +134,24 @@ final class Workload {
 
     /** Returns the read that follows a sync. */
     ClientOperation.Read readAfterSync() {
-        return new ClientOperation.Read(chance.of(SINGLE), false);
+        return new ClientOperation.Read(random.of(SINGLE), false);
     }
 
     private String anyPath() {
-        int dice = chance.below(10);
-        if (dice < 6) {
-            return chance.of(SINGLE);
+        int roll = random.below(10);
+        if (roll < 6) {
+            return random.of(SINGLE);
         }
-        return dice < 8 ? chance.of(PAIR) : "/e" + chance.below(4) + "." + chance.below(4);
+        return roll < 8 ? random.of(PAIR) : "/e" + random.below(4) + "." + random.below(4);
     }
 
     private String value() {
         // Some values are larger than a sector.
-        return "c" + client + ":" + values++ + (chance.percent(4) ? "x".repeat(700) : "");
+        return "c" + client + ":" + values++ + (random.percent(4) ? "x".repeat(700) : "");
     }
 
     private int version() {
-        return chance.coin() ? -1 : chance.below(4);
+        return random.coin() ? -1 : random.below(4);
     }
 
     /** Converts an operation to a model input, or returns {@code null} if it is not part of a checked history. */

@@ -18,7 +18,7 @@ final class World {
     final SimulationOptions options;
     final Deployment deployment;
     final EventQueue agenda = new EventQueue();
-    final RandomStream chance;
+    final RandomStream random;
     final Network network;
     final Trace trace;
     final GatewayScenario gateways = new GatewayScenario();
@@ -49,14 +49,14 @@ final class World {
                 ReplicaOptions.UNREAD_BYTES_MAX + StalledReaders.BYTES_MAX,
                 deployment.hasLocalSessions(),
                 agenda::nowMicros);
-        chance = new RandomStream(options.seed());
+        random = new RandomStream(options.seed());
         // A mutation test recompiles the storage classes and supplies them through the context class loader.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         ClassLoader usual = World.class.getClassLoader();
         soundStorages = new Storages(usual, options.logKilobytes());
         storages = loader == usual ? soundStorages : new Storages(loader, options.logKilobytes());
         network = new Network(
-                agenda, chance.named("network"), options.latency(), options.servers() + options.clients() + 1);
+                agenda, random.named("network"), options.latency(), options.servers() + options.clients() + 1);
     }
 
     /** Returns the server with the given id. */
@@ -74,7 +74,7 @@ final class World {
         });
     }
 
-    void trace(long who, String word, long one, long two) {
-        trace.add(agenda.nowMicros(), who, word, one, two);
+    void trace(long who, String event, long one, long two) {
+        trace.add(agenda.nowMicros(), who, event, one, two);
     }
 }

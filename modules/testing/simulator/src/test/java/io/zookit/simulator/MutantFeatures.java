@@ -22,16 +22,16 @@ import static io.zookit.simulator.Feature.TWINS;
 import static io.zookit.simulator.Seeds.draws;
 import static io.zookit.simulator.Seeds.withFaults;
 
-import io.zookit.simulator.Availability.SingleFault;
+import io.zookit.simulator.AvailabilityScenario.SingleFault;
 import io.zookit.simulator.RecipeClients.Focus;
 import io.zookit.simulator.SimulationOptions.Fault;
 import io.zookit.simulator.TwinScenario.Outage;
-import io.zookit.simulator.mistake.AvailabilityMistakes;
-import io.zookit.simulator.mistake.GatewayMistakes;
-import io.zookit.simulator.mistake.KeeperMistakes;
+import io.zookit.simulator.mistake.AvailabilityMutants;
+import io.zookit.simulator.mistake.GatewayMutants;
+import io.zookit.simulator.mistake.KeeperMutants;
 import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.RecipeMistakes;
-import io.zookit.simulator.mistake.RepairMistakes;
+import io.zookit.simulator.mistake.RecipeMutants;
+import io.zookit.simulator.mistake.RepairMutants;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -91,14 +91,14 @@ public final class MutantFeatures {
     }
 
     private MutantFeatures ofGroup(Mutant mutant) {
-        if (GatewayMistakes.has(mutant)) {
+        if (GatewayMutants.has(mutant)) {
             return on(GATEWAY, HEARTBEATS);
-        } else if (RepairMistakes.has(mutant) || AvailabilityMistakes.has(mutant)) {
+        } else if (RepairMutants.has(mutant) || AvailabilityMutants.has(mutant)) {
             return on(HEARTBEATS);
-        } else if (KeeperMistakes.has(mutant)) {
+        } else if (KeeperMutants.has(mutant)) {
             // Members report their plugins through the heartbeat extension.
             return on(KEEPER, HEARTBEATS);
-        } else if (RecipeMistakes.has(mutant)) {
+        } else if (RecipeMutants.has(mutant)) {
             // With few other clients, the recipes get most of the steps.
             return on(RECIPES).when(options -> options.clients() == 2);
         }
@@ -202,7 +202,7 @@ public final class MutantFeatures {
             case LISTENER_CALLED_DURING_ITS_FIRST_CALL, PUBLISH_TAKES_AN_EQUAL_WRITE_FOR_ITS_OWN ->
                 when(draws(Focus.PUBLISHING));
 
-            default -> RepairMistakes.has(mutant) ? on(FILE_DAMAGE) : this;
+            default -> RepairMutants.has(mutant) ? on(FILE_DAMAGE) : this;
         };
     }
 }

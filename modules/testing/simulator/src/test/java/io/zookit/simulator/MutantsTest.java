@@ -2,11 +2,11 @@ package io.zookit.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.zookit.simulator.mistake.MistakenServers;
-import io.zookit.simulator.mistake.MistakenServers.Found;
 import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.ScenarioMistakes;
-import io.zookit.simulator.mistake.StorageMistakes;
+import io.zookit.simulator.mistake.MutatedServers;
+import io.zookit.simulator.mistake.MutatedServers.Found;
+import io.zookit.simulator.mistake.ScenarioMutants;
+import io.zookit.simulator.mistake.StorageMutants;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ class MutantsTest {
     Stream<DynamicTest> everyMutantIsDetected() {
         String selected = System.getProperty("zookit.sim.mutants");
         Stream<Mutant> mutants = selected == null
-                ? Stream.of(Mutant.values()).filter(mutant -> !ScenarioMistakes.has(mutant))
+                ? Stream.of(Mutant.values()).filter(mutant -> !ScenarioMutants.has(mutant))
                 : Stream.of(selected.split(",")).map(Mutant::valueOf);
         return mutants.map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> detect(mutant)));
     }
@@ -35,9 +35,9 @@ class MutantsTest {
     private void detect(Mutant mutant) {
         MutantFeatures needs = MutantFeatures.of(mutant);
         List<Long> seeds = needs.seeds(Seeds.FIRST).limit(Seeds.SEARCH_MAX).toList();
-        Found found = StorageMistakes.has(mutant)
-                ? StorageMistakes.with(mutant, () -> firstFailure(needs, seeds))
-                : MistakenServers.find(mutant, seeds);
+        Found found = StorageMutants.has(mutant)
+                ? StorageMutants.with(mutant, () -> firstFailure(needs, seeds))
+                : MutatedServers.find(mutant, seeds);
         assertNotNull(found, () -> mutant + " is not detected in " + seeds.size() + " runs from seed " + Seeds.FIRST);
         SimulationOptions control = needs.options(found.seed());
         if (!passing.contains(control)) {

@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.StorageMistakes;
+import io.zookit.simulator.mistake.MutatedServers;
+import io.zookit.simulator.mistake.StorageMutants;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,8 +21,8 @@ class ReplayTest {
 
     @Test
     void replaysARecordedFailure() throws IOException {
-        String mistake = System.getProperty("zookit.sim.mutant");
-        Mutant mutant = mistake == null ? null : Mutant.valueOf(mistake);
+        String name = System.getProperty("zookit.sim.mutant");
+        Mutant mutant = name == null ? null : Mutant.valueOf(name);
         long seed = Long.getLong("zookit.sim.seed");
         SimulationOptions all =
                 mutant == null ? options(seed) : MutantFeatures.of(mutant).options(seed);
@@ -30,10 +30,10 @@ class ReplayTest {
         try (BufferedWriter writer = Files.newBufferedWriter(TRACE)) {
             if (mutant == null) {
                 Simulation.run(all, line -> write(writer, line));
-            } else if (StorageMistakes.has(mutant)) {
-                StorageMistakes.with(mutant, () -> Simulation.run(all, line -> write(writer, line)));
+            } else if (StorageMutants.has(mutant)) {
+                StorageMutants.with(mutant, () -> Simulation.run(all, line -> write(writer, line)));
             } else {
-                MistakenServers.replay(mutant, seed, line -> write(writer, line));
+                MutatedServers.replay(mutant, seed, line -> write(writer, line));
             }
         }
     }

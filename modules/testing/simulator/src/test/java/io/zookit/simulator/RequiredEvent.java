@@ -66,7 +66,7 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
         add(events, with(Feature.LEADER_TRANSFERS), "transfer STEPPED_DOWN");
         add(events, with(Feature.EDITED_LINES), "edited lines");
         add(events, with(Feature.YOUNG_LEADER_WIPE), "wipes a young leader");
-        for (Availability.SingleFault fault : Availability.SingleFault.values()) {
+        for (AvailabilityScenario.SingleFault fault : AvailabilityScenario.SingleFault.values()) {
             add(events, with(Feature.SINGLE_FAULT).and(Seeds.draws(fault)), "single fault " + fault);
         }
         for (ForkScenario.Kind kind : ForkScenario.Kind.values()) {

@@ -1,8 +1,8 @@
 package io.zookit.simulator;
 
 import io.zookit.model.ErrorCode;
-import io.zookit.simulator.world.Connection;
 import io.zookit.simulator.world.Endpoint;
+import io.zookit.simulator.world.SimulatedConnection;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -198,7 +198,7 @@ final class ScriptedClient {
         private final ClientCodec codec = new ClientCodec();
         private final Deque<Call> calls = new ArrayDeque<>();
         private final Deque<Long> pingsSentMicros = new ArrayDeque<>();
-        private final Connection<ClientFrame> connection;
+        private final SimulatedConnection<ClientFrame> connection;
         private boolean connected;
         private boolean refused;
 
@@ -209,7 +209,7 @@ final class ScriptedClient {
             connection.setDialerEndpoint(this);
             if (usesGateway) {
                 gateway =
-                        new SimulatedGateway(world, world.chance.named("gateway"), machine, number, connection, server);
+                        new SimulatedGateway(world, world.random.named("gateway"), machine, number, connection, server);
                 connection.setAcceptorEndpoint(gateway);
             } else {
                 ServerProcess process = cluster.process(serverId);

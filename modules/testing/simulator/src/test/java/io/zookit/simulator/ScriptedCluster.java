@@ -105,7 +105,7 @@ final class ScriptedCluster {
                     Set.of(Fault.RECONFIG),
                     features,
                     0,
-                    Availability.LATENCY,
+                    AvailabilityScenario.LATENCY,
                     SYNC_MICROS,
                     LOG_KILOBYTES,
                     SNAPSHOT_TRANSACTIONS,
@@ -151,14 +151,14 @@ final class ScriptedCluster {
     /** Opens a session through a gateway, which starts with the given server. */
     ScriptedClient connectThroughGateway(long serverId) {
         // A gateway passes raw responses to this client number.
-        return new ScriptedClient(this, world, FollowingClient.NUMBER, SESSION_MILLIS)
+        return new ScriptedClient(this, world, ChangeStreamClient.NUMBER, SESSION_MILLIS)
                 .throughGateway()
                 .connectTo(serverId);
     }
 
     /** Opens a session that may reconfigure the ensemble. */
     ScriptedClient connectOperator(long serverId) {
-        return new ScriptedClient(this, world, Access.OPERATOR, SESSION_MILLIS).connectTo(serverId);
+        return new ScriptedClient(this, world, SimulatedAuthScheme.OPERATOR, SESSION_MILLIS).connectTo(serverId);
     }
 
     // ---- faults
@@ -208,7 +208,7 @@ final class ScriptedCluster {
     /** Clears the commit floor of a stopped server. ZooKeeper stores none. */
     void clearCommitFloor(long id) {
         SimulatedServer server = world.server(id);
-        try (Storage storage = server.location(world.chance).newStorage()) {
+        try (Storage storage = server.location(world.random).newStorage()) {
             storage.open();
             String mark = new CommitMark(0, HistoryOrigin.UNKNOWN).text();
             storage.values().put(StoredValue.COMMITTED.key(), mark.getBytes(StandardCharsets.US_ASCII));

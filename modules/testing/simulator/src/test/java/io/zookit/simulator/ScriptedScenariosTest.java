@@ -3,7 +3,7 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.simulator.mistake.MistakenServers;
+import io.zookit.simulator.mistake.MutatedServers;
 import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class ScriptedScenariosTest {
         long[] seeds = ScriptedScenario.seeds();
         assertEquals(
                 Collections.nCopies(seeds.length, scenario.invariant()),
-                MistakenServers.runScenario(scenario.mutant(), scenario.name(), seeds),
+                MutatedServers.runScenario(scenario.mutant(), scenario.name(), seeds),
                 "the invariant that " + scenario.mutant() + " violates in " + scenario + ", by seed");
     }
 }

@@ -49,8 +49,8 @@ final class Seeds {
     }
 
     /** Returns a condition for runs whose {@link Feature#SINGLE_FAULT} would be the given one. */
-    static Predicate<SimulationOptions> draws(Availability.SingleFault fault) {
-        return options -> Availability.faultOf(options) == fault;
+    static Predicate<SimulationOptions> draws(AvailabilityScenario.SingleFault fault) {
+        return options -> AvailabilityScenario.faultOf(options) == fault;
     }
 
     /** Returns a condition for runs whose {@link Feature#TWINS} would have the given outage. */

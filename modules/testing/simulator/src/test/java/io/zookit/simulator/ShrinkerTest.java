@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.StorageMistakes;
+import io.zookit.simulator.mistake.StorageMutants;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class ShrinkerTest {
     /** A mutant that nearly every seed detects. */
-    private static final Mutant MISTAKE = Mutant.APPENDED_WITHOUT_SYNC;
+    private static final Mutant MUTANT = Mutant.APPENDED_WITHOUT_SYNC;
 
     private static SimulationFailure found() {
         for (long seed = 1; seed < 200; seed++) {
@@ -27,7 +27,7 @@ class ShrinkerTest {
 
     @Test
     void shrinkingShortensAFailureAndKeepsItsInvariant() {
-        StorageMistakes.with(MISTAKE, () -> {
+        StorageMutants.with(MUTANT, () -> {
             SimulationFailure failure = found();
             SimulationFailure shrunk = Shrinker.shrink(failure, 60);
             assertEquals(failure.rule(), shrunk.rule());
@@ -43,8 +43,8 @@ class ShrinkerTest {
 
     @Test
     void failureMessageExplainsHowToReproduce() {
-        String message = String.valueOf(
-                StorageMistakes.with(MISTAKE, ShrinkerTest::found).getMessage());
+        String message =
+                String.valueOf(StorageMutants.with(MUTANT, ShrinkerTest::found).getMessage());
         assertTrue(message.contains("-Dzookit.sim.seed="), message);
     }
 }

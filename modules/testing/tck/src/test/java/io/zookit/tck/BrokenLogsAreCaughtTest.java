@@ -129,19 +129,19 @@ class BrokenLogsAreCaughtTest {
     /** Only a crash reveals this bug, because all synced records are readable until then. */
     @TestFactory
     Stream<DynamicTest> aTailLostInAPowerFailureIsDetected() {
-        return Stream.of(ContractVerdict.finds("what was synced stays in the page cache", () -> new LogStoreContract() {
+        return Stream.of(ContractRunner.finds("what was synced stays in the page cache", () -> new LogStoreContract() {
             @Override
             protected StorageFixture newStorage() {
-                return ExactStorage.withLostTail();
+                return ReferenceStorage.withLostTail();
             }
         }));
     }
 
     private static DynamicTest bug(String name, UnaryOperator<TransactionLog> bug) {
-        return ContractVerdict.finds(name, () -> new LogStoreContract() {
+        return ContractRunner.finds(name, () -> new LogStoreContract() {
             @Override
             protected StorageFixture newStorage() {
-                return ExactStorage.withLog(bug);
+                return ReferenceStorage.withLog(bug);
             }
         });
     }

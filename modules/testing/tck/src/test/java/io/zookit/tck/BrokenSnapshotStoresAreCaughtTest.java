@@ -84,10 +84,10 @@ class BrokenSnapshotStoresAreCaughtTest {
     }
 
     private static DynamicTest bug(String name, UnaryOperator<SnapshotStore> bug) {
-        return ContractVerdict.finds(name, () -> new SnapshotStoreContract() {
+        return ContractRunner.finds(name, () -> new SnapshotStoreContract() {
             @Override
             protected StorageFixture newStorage() {
-                return ExactStorage.withSnapshots(bug);
+                return ReferenceStorage.withSnapshots(bug);
             }
         });
     }

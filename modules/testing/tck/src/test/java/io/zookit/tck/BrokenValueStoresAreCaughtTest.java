@@ -42,10 +42,10 @@ class BrokenValueStoresAreCaughtTest {
     }
 
     private static DynamicTest bug(String name, UnaryOperator<ValueStore> bug) {
-        return ContractVerdict.finds(name, () -> new ValueStoreContract() {
+        return ContractRunner.finds(name, () -> new ValueStoreContract() {
             @Override
             protected StorageFixture newStorage() {
-                return ExactStorage.withValues(bug);
+                return ReferenceStorage.withValues(bug);
             }
         });
     }

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 
 /**
- * Persists an {@link ExactLog} and its related stores by recording each modifying call with a length and a checksum,
+ * Persists an {@link ReferenceLog} and its related stores by recording each modifying call with a length and a checksum,
  * and replaying the calls when it is opened. Not thread-safe.
  */
 final class PlainStorage implements Storage {
@@ -43,10 +43,10 @@ final class PlainStorage implements Storage {
     private final Path path;
     private final String way;
     private final boolean locks;
-    private final ExactMedium medium = new ExactMedium(false);
-    private final ExactLog log = new ExactLog(medium);
-    private final ExactSnapshots snapshots = new ExactSnapshots(medium);
-    private final ExactValues values = new ExactValues(medium);
+    private final ReferenceMedium medium = new ReferenceMedium(false);
+    private final ReferenceLog log = new ReferenceLog(medium);
+    private final ReferenceSnapshots snapshots = new ReferenceSnapshots(medium);
+    private final ReferenceValues values = new ReferenceValues(medium);
     private final NavigableMap<Long, byte[]> appended = new TreeMap<>();
     private AutoCloseable lock;
     private PlainFile file;

@@ -31,7 +31,7 @@ class KeeperSourceTest {
     @Test
     void aBackupFallsBackToKeepersHandshake() throws IOException {
         try (LocalServer server = new LocalServer(directory.resolve("data"));
-                KeeperStandIn keeper = KeeperStandIn.keeper(server);
+                FakeKeeperProxy keeper = FakeKeeperProxy.keeper(server);
                 Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             client.blocking().createWithParents("/clickhouse/tables/t", new byte[3], CreateMode.PERSISTENT);
             BackupSummary taken = new Backup(
@@ -46,7 +46,7 @@ class KeeperSourceTest {
     void aSessionThatKeeperReplacesHasExpired() throws IOException, InterruptedException {
         CountDownLatch expired = new CountDownLatch(1);
         try (LocalServer server = new LocalServer(directory);
-                KeeperStandIn keeper = KeeperStandIn.keeper(server);
+                FakeKeeperProxy keeper = FakeKeeperProxy.keeper(server);
                 Client client =
                         Client.connect(ClientOptions.of(keeper.connectString()).withStateListener(state -> {
                             if (state == SessionState.EXPIRED) {
@@ -68,7 +68,7 @@ class KeeperSourceTest {
     @Test
     void anotherServerGetsTheFullHandshakeAgain() throws IOException {
         try (LocalServer server = new LocalServer(directory);
-                KeeperStandIn late = KeeperStandIn.late(server, 2);
+                FakeKeeperProxy late = FakeKeeperProxy.late(server, 2);
                 Client client = Client.connect(ClientOptions.of(late.connectString()))) {
             assertEquals(List.of("zookeeper"), client.blocking().children("/"));
             assertEquals(List.of(0, ChangesRequest.ABILITY), late.accepted);

@@ -124,7 +124,7 @@ class DialTest {
 
     @Test
     void anAttemptWithoutAThreadHasFailed() {
-        PeerThreads none = new PeerThreads(role -> work -> new MissingThread());
+        PeerThreads none = new PeerThreads(role -> work -> new UnstartableThread());
         List<Target> one = List.of(new Target("127.0.0.1", 1));
         Dial dial = new Dial(sockets, resolver, none, ServerClock.system(), "dial", one, LONG_MILLIS);
         IOException failure = assertThrows(IOException.class, dial::open);

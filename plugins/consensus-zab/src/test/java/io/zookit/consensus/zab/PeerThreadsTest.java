@@ -26,7 +26,7 @@ class PeerThreadsTest {
 
     @Test
     void shutdownDoesNotWaitForAThreadThatNeverStarted() {
-        PeerThreads threads = new PeerThreads(role -> work -> new MissingThread());
+        PeerThreads threads = new PeerThreads(role -> work -> new UnstartableThread());
         assertThrows(OutOfMemoryError.class, () -> threads.start("reader", () -> {}));
         assertThrows(OutOfMemoryError.class, () -> threads.startLoose("dial", () -> {}));
         threads.join();

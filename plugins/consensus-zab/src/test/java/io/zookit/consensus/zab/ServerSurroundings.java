@@ -65,7 +65,7 @@ final class ServerSurroundings implements PluginContext, Settings {
     public ThreadFactory threads(String role) {
         return work -> {
             if (missing.remove(role)) {
-                return new MissingThread();
+                return new UnstartableThread();
             }
             Thread thread = new Thread(work, "zookit-test-" + directory.getFileName() + "-" + role);
             thread.setDaemon(true);

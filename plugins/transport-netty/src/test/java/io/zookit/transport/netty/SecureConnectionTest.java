@@ -142,13 +142,14 @@ class SecureConnectionTest {
 
     @Test
     void theClientIsIdentifiedAtItsFirstBytesAlsoInAResumedSession() throws Exception {
-        Dialogue names = new Dialogue((connection, bytes) -> connection.send(ByteBuffer.wrap(connection
-                .peer()
-                .certificates()
-                .get(0)
-                .getSubjectX500Principal()
-                .getName()
-                .getBytes(StandardCharsets.US_ASCII))));
+        RespondingPipeline names =
+                new RespondingPipeline((connection, bytes) -> connection.send(ByteBuffer.wrap(connection
+                        .peer()
+                        .certificates()
+                        .get(0)
+                        .getSubjectX500Principal()
+                        .getName()
+                        .getBytes(StandardCharsets.US_ASCII))));
         InetSocketAddress address = transport().startSecure(ANY, -1, names);
         for (int i = 0; i < 3; i++) {
             SSLSocket client = connect(address);
@@ -160,8 +161,8 @@ class SecureConnectionTest {
 
     @Test
     void aHandshakeAboveTheLimitIsRejectedUntilAnotherEnds() throws Exception {
-        InetSocketAddress address =
-                transport("outstandingHandshakeLimit", "1", "threads", "1").startSecure(ANY, -1, Dialogue.echo());
+        InetSocketAddress address = transport("outstandingHandshakeLimit", "1", "threads", "1")
+                .startSecure(ANY, -1, RespondingPipeline.echo());
         SSLEngine stalled = context.createSSLEngine();
         stalled.setUseClientMode(true);
         ByteBuffer hello = ByteBuffer.allocate(stalled.getSession().getPacketBufferSize());
@@ -189,7 +190,7 @@ class SecureConnectionTest {
         int length = 2 << 20;
         Transport transport = transport("threads", "1");
         InetSocketAddress address = transport.startSecure(
-                ANY, -1, new Dialogue((connection, bytes) -> connection.send(ByteBuffer.allocate(length))));
+                ANY, -1, new RespondingPipeline((connection, bytes) -> connection.send(ByteBuffer.allocate(length))));
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(true);
         CompletableFuture<Integer> largest = new CompletableFuture<>();
@@ -228,7 +229,7 @@ class SecureConnectionTest {
     /** kazoo waits for its socket before each frame, even if its TLS layer holds decrypted bytes. */
     @Test
     void theLastFrameOfABatchEndsInARecordOfItsOwn() throws Exception {
-        SSLSocket client = connect(transport().startSecure(ANY, -1, Dialogue.echo()));
+        SSLSocket client = connect(transport().startSecure(ANY, -1, RespondingPipeline.echo()));
         String frame = "\0\0\0\2ok";
         byte[] record = new byte[100];
 
@@ -243,7 +244,7 @@ class SecureConnectionTest {
     /** Probes read the response to a four-letter command with one call. */
     @Test
     void aTextResponseHasOneRecord() throws Exception {
-        SSLSocket client = connect(transport().startSecure(ANY, -1, Dialogue.echo()));
+        SSLSocket client = connect(transport().startSecure(ANY, -1, RespondingPipeline.echo()));
         sendText(client, "imok");
         assertEquals(4, client.getInputStream().read(new byte[100]));
     }
@@ -252,7 +253,8 @@ class SecureConnectionTest {
     @Test
     void bytesMayArriveOneAtATime() throws Exception {
         for (String polling : new String[] {"auto", "off"}) {
-            InetSocketAddress address = transport("nativeTransport", polling).startSecure(ANY, -1, Dialogue.echo());
+            InetSocketAddress address =
+                    transport("nativeTransport", polling).startSecure(ANY, -1, RespondingPipeline.echo());
             SSLSocket client = over(
                     new Socket() {
                         @Override
@@ -270,7 +272,7 @@ class SecureConnectionTest {
     void largeResponsesAreSentIntactAndInOrder() throws Exception {
         byte[] answer = new byte[5_000_000];
         RandomGenerator.of("L64X128MixRandom").nextBytes(answer);
-        Dialogue dialogue = new Dialogue((connection, bytes) -> {
+        RespondingPipeline dialogue = new RespondingPipeline((connection, bytes) -> {
             connection.send(ByteBuffer.wrap(bytes));
             connection.sendUnchanging(ByteBuffer.wrap(answer));
             connection.send(ByteBuffer.wrap(answer, 0, 300_000));
@@ -295,7 +297,7 @@ class SecureConnectionTest {
     void clientsThatDoNotReadCostLittle() throws Exception {
         byte[] answer = new byte[64 << 20];
         CompletableFuture<Void> lastRequestReceived = new CompletableFuture<>();
-        Dialogue dialogue = new Dialogue((connection, bytes) -> {
+        RespondingPipeline dialogue = new RespondingPipeline((connection, bytes) -> {
             connection.sendUnchanging(ByteBuffer.wrap(answer));
             if (bytes[0] == 'l') {
                 lastRequestReceived.complete(null);
@@ -326,7 +328,7 @@ class SecureConnectionTest {
     /** Without close_notify, a client treats the end of the stream as a truncation attack. */
     @Test
     void theLastResponseAndTheCloseNotifyArrive() throws Exception {
-        Dialogue word = new Dialogue((connection, bytes) -> {
+        RespondingPipeline word = new RespondingPipeline((connection, bytes) -> {
             connection.send(ByteBuffer.wrap("imok".getBytes(StandardCharsets.US_ASCII)));
             connection.close();
         });
@@ -344,7 +346,7 @@ class SecureConnectionTest {
     @Test
     void theResponsePrecedesTheReactionToACloseNotify() throws Exception {
         int padding = 2 << 20;
-        InetSocketAddress address = transport().startSecure(ANY, -1, new Dialogue((connection, bytes) -> {
+        InetSocketAddress address = transport().startSecure(ANY, -1, new RespondingPipeline((connection, bytes) -> {
             connection.send(ByteBuffer.wrap(bytes));
             connection.sendUnchanging(ByteBuffer.allocate(bytes[bytes.length - 1] == 'k' ? padding : 0));
         }));
@@ -380,7 +382,7 @@ class SecureConnectionTest {
 
     @Test
     void aRevocationClosesTheOpenConnectionsOfThatCertificate() throws Exception {
-        InetSocketAddress address = transport("ssl.clientAuth", "want").startSecure(ANY, -1, Dialogue.echo());
+        InetSocketAddress address = transport("ssl.clientAuth", "want").startSecure(ANY, -1, RespondingPipeline.echo());
         SSLSocket revoked = connect(address);
         revoked.startHandshake();
         SSLContext anonymous = SSLContext.getInstance("TLS");
@@ -403,7 +405,7 @@ class SecureConnectionTest {
     @Test
     void tls12IsServedWithoutRenegotiation() throws Exception {
         InetSocketAddress address =
-                transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2").startSecure(ANY, -1, Dialogue.echo());
+                transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2").startSecure(ANY, -1, RespondingPipeline.echo());
         SSLSocket client = connect(address);
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
         sendText(client, "older");
@@ -421,12 +423,12 @@ class SecureConnectionTest {
         int much = 8 << 20;
         AtomicLong arrived = new AtomicLong();
         CompletableFuture<Void> all = new CompletableFuture<>();
-        Dialogue counting = new Dialogue((connection, bytes) -> {
+        RespondingPipeline counting = new RespondingPipeline((connection, bytes) -> {
             if (arrived.addAndGet(bytes.length) == much) {
                 all.complete(null);
             }
         });
-        try (SlowLists lists = new SlowLists(authority)) {
+        try (SlowCrlServer lists = new SlowCrlServer(authority)) {
             X509Bundle checked = new CertificateBuilder()
                     .ecp256()
                     .subject("CN=checked")
@@ -469,7 +471,7 @@ class SecureConnectionTest {
 
     @Test
     void onePortMayAcceptPlaintextAndTls() throws Exception {
-        InetSocketAddress address = transport("portUnification", "true").start(ANY, -1, Dialogue.echo());
+        InetSocketAddress address = transport("portUnification", "true").start(ANY, -1, RespondingPipeline.echo());
         SSLSocket secure = connect(address);
         sendText(secure, "by TLS");
         assertEquals("by TLS", readText(secure, 6));
@@ -483,7 +485,7 @@ class SecureConnectionTest {
 
     @Test
     void plaintextClientIsNotServedOnATlsPort() throws Exception {
-        Dialogue dialogue = Dialogue.echo();
+        RespondingPipeline dialogue = RespondingPipeline.echo();
         InetSocketAddress address =
                 transport("ssl.handshakeDetectionTimeoutMillis", "50").startSecure(ANY, -1, dialogue);
         for (String first : List.of("ruok", "\u0016ruokruokruok", "")) {
@@ -504,7 +506,7 @@ class SecureConnectionTest {
     void bothPortsAreServedSideBySide() throws Exception {
         Transport transport = transport();
         transport.prepareSecure();
-        Dialogue dialogue = Dialogue.echo();
+        RespondingPipeline dialogue = RespondingPipeline.echo();
         InetSocketAddress plain = transport.start(ANY, -1, dialogue);
         SSLSocket secure = connect(transport.startSecure(ANY, -1, dialogue));
         sendText(secure, "one");
@@ -528,7 +530,7 @@ class SecureConnectionTest {
     @Test
     void aBlockedOutboundHandshakeDelaysNoOtherConnectionEvenIfItIsAborted() throws Exception {
         Transport transport = transport("threads", "1");
-        Dialogue echo = Dialogue.echo();
+        RespondingPipeline echo = RespondingPipeline.echo();
         InetSocketAddress address = transport.startSecure(ANY, -1, echo);
         BlockingTrust trust = new BlockingTrust();
         SSLContext blocking = SSLContext.getInstance("TLS");
@@ -559,7 +561,7 @@ class SecureConnectionTest {
     @Test
     void theKeysOfAClientHelloAreNotGeneratedOnTheEventLoop() throws Exception {
         Transport transport = transport("threads", "1");
-        Dialogue echo = Dialogue.echo();
+        RespondingPipeline echo = RespondingPipeline.echo();
         InetSocketAddress address = transport.startSecure(ANY, -1, echo);
         CompletableFuture<Thread> loop = CompletableFuture.supplyAsync(Thread::currentThread, transport);
         CompletableFuture<Thread> generator = new CompletableFuture<>();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
-import io.zookit.zab.QuietEffects;
+import io.zookit.zab.NoOpEffects;
 import io.zookit.zab.driver.ZabSettings;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class LocalLogTest {
             History.EMPTY,
             HistoryOrigin.UNKNOWN,
             FirstWrite.NO_ZXID,
-            new QuietEffects());
+            new NoOpEffects());
 
     /** Otherwise a server that has lost its leader would consider its storage stalled, and never vote again. */
     @Test

@@ -3,14 +3,14 @@ package io.zookit.zab.storage;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.zab.QuietEffects;
+import io.zookit.zab.NoOpEffects;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;
 import org.junit.jupiter.api.Test;
 
 class LocalStorageTest {
     private final ZabSettings settings = ZabSettings.of(1, 2000, 10, 5);
-    private final QuietEffects driver = new QuietEffects() {
+    private final NoOpEffects driver = new NoOpEffects() {
         @Override
         public boolean maySetDataAside() {
             return true;

@@ -3,14 +3,14 @@ package io.zookit.zab.tracker;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.wire.QuorumMessage;
-import io.zookit.zab.QuietEffects;
+import io.zookit.zab.NoOpEffects;
 import org.junit.jupiter.api.Test;
 
 class LearnerTest {
     /** A learner responds to pings only once it serves, and another learner may take long to synchronize. */
     @Test
     void learnerWaitingForOthersIsNotTimedOut() {
-        Learner learner = new Learner(new QuietEffects(), 1, 10);
+        Learner learner = new Learner(new NoOpEffects(), 1, 10);
         learner.sent(0);
         assertEquals(10, learner.deadlineMillis());
         learner.synced(5);
@@ -28,7 +28,7 @@ class LearnerTest {
     }
 
     private static long queuedHeapBytes(int txnBytes) {
-        Learner learner = new Learner(new QuietEffects(), 1, 10);
+        Learner learner = new Learner(new NoOpEffects(), 1, 10);
         learner.send(new QuorumMessage.Proposal(1, new byte[txnBytes]), txnBytes);
         return learner.heapBytes(learner.unconfirmedBytes());
     }

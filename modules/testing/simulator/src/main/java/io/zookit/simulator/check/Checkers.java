@@ -44,11 +44,11 @@ public final class Checkers {
         members = new CommittedMemberships(first);
         all = new ArrayList<>(List.of(
                 new LeadershipChecker(),
-                new PromiseChecker(),
+                new AcceptedEpochChecker(),
                 new ContiguityChecker(history),
                 new QuorumChecker(servers, members),
                 new RemovedLeaderChecker(members),
-                new SynchronisationChecker(),
+                new SynchronizationChecker(),
                 new TruncationChecker(),
                 new CommitFloorChecker(),
                 new CompletenessChecker(history),
@@ -60,7 +60,7 @@ public final class Checkers {
                 new PrimaryOrderChecker(),
                 new LeaderStabilityChecker(),
                 new ResourceChecker(serversMax),
-                new UnreadChecker(unreadBytesMax),
+                new UnreadResponsesChecker(unreadBytesMax),
                 changes,
                 leases,
                 expiry));

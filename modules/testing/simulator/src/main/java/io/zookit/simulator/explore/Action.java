@@ -3,7 +3,7 @@ package io.zookit.simulator.explore;
 import java.util.Locale;
 
 /**
- * One event that the model checker can apply to its model, the {@link SmallWorld}.
+ * One event that the model checker can apply to its model, the {@link ModelEnsemble}.
  *
  * @param kind the kind of event
  * @param one the number of the server or link where it occurs

@@ -92,7 +92,7 @@ public final class Explorer {
             int colon = deviation.indexOf(':');
             others.put(Integer.parseInt(deviation.substring(0, colon)), Action.parse(deviation.substring(colon + 1)));
         }
-        SmallWorld world = new SmallWorld(shape, listener);
+        ModelEnsemble world = new ModelEnsemble(shape, listener);
         for (int step = 0; ; step++) {
             Action usual = usual(world);
             Action next = others.getOrDefault(step, usual);
@@ -104,8 +104,8 @@ public final class Explorer {
         }
     }
 
-    private static @Nullable Action usual(SmallWorld world) {
-        SmallChoices choices = new SmallChoices(world);
+    private static @Nullable Action usual(ModelEnsemble world) {
+        ModelActions choices = new ModelActions(world);
         List<Action> usual = choices.usual();
         return usual.isEmpty() ? choices.last() : usual.get(0);
     }
@@ -120,10 +120,10 @@ public final class Explorer {
 
     private Exploration run(long seed) {
         runExecution(-1, null, 0, 0, 0);
-        RandomStream chance = new RandomStream(seed);
+        RandomStream random = new RandomStream(seed);
         int complete = 0;
         for (int deviations = 1; deviations <= bounds.deviations(); deviations++) {
-            if (!tryAll(deviations, chance)) {
+            if (!tryAll(deviations, random)) {
                 break;
             }
             complete = deviations;
@@ -132,13 +132,13 @@ public final class Explorer {
     }
 
     /** Tries the pending deviations for one deviation count in random order, and returns whether all were tried. */
-    private boolean tryAll(int deviations, RandomStream chance) {
+    private boolean tryAll(int deviations, RandomStream random) {
         IntList level = todo.get(deviations);
         for (int left = level.size / PARTS; left > 0; left--) {
             if (known.size() >= bounds.statesMax()) {
                 return false;
             }
-            int chosen = PARTS * chance.below(left);
+            int chosen = PARTS * random.below(left);
             int[] values = level.values;
             int step = values[chosen];
             Action action = dictionary.get(values[chosen + 1]);
@@ -157,8 +157,8 @@ public final class Explorer {
         List<Action> path = pathTo(from);
         int at = from;
         try {
-            SmallWorld world = new SmallWorld(shape, null);
-            SmallChoices choices = new SmallChoices(world);
+            ModelEnsemble world = new ModelEnsemble(shape, null);
+            ModelActions choices = new ModelActions(world);
             for (Action action : path) {
                 steps++;
                 world.happen(action);
@@ -212,7 +212,7 @@ public final class Explorer {
      * Returns whether the state was already reached by an execution that used no more of the budget than the current
      * execution.
      */
-    private boolean isKnown(SmallWorld world, int deviations, int crashes, int partitions) {
+    private boolean isKnown(ModelEnsemble world, int deviations, int crashes, int partitions) {
         long state = world.fingerprint(fingerprint);
         int spent = spent(deviations, crashes, partitions);
         Integer first = known.putIfAbsent(state, spent);
@@ -275,7 +275,7 @@ public final class Explorer {
         List<String> transcript = new ArrayList<>();
         StringBuilder deviations = new StringBuilder();
         try {
-            SmallWorld world = new SmallWorld(shape, transcript::add);
+            ModelEnsemble world = new ModelEnsemble(shape, transcript::add);
             for (int step = 0; step < path.size(); step++) {
                 Action action = path.get(step);
                 if (!action.equals(usual(world))) {

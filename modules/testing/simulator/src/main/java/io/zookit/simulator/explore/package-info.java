@@ -1,7 +1,7 @@
 /**
  * Bounded model checking of three servers, which complements the random simulation.
- * {@link io.zookit.simulator.explore.Explorer} enumerates event orders, {@link io.zookit.simulator.explore.SmallWorld}
- * is the model, and {@link io.zookit.simulator.explore.SmallRules} holds the invariants.
+ * {@link io.zookit.simulator.explore.Explorer} enumerates event orders, {@link io.zookit.simulator.explore.ModelEnsemble}
+ * is the model, and {@link io.zookit.simulator.explore.ModelInvariants} holds the invariants.
  *
  * <p>An exhaustive search is infeasible, because an election alone has tens of thousands of states. The search
  * therefore starts from a default schedule: messages arrive before disk operations complete, time advances only when

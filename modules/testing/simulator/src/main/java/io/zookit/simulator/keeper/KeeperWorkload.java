@@ -51,7 +51,7 @@ public final class KeeperWorkload {
             List.of(Operation.EXISTS, Operation.GET_DATA, Operation.GET_CHILDREN, Operation.GET_CHILDREN2);
 
     private final KeeperChecker model;
-    private final RandomStream chance;
+    private final RandomStream random;
     private final Id identity;
     private final Id reader;
     private ModelTree predicted = new ModelTree();
@@ -63,9 +63,9 @@ public final class KeeperWorkload {
      * @param reader an identity that has read permission in every generated ACL, so that a change stream sees the whole
      *     subtree
      */
-    public KeeperWorkload(KeeperChecker model, RandomStream chance, Id identity, Id reader) {
+    public KeeperWorkload(KeeperChecker model, RandomStream random, Id identity, Id reader) {
         this.model = model;
-        this.chance = chance;
+        this.random = random;
         this.identity = identity;
         this.reader = reader;
     }
@@ -79,19 +79,19 @@ public final class KeeperWorkload {
         if (!pipelined) {
             predicted = model.latest().copy();
         }
-        int dice = chance.below(100);
-        if (dice < 30) {
-            KeeperRequest write = request(chance.of(WRITES));
+        int roll = random.below(100);
+        if (roll < 30) {
+            KeeperRequest write = request(random.of(WRITES));
             predict(sessionId, write);
             return write;
-        } else if (dice < 55) {
+        } else if (roll < 55) {
             return multi(sessionId);
-        } else if (dice < 85) {
-            return request(chance.of(dice < 67 ? CONDITIONS : LISTS));
+        } else if (roll < 85) {
+            return request(random.of(roll < 67 ? CONDITIONS : LISTS));
         }
         List<KeeperRequest> parts = new ArrayList<>();
-        for (int i = chance.below(PARTS_MAX); i >= 0; i--) {
-            parts.add(request(chance.of(chance.coin() ? LISTS : STANDARD_READS)));
+        for (int i = random.below(PARTS_MAX); i >= 0; i--) {
+            parts.add(request(random.of(random.coin() ? LISTS : STANDARD_READS)));
         }
         return new KeeperRequest.Batch(Operation.MULTI_READ, parts);
     }
@@ -100,12 +100,12 @@ public final class KeeperWorkload {
         ModelTree before = predicted.copy();
         boolean fails = false;
         List<KeeperRequest> parts = new ArrayList<>();
-        for (long count = chance.between(1, PARTS_MAX); parts.size() < count; ) {
+        for (long count = random.between(1, PARTS_MAX); parts.size() < count; ) {
             KeeperRequest part =
-                    request(chance.percent(5) ? Operation.CHECK : chance.of(chance.percent(30) ? CONDITIONS : WRITES));
+                    request(random.percent(5) ? Operation.CHECK : random.of(random.percent(30) ? CONDITIONS : WRITES));
             boolean succeeds = predict(sessionId, part);
             // Discard most operations that are predicted to fail; otherwise long multis would rarely commit.
-            if (succeeds || chance.percent(35)) {
+            if (succeeds || random.percent(35)) {
                 parts.add(part);
                 fails |= !succeeds;
             }
@@ -127,26 +127,26 @@ public final class KeeperWorkload {
     private KeeperRequest request(Operation type) {
         boolean creates = type == Operation.CREATE || type == Operation.CREATE_IF_NOT_EXISTS;
         String path = path(creates ? 80 : 15);
-        boolean watch = chance.coin();
-        Filter filter = chance.of(List.of(Filter.values()));
+        boolean watch = random.coin();
+        Filter filter = random.of(List.of(Filter.values()));
         return switch (type) {
             case CREATE, CREATE_IF_NOT_EXISTS -> {
                 boolean isTop = path.equals(TOP);
-                boolean sequential = type == Operation.CREATE_IF_NOT_EXISTS && chance.percent(4);
+                boolean sequential = type == Operation.CREATE_IF_NOT_EXISTS && random.percent(4);
                 yield new KeeperRequest.Create(
-                        type, path, value(), isTop ? Acl.OPEN_UNSAFE : acl(), !isTop && chance.percent(20), sequential);
+                        type, path, value(), isTop ? Acl.OPEN_UNSAFE : acl(), !isTop && random.percent(20), sequential);
             }
             case SET_DATA -> new KeeperRequest.SetData(path, value());
             case DELETE, TRY_REMOVE, CHECK, CHECK_NOT_EXISTS -> new KeeperRequest.Versioned(type, path, version(path));
             case CHECK_STAT -> new KeeperRequest.CheckStat(path, version(path), stat(path));
             case REMOVE_RECURSIVE ->
-                new KeeperRequest.Recursive(type, chance.percent(10) ? ZnodePath.ROOT : path, limit(path));
+                new KeeperRequest.Recursive(type, random.percent(10) ? ZnodePath.ROOT : path, limit(path));
             case LIST_RECURSIVE -> new KeeperRequest.Recursive(type, path, limit(path));
             case EXISTS, GET_DATA -> new KeeperRequest.Get(type, path, watch);
             case GET_CHILDREN, GET_CHILDREN2 -> new KeeperRequest.Children(type, path, watch, Filter.ALL, false, false);
             case FILTERED_LIST -> new KeeperRequest.Children(type, path, watch, filter, false, false);
             case LIST_WITH_STAT_AND_DATA ->
-                new KeeperRequest.Children(type, path, watch, filter, chance.coin(), chance.coin());
+                new KeeperRequest.Children(type, path, watch, filter, random.coin(), random.coin());
             case MULTI, MULTI_READ -> throw new IllegalArgumentException("Not a single operation: " + type);
         };
     }
@@ -154,10 +154,10 @@ public final class KeeperWorkload {
     /** Returns the path of a predicted znode or, with the given probability, a path one or two levels below it. */
     private String path(int belowPercent) {
         List<String> existing = predicted.descendants(ZnodePath.ROOT);
-        String path = existing.isEmpty() || chance.percent(10) ? TOP : chance.of(existing);
-        if (!existing.isEmpty() && chance.percent(belowPercent)) {
-            for (int i = chance.percent(15) ? 2 : 1; i > 0 && path.length() < PATH_LENGTH_MAX; i--) {
-                path = ZnodePath.child(path, chance.of(NAMES));
+        String path = existing.isEmpty() || random.percent(10) ? TOP : random.of(existing);
+        if (!existing.isEmpty() && random.percent(belowPercent)) {
+            for (int i = random.percent(15) ? 2 : 1; i > 0 && path.length() < PATH_LENGTH_MAX; i--) {
+                path = ZnodePath.child(path, random.of(NAMES));
             }
         }
         return path;
@@ -165,10 +165,10 @@ public final class KeeperWorkload {
 
     /** Returns the open ACL, or one that denies other clients one permission. */
     private List<Acl> acl() {
-        if (chance.percent(70)) {
+        if (random.percent(70)) {
             return Acl.OPEN_UNSAFE;
         }
-        int denied = chance.of(List.of(Permissions.READ, Permissions.CREATE, Permissions.DELETE));
+        int denied = random.of(List.of(Permissions.READ, Permissions.CREATE, Permissions.DELETE));
         return List.of(
                 new Acl(Permissions.ALL, identity),
                 new Acl(Permissions.READ, reader),
@@ -177,15 +177,15 @@ public final class KeeperWorkload {
 
     private int version(String path) {
         ModelTree.Node node = predicted.find(path);
-        return node == null || chance.coin() ? ANY : node.stat().version() + (chance.percent(30) ? 1 : 0);
+        return node == null || random.coin() ? ANY : node.stat().version() + (random.percent(30) ? 1 : 0);
     }
 
     /** Returns no limit, zero, or a limit close to the size of the subtree. */
     private long limit(String path) {
-        int dice = chance.below(10);
-        return dice < 3
+        int roll = random.below(10);
+        return roll < 3
                 ? UNLIMITED
-                : dice < 4 ? 0 : Math.max(0, predicted.descendants(path).size() + chance.between(-2, 2));
+                : roll < 4 ? 0 : Math.max(0, predicted.descendants(path).size() + random.between(-2, 2));
     }
 
     /** Returns the predicted stat with some wildcards, and sometimes with one wrong field. */
@@ -193,10 +193,10 @@ public final class KeeperWorkload {
         ModelTree.Node node = predicted.find(path);
         long[] fields = WriteModel.fields((node == null ? predicted.get(ZnodePath.ROOT) : node).stat());
         for (int i = 0; i < fields.length; i++) {
-            fields[i] = chance.percent(30) ? ANY : fields[i];
+            fields[i] = random.percent(30) ? ANY : fields[i];
         }
-        if (chance.percent(30)) {
-            fields[chance.below(fields.length)]++;
+        if (random.percent(30)) {
+            fields[random.below(fields.length)]++;
         }
         return new Stat(
                 fields[0],
@@ -213,6 +213,6 @@ public final class KeeperWorkload {
     }
 
     private String value() {
-        return chance.percent(10) ? "" : identity.id() + ":" + values++;
+        return random.percent(10) ? "" : identity.id() + ":" + values++;
     }
 }

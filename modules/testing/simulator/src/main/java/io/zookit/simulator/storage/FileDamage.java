@@ -23,16 +23,16 @@ public enum FileDamage {
      *
      * @param older an earlier content of the file
      */
-    public void apply(SimulatedDisk disk, Path file, byte[] older, RandomStream chance) {
+    public void apply(SimulatedDisk disk, Path file, byte[] older, RandomStream random) {
         byte[] bytes = disk.content(file).clone();
         int used = bytes.length;
         while (used > 1 && bytes[used - 1] == 0) {
             used--;
         }
-        int offset = chance.below(used);
+        int offset = random.below(used);
         int block = offset / BLOCK_BYTES * BLOCK_BYTES;
         switch (this) {
-            case FLIP -> bytes[offset] ^= (byte) (1 << chance.below(Byte.SIZE));
+            case FLIP -> bytes[offset] ^= (byte) (1 << random.below(Byte.SIZE));
             case TRUNCATION -> bytes = Arrays.copyOf(bytes, offset);
             case ZEROED_BLOCK -> Arrays.fill(bytes, block, Math.min(bytes.length, block + BLOCK_BYTES), (byte) 0);
             case OLDER_COPY -> bytes = older.clone();

@@ -12,11 +12,11 @@ public enum CrashMode {
     ADVERSARIAL;
 
     /** Returns the state of the disk after this kind of crash. */
-    public SimulatedDisk leaves(SimulatedDisk disk, RandomStream chance) {
+    public SimulatedDisk leaves(SimulatedDisk disk, RandomStream random) {
         return switch (this) {
-            case LOSES_ALL -> disk.afterPowerLoss(0, chance.random());
+            case LOSES_ALL -> disk.afterPowerLoss(0, random.newRandom());
             case KEEPS_ALL -> disk.afterKill();
-            case ADVERSARIAL -> disk.afterPowerLoss(chance.random());
+            case ADVERSARIAL -> disk.afterPowerLoss(random.newRandom());
         };
     }
 }

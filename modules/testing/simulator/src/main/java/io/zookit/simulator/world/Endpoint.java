@@ -1,7 +1,7 @@
 package io.zookit.simulator.world;
 
 /**
- * One end of a {@link Connection}.
+ * One end of a {@link SimulatedConnection}.
  *
  * @param <M> messages
  */

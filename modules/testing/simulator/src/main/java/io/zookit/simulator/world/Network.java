@@ -12,11 +12,11 @@ public final class Network {
     private static final long RESET_MICROS_MAX = 3_000_000;
 
     private final EventQueue agenda;
-    private final RandomStream chance;
+    private final RandomStream random;
     private Latency latency;
     private final boolean[][] blocked;
     private final int[][] slowness;
-    private final List<Connection<?>> connections = new ArrayList<>();
+    private final List<SimulatedConnection<?>> connections = new ArrayList<>();
 
     /**
      * The distribution of message latency, in microseconds.
@@ -32,9 +32,9 @@ public final class Network {
      *
      * @param machines the number of machines
      */
-    public Network(EventQueue agenda, RandomStream chance, Latency latency, int machines) {
+    public Network(EventQueue agenda, RandomStream random, Latency latency, int machines) {
         this.agenda = agenda;
-        this.chance = chance;
+        this.random = random;
         this.latency = latency;
         blocked = new boolean[machines][machines];
         slowness = new int[machines][machines];
@@ -48,28 +48,28 @@ public final class Network {
      * Creates a connection. The caller chooses the connecting end, and must wait for {@link #latencyMicros} before
      * using it.
      */
-    public <M> Connection<M> connect(int dialer, int acceptor) {
+    public <M> SimulatedConnection<M> connect(int dialer, int acceptor) {
         if (connections.size() > SWEEP_ABOVE) {
-            connections.removeIf(Connection::isOver);
+            connections.removeIf(SimulatedConnection::isOver);
         }
-        Connection<M> connection = new Connection<>(this, dialer, acceptor);
+        SimulatedConnection<M> connection = new SimulatedConnection<>(this, dialer, acceptor);
         connections.add(connection);
         return connection;
     }
 
     /** Returns the latency of the next message between two machines, in microseconds. */
     public long latencyMicros(int from, int to) {
-        long micros = chance.duration(latency.least(), latency.usual(), latency.most());
+        long micros = random.duration(latency.least(), latency.usual(), latency.most());
         return from == to ? micros / 4 + 1 : micros * (1 + slowness[from][to]);
     }
 
     long closeDelayMicros() {
-        return chance.duration(latency.least(), latency.usual(), 20 * latency.most());
+        return random.duration(latency.least(), latency.usual(), 20 * latency.most());
     }
 
     /** Returns the delay before a sender detects that the peer process is gone. */
     long resetDelayMicros() {
-        return chance.between(latency.least(), RESET_MICROS_MAX);
+        return random.between(latency.least(), RESET_MICROS_MAX);
     }
 
     /** Returns whether a direction is blocked. */
@@ -85,7 +85,7 @@ public final class Network {
     /** Lifts the block of one direction. */
     public void unblock(int from, int to) {
         blocked[from][to] = false;
-        List.copyOf(connections).forEach(Connection::unblocked);
+        List.copyOf(connections).forEach(SimulatedConnection::unblocked);
     }
 
     /** Makes one direction this many times slower. */
@@ -106,21 +106,23 @@ public final class Network {
                 slowness[from][to] = 0;
             }
         }
-        for (Connection<?> connection : List.copyOf(connections)) {
+        for (SimulatedConnection<?> connection : List.copyOf(connections)) {
             connection.unblocked();
         }
     }
 
     /** Breaks the existing connections of a machine so that no end detects it. New connections work. */
     public void cutSilently(int machine) {
-        connections.stream().filter(connection -> connection.touches(machine)).forEach(Connection::cutSilently);
+        connections.stream()
+                .filter(connection -> connection.touches(machine))
+                .forEach(SimulatedConnection::cutSilently);
     }
 
     /** Breaks all connections between two machines. */
     public void cutBetween(int one, int other) {
-        for (Connection<?> connection : List.copyOf(connections)) {
+        for (SimulatedConnection<?> connection : List.copyOf(connections)) {
             if (connection.joins(one, other) && !connection.isOver()) {
-                connection.cut(chance);
+                connection.cut(random);
             }
         }
     }
@@ -129,6 +131,6 @@ public final class Network {
     public void resetBetween(int one, int other) {
         List.copyOf(connections).stream()
                 .filter(connection -> connection.joins(one, other))
-                .forEach(Connection::reset);
+                .forEach(SimulatedConnection::reset);
     }
 }

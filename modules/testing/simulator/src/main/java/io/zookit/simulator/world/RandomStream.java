@@ -56,7 +56,7 @@ public final class RandomStream {
     }
 
     /** Returns a JDK random generator seeded from this stream. */
-    public Random random() {
+    public Random newRandom() {
         return new Random(random.nextLong());
     }
 

@@ -1,7 +1,7 @@
 package io.zookit.simulator.explore;
 
-import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
+import io.zookit.simulator.mistake.MutatedServers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -17,7 +17,7 @@ class ExplorerReplayTest {
         if (mutant == null) {
             Explorer.replay(InitialDisks.valueOf(shape), deviations, System.out::println);
         } else {
-            MistakenServers.explore(Mutant.valueOf(mutant), List.of(shape, deviations), System.out::println);
+            MutatedServers.explore(Mutant.valueOf(mutant), List.of(shape, deviations), System.out::println);
         }
     }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.simulator.mistake.MistakenServers;
 import io.zookit.simulator.mistake.Mutant;
+import io.zookit.simulator.mistake.MutatedServers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -51,11 +51,11 @@ class ExplorerTest {
                 "SYNC_LEAVES_OUT_A_TRANSACTION"
             })
     void mutantIsFoundAndReplayed(Mutant mutant) {
-        List<String> found = MistakenServers.explore(mutant, List.of(), step -> {});
+        List<String> found = MutatedServers.explore(mutant, List.of(), step -> {});
         assertNotEquals(List.of(), found, () -> mutant + " was not found");
         System.out.printf("| `%s` | %s | %s | %s |%n", mutant, found.get(0), found.get(1), found.get(2));
         List<String> story = new ArrayList<>();
-        assertEquals(found, MistakenServers.explore(mutant, found, story::add));
+        assertEquals(found, MutatedServers.explore(mutant, found, story::add));
         assertNotEquals(List.of(), story);
     }
 

@@ -238,7 +238,7 @@ class LinearizabilityCheckerTest {
                 unanswered(5, set("c")),
                 at(6, 7, read(), value("a", 0)),
                 at(10, 11, read(), value("a", 0)));
-        Contradiction<Question, Answer> contradiction = Contradiction.of(CHECKER, ZNODE, history, 2);
+        Counterexample<Question, Answer> contradiction = Counterexample.of(CHECKER, ZNODE, history, 2);
         assertEquals(history.get(4), contradiction.impossible());
         assertEquals(List.of(history.get(2), history.get(3)), contradiction.before());
         assertEquals("""

@@ -72,7 +72,7 @@ final class EditedClasses extends ClassLoader {
                     List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
             if (!compiler.getTask(complaints, output, null, options, null, sources)
                     .call()) {
-                throw new AssertionError("a planted mistake does not compile: " + complaints);
+                throw new AssertionError("a mutant does not compile: " + complaints);
             }
             Map<String, byte[]> classes = new HashMap<>();
             output.classes.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));

@@ -36,7 +36,7 @@ class NetworkTest {
 
     @Test
     void messagesArriveInOrder() {
-        Connection<String> connection = network.connect(0, 1);
+        SimulatedConnection<String> connection = network.connect(0, 1);
         RecordingEndpoint recorder = new RecordingEndpoint();
         connection.setAcceptorEndpoint(recorder);
         List<String> sent = new ArrayList<>();
@@ -50,7 +50,7 @@ class NetworkTest {
 
     @Test
     void dataSentBeforeCloseIsDelivered() {
-        Connection<String> connection = network.connect(0, 1);
+        SimulatedConnection<String> connection = network.connect(0, 1);
         RecordingEndpoint dialer = new RecordingEndpoint();
         RecordingEndpoint acceptor = new RecordingEndpoint();
         connection.setDialerEndpoint(dialer);
@@ -68,7 +68,7 @@ class NetworkTest {
     void aBrokenConnectionDropsAnySuffixAndMayGoUndetected() {
         Set<List<String>> outcomes = new HashSet<>();
         for (int seed = 0; seed < 200; seed++) {
-            Connection<String> connection = network.connect(0, 1);
+            SimulatedConnection<String> connection = network.connect(0, 1);
             RecordingEndpoint recorder = new RecordingEndpoint();
             connection.setAcceptorEndpoint(recorder);
             connection.send(true, "a");
@@ -90,7 +90,7 @@ class NetworkTest {
     @Test
     void senderOnADeadConnectionIsEventuallyNotified() {
         for (int seed = 0; seed < 50; seed++) {
-            Connection<String> connection = network.connect(0, 1);
+            SimulatedConnection<String> connection = network.connect(0, 1);
             RecordingEndpoint recorder = new RecordingEndpoint();
             connection.setDialerEndpoint(recorder);
             connection.die(false, true, new RandomStream(seed));
@@ -103,7 +103,7 @@ class NetworkTest {
     @Test
     void blockedMessagesAreDelayed() {
         network.block(0, 1);
-        Connection<String> connection = network.connect(0, 1);
+        SimulatedConnection<String> connection = network.connect(0, 1);
         RecordingEndpoint recorder = new RecordingEndpoint();
         connection.setAcceptorEndpoint(recorder);
         connection.send(true, "a");
