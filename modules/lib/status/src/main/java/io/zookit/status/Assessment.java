@@ -95,7 +95,7 @@ final class Assessment {
         }
         if (!connected.equals("true")) {
             String detail = "not connected to the leader; " + seen.detail();
-            return new Observation(id, seen.address(), MemberState.UNREACHABLE, detail, seen.report());
+            return new Observation(id, seen.address(), MemberState.UNREACHABLE, detail, seen.certificateFault(), seen.report());
         }
         String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(seen) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()
@@ -104,7 +104,7 @@ final class Assessment {
                 .set(Field.EPOCH, witness.number(Field.EPOCH))
                 .build();
         String detail = "as reported by the leader; " + seen.detail();
-        return new Observation(id, seen.address(), MemberState.SERVING, detail, report);
+        return new Observation(id, seen.address(), MemberState.SERVING, detail, seen.certificateFault(), report);
     }
 
     private boolean isVoter(Observation seen) {
@@ -167,6 +167,7 @@ final class Assessment {
                 seen.address(),
                 seen.state(),
                 seen.detail() != null ? seen.detail() : outside ? OUTSIDE_NOTE : note,
+                seen.certificateFault(),
                 isVoter(seen),
                 seen.equals(leader),
                 isInQuorum(seen),
@@ -261,7 +262,7 @@ final class Assessment {
         List<String> unknowns = new ArrayList<>();
         for (Member member : members) {
             String remedy = member.report().text(Field.ALARMS_UNKNOWN);
-            if (remedy != null && !RevocationFindings.isRevoked(member)) {
+            if (remedy != null && !member.isRevoked()) {
                 unknowns.add("The disk, heap and certificates of " + member.name() + " were not checked. " + remedy);
             }
         }

@@ -76,6 +76,7 @@ public record EnsembleStatus(
             @Nullable Endpoint address,
             MemberState state,
             @Nullable String detail,
+            CertificateFault certificateFault,
             boolean voter,
             boolean leads,
             boolean inQuorum,
@@ -89,7 +90,7 @@ public record EnsembleStatus(
 
         /** Returns whether the query has rejected the member's certificate as revoked. The member may still serve other clients. */
         public boolean isRevoked() {
-            return RevocationFindings.isRevoked(this);
+            return certificateFault == CertificateFault.REVOKED;
         }
 
         /** Returns the name used in messages: {@code server 2}, or the address if the id is not known. */
@@ -134,11 +135,11 @@ public record EnsembleStatus(
     public boolean electionLosesMember() {
         return members.stream()
                 .anyMatch(member -> member.inQuorum()
-                        ? member.report().hasUnusableQuorumCertificate() || RevocationFindings.isRevoked(member)
+                        ? member.report().hasUnusableQuorumCertificate() || member.isRevoked()
                         : mayShareExpiredCertificate(member));
     }
 
-    /** An expired client port certificate prevents the query, and usually serves the quorum too. */
+    /** Returns whether a connected member has an expired client port certificate, which it usually uses for the quorum too. */
     private boolean mayShareExpiredCertificate(Member member) {
         Long id = member.id();
         MemberStatus leader = leader().map(Member::report).orElse(null);
@@ -146,7 +147,7 @@ public record EnsembleStatus(
                 && leader != null
                 && leader.text(Field.QUORUM_CERTIFICATE_SECONDS) != null
                 && "true".equals(leader.peer(id, PeerField.CONNECTED))
-                && String.valueOf(member.detail()).contains(Observation.CERTIFICATE_OUT_OF_DATE);
+                && member.certificateFault() == CertificateFault.OUT_OF_DATE;
     }
 
     private Set<Long> ids(Predicate<Member> selected) {

@@ -31,7 +31,7 @@ final class Findings {
         MemberStatus report = member.report();
         return member.inQuorum()
                 && !member.diverged()
-                && !RevocationFindings.isRevoked(member)
+                && !member.isRevoked()
                 && !isUndersized(member, leader)
                 && ServerLineCheck.differences(member, leader, config).isEmpty()
                 && !isAtRisk(report)

@@ -5,7 +5,6 @@ import io.zookit.wire.Endpoint;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the status of one server. The first command is {@code srvr}, which every server allows and whose response
@@ -13,8 +12,6 @@ import org.jspecify.annotations.Nullable;
  * which would log it as a protocol error. Thread-safe.
  */
 final class MemberProbe {
-    private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
-
     private final Network network;
     private final MembershipLookup lookup;
 
@@ -31,7 +28,7 @@ final class MemberProbe {
     Observation query(Endpoint server) throws ProbeException {
         SrvrResponse srvr = new SrvrResponse(network.request(server, "srvr"));
         String version = srvr.version();
-        if (version == null && !srvr.text().startsWith(NOT_SERVING)) {
+        if (!srvr.isValid()) {
             throw new ProbeException(ProbeException.Kind.REJECTED, unexpected(srvr));
         }
         // Only a Zookit server that is loading its data adds a second line.
@@ -57,12 +54,14 @@ final class MemberProbe {
         // Only Zookit reports an epoch.
         boolean withholds = seen.report().text(Field.EPOCH) != null
                 && seen.report().config().isEmpty();
-        String detail = RevocationFindings.REVOKED.equals(seen.detail()) ? seen.detail() : null;
-        return (id == null || address == null || !(seen.mayServeOthers() || withholds))
-                ? seen
-                : lookup.relayed(id)
-                        .map(report -> Observation.of(address, report, detail))
-                        .orElse(seen);
+        if (id == null || address == null || !(seen.mayServeOthers() || withholds)) {
+            return seen;
+        }
+        // Of the reasons for a failed probe, only a revoked certificate still matters once the status is known.
+        String detail = seen.certificateFault() == CertificateFault.REVOKED ? seen.detail() : null;
+        return lookup.relayed(id)
+                .map(report -> Observation.of(address, report, detail).withFault(seen.certificateFault()))
+                .orElse(seen);
     }
 
     /** Marks the report of an earlier build that withholds its figures, and has no alarms to replace them. */
@@ -151,16 +150,5 @@ final class MemberProbe {
             completed.set(Field.ID, id);
         }
         return completed.build();
-    }
-
-    /** Converts a failure into an observation. */
-    static Observation failed(@Nullable Endpoint address, ProbeException failure) {
-        MemberState state =
-                switch (failure.kind()) {
-                    case REFUSED -> MemberState.DOWN;
-                    case NO_CONNECTION, NO_RESPONSE -> MemberState.UNREACHABLE;
-                    case REJECTED -> MemberState.UNKNOWN;
-                };
-        return Observation.failed(address, state, String.valueOf(failure.getMessage()));
     }
 }

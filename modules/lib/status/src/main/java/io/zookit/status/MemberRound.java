@@ -4,7 +4,9 @@ import io.zookit.wire.ControlRequest;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -15,7 +17,7 @@ final class MemberRound {
     private final ControlChannel channel;
     private final List<Fields> members;
     private final boolean incapableLeader;
-    private final Map<Long, String> missing = new TreeMap<>();
+    private final Map<Long, QueryException> missing = new TreeMap<>();
 
     MemberRound(ControlChannel channel) throws InterruptedException {
         this.channel = channel;
@@ -33,7 +35,7 @@ final class MemberRound {
             if (json != null) {
                 Fields result = Fields.parse(json);
                 if (result.has("error")) {
-                    throw new QueryException(result.text("error"));
+                    throw QueryException.ofResponse(result.text("error"));
                 }
                 return result;
             }
@@ -67,7 +69,7 @@ final class MemberRound {
         try {
             return missing.containsKey(serverId) ? new Fields() : run(channel, serverId, query);
         } catch (QueryException failed) {
-            missing.put(serverId, String.valueOf(failed.getMessage()));
+            missing.put(serverId, failed);
             Optional<Long> omitting = ids().stream().filter(this::omitsModule).findFirst();
             if (omitting.isPresent() && missing.keySet().containsAll(ids())) {
                 throw cannotRespond(omitting.get());
@@ -78,17 +80,18 @@ final class MemberRound {
 
     /** Returns whether a member is missing because it omits the module that a query needs. */
     boolean omitsModule(long serverId) {
-        return QueryException.isModuleOmitted(missing.getOrDefault(serverId, ""));
+        return Optional.ofNullable(missing.get(serverId)).filter(QueryException::isModuleOmitted).isPresent();
     }
 
     /** Returns the failure of a command that needs a missing member. */
     QueryException cannotRespond(long serverId) {
-        return new QueryException("Server " + serverId + " cannot respond, because " + missing.get(serverId) + ".");
+        String reason = Objects.requireNonNull(missing.get(serverId)).getMessage();
+        return new QueryException("Server " + serverId + " cannot respond, because " + reason + ".");
     }
 
-    /** Returns the reason for each missing member. */
-    Map<Long, String> missing() {
-        return missing;
+    /** Returns the ids of the missing members, in ascending order. */
+    Set<Long> missing() {
+        return missing.keySet();
     }
 
     /** Adds the field {@code missing} to a result. */
@@ -96,7 +99,7 @@ final class MemberRound {
         return result.putRows(
                 "missing",
                 missing.entrySet().stream()
-                        .map(each -> new Fields().put("member", each.getKey()).put("reason", each.getValue()))
+                        .map(each -> new Fields().put("member", each.getKey()).put("reason", String.valueOf(each.getValue().getMessage())))
                         .toList());
     }
 }

@@ -20,9 +20,8 @@ record Observation(
         @Nullable Endpoint address,
         MemberState state,
         @Nullable String detail,
+        CertificateFault certificateFault,
         MemberStatus report) {
-    static final String CERTIFICATE_OUT_OF_DATE = "TLS failed: its certificate is outside its validity period";
-
     /** Returns the observation of a member that has responded. */
     static Observation of(Endpoint address, MemberStatus report, @Nullable String detail) {
         MemberState state = MemberState.UNKNOWN;
@@ -31,21 +30,32 @@ record Observation(
                 state = each;
             }
         }
-        return new Observation(report.number(Field.ID), address, state, detail, report);
+        return new Observation(report.number(Field.ID), address, state, detail, CertificateFault.NONE, report);
     }
 
     /** Returns the observation of a member that has not responded. */
     static Observation failed(@Nullable Endpoint address, MemberState state, String detail) {
-        return new Observation(
-                null,
-                address,
-                state,
-                MemberStatus.printable(detail),
-                MemberStatus.builder().build());
+        MemberStatus empty = MemberStatus.builder().build();
+        return new Observation(null, address, state, MemberStatus.printable(detail), CertificateFault.NONE, empty);
+    }
+
+    /** Returns the observation of a member whose probe has failed. */
+    static Observation failed(@Nullable Endpoint address, ProbeException failure) {
+        MemberState state =
+                switch (failure.kind()) {
+                    case REFUSED -> MemberState.DOWN;
+                    case NO_CONNECTION, NO_RESPONSE -> MemberState.UNREACHABLE;
+                    case REJECTED -> MemberState.UNKNOWN;
+                };
+        return failed(address, state, String.valueOf(failure.getMessage())).withFault(failure.certificateFault());
+    }
+
+    Observation withFault(CertificateFault fault) {
+        return new Observation(id, address, state, detail, fault, report);
     }
 
     Observation withId(@Nullable Long member) {
-        return new Observation(member, address, state, detail, report);
+        return new Observation(member, address, state, detail, certificateFault, report);
     }
 
     Observation withWrite(WriteCheck.Result result) {
@@ -57,8 +67,8 @@ record Observation(
     }
 
     Observation with(Field field, Object value) {
-        return new Observation(
-                id, address, state, detail, report.toBuilder().set(field, value).build());
+        MemberStatus changed = report.toBuilder().set(field, value).build();
+        return new Observation(id, address, state, detail, certificateFault, changed);
     }
 
     boolean waitsFor(WaitReason... reasons) {
@@ -88,7 +98,7 @@ record Observation(
 
     /** Returns whether the member rejected the probe for a reason that other clients may not share. */
     boolean mayServeOthers() {
-        return state == MemberState.UNKNOWN && (detail == null || !detail.contains(CERTIFICATE_OUT_OF_DATE));
+        return state == MemberState.UNKNOWN && certificateFault != CertificateFault.OUT_OF_DATE;
     }
 
     // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
@@ -99,11 +109,12 @@ record Observation(
                 && Objects.equals(address, that.address)
                 && state == that.state
                 && Objects.equals(detail, that.detail)
+                && certificateFault == that.certificateFault
                 && report.equals(that.report);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(id, address, state, detail, report);
+        return Objects.hash(id, address, state, detail, certificateFault, report);
     }
 }

@@ -17,15 +17,25 @@ public final class ProbeException extends Exception {
     }
 
     private final Kind kind;
+    private final CertificateFault certificateFault;
 
     /** Creates an exception. */
     public ProbeException(Kind kind, String message) {
+        this(kind, CertificateFault.NONE, message);
+    }
+
+    ProbeException(Kind kind, CertificateFault certificateFault, String message) {
         super(message);
         this.kind = kind;
+        this.certificateFault = certificateFault;
     }
 
     /** Returns the step that failed. */
     public Kind kind() {
         return kind;
+    }
+
+    CertificateFault certificateFault() {
+        return certificateFault;
     }
 }

@@ -11,22 +11,15 @@ import java.util.stream.Stream;
 
 /** Finds the members whose own certificate is revoked, and those that accept a certificate which another member treats as revoked. */
 final class RevocationFindings {
-    /** The detail of a probe that has rejected the member's certificate. Another member may still relay its status. */
-    static final String REVOKED = "TLS failed: its certificate was revoked";
-
     /** What one port of a member reports. */
     private record Revocations(Member member, long count, String fingerprint) {}
 
     private RevocationFindings() {}
 
-    static boolean isRevoked(Member member) {
-        return String.valueOf(member.detail()).contains(REVOKED);
-    }
-
     static List<String> of(List<Member> members) {
         List<String> found = new ArrayList<>();
         members.stream()
-                .filter(RevocationFindings::isRevoked)
+                .filter(Member::isRevoked)
                 .forEach(member -> found.add(name(member)
                         + " has a revoked certificate, and does not count toward the fault tolerance."
                         + " Install a new key and certificate, or stop it."));

@@ -59,7 +59,7 @@ public final class SessionQueries {
                     sessions.pollLastEntry();
                 }
             }
-            if (!round.missing().containsKey(member)) {
+            if (!round.missing().contains(member)) {
                 kind = Kind.OWN_SESSIONS;
             }
         }
@@ -101,7 +101,7 @@ public final class SessionQueries {
                 + (round.missing().isEmpty()
                         ? "."
                         : ", unless it is local to a member that did not report: "
-                                + round.missing().keySet() + "."));
+                                + round.missing() + "."));
     }
 
     private static Optional<Fields> find(MemberRound round, long sessionId) throws InterruptedException {

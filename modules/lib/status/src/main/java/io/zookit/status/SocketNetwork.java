@@ -123,29 +123,31 @@ public final class SocketNetwork implements Network {
             }
             // Some servers reset the connection after a complete response.
             if (response.size() == 0) {
-                throw new ProbeException(Kind.REJECTED, describe(failure));
+                throw rejection(failure);
             }
         }
         return response.toString(StandardCharsets.UTF_8);
     }
 
-    private String describe(IOException failure) {
+    private ProbeException rejection(IOException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return Observation.CERTIFICATE_OUT_OF_DATE + " (" + cause.getMessage() + ")";
+                String text = "TLS failed: its certificate is outside its validity period (" + cause.getMessage() + ")";
+return new ProbeException(Kind.REJECTED, CertificateFault.OUT_OF_DATE, text);
             }
             if (cause instanceof CertPathValidatorException path
                     && path.getReason() == CertPathValidatorException.BasicReason.REVOKED) {
-                return RevocationFindings.REVOKED;
+                return new ProbeException(Kind.REJECTED, CertificateFault.REVOKED, "TLS failed: its certificate was revoked");
             }
         }
         String text = (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();
         // With TLS 1.3, a server rejects the client's certificate after the handshake, and its alert may be lost.
         boolean mayBeRejected = tls != null && (!(failure instanceof SSLException) || text.contains("fatal alert"));
-        return mayBeRejected
-                ? text + "; it may reject this client's certificate, or all of them because of its revocation list."
-                        + " Run zkTool.sh check-config on its host"
-                : text;
+        if (mayBeRejected) {
+            text += "; it may reject this client's certificate, or all of them because of its revocation list."
+                    + " Run zkTool.sh check-config on its host";
+        }
+        return new ProbeException(Kind.REJECTED, text);
     }
 
     private void read(InputStream in, ByteArrayOutputStream response) throws IOException {

@@ -9,6 +9,11 @@ import org.jspecify.annotations.Nullable;
  * is missing or malformed, as in the response of a server that is not serving.
  */
 public record SrvrResponse(String text) {
+    /** Returns whether this is the response of a ZooKeeper server, serving or not, that allows the command. */
+    public boolean isValid() {
+        return version() != null || text.startsWith("This ZooKeeper instance is not currently serving requests");
+    }
+
     /** Returns the version, without the build date. */
     public @Nullable String version() {
         return find("Zookeeper version: ([^,\\s]+).*", text);

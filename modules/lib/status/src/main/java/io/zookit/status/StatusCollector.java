@@ -106,15 +106,46 @@ public final class StatusCollector {
         return complete(List.of(Observation.of(reachable, own, null)), local, WriteCheck.NONE);
     }
 
+    /**
+     * Extends the first observations to the whole ensemble, and assesses it.
+     *
+     * @param local supplies the status of the collecting member, or is {@code null} in a tool
+     */
     private EnsembleStatus complete(List<Observation> given, @Nullable Supplier<MemberStatus> local, WriteCheck writes)
             throws InterruptedException {
         List<Observation> all = new ArrayList<>(given);
         Long self = local == null ? null : given.get(0).id();
         int usualPort = Objects.requireNonNull(given.get(0).address()).port();
+        discoverMembers(all, usualPort);
+        discoverOtherQuorums(all, usualPort);
+        Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
+        // Probe again after a write, which updates the digest comparison, or after a timeout, during which an election may have begun or ended.
+        if (!written.isEmpty() || all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
+            refresh(all, Observation::responded, self, local);
+        }
+        // Probe lagging members again. Under load, a member that was probed before its leader only appears to lag.
+        refresh(all, lagsBehindLeader(all), self, local);
+        all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
+        return assess(tasks.map(all, probe::relayed, seen -> seen), self);
+    }
+
+    private static Predicate<Observation> lagsBehindLeader(List<Observation> all) {
+        Optional<Observation> leader = Assessment.leader(all);
+        return seen -> leader.isPresent() && seen.serves() && Assessment.lag(seen, leader.get()).orElse(0L) > 0;
+    }
+
+    private EnsembleStatus assess(List<Observation> all, @Nullable Long self) throws InterruptedException {
+        EnsembleConfig members = adoptConfig(all);
+        List<Observation> checked = tasks.map(all, seen -> ServerLineCheck.checkAlias(seen, members, network), seen -> seen);
+        return new Assessment(members, checked, self).status(wallMillis.getAsLong());
+    }
+
+    /** Adds an observation for each member of the reported membership that has none yet. */
+    private void discoverMembers(List<Observation> all, int usualPort) throws InterruptedException {
         for (int round = 0; round < DISCOVERY_ROUNDS; round++) {
             EnsembleConfig members = adoptConfig(all);
             if (members == null) {
-                break;
+                return;
             }
             // Retry the members whose address was unknown in the last round and is known now.
             all.removeIf(seen -> seen.address() == null
@@ -127,30 +158,6 @@ public final class StatusCollector {
                     member -> discover(member, usualPort, taken),
                     member -> late(book.find(member).orElse(null)).withId(member.id())));
         }
-        discoverOtherQuorums(all, usualPort);
-        Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
-        // If a probe has timed out, query the responding members again: an election may have begun or ended during the
-        // wait.
-        // A write also updates the digest comparison.
-        if (!written.isEmpty() || all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
-            refresh(all, Observation::responded, self, local);
-        }
-        // Query lagging members again. Under load, a member that was queried before its leader appears to lag; querying
-        // the member after the leader shows only real lag.
-        Optional<Observation> leader = Assessment.leader(all);
-        if (leader.isPresent()) {
-            refresh(
-                    all,
-                    seen -> seen.serves() && Assessment.lag(seen, leader.get()).orElse(0L) > 0,
-                    self,
-                    local);
-        }
-        all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
-        List<Observation> completed = tasks.map(all, probe::relayed, seen -> seen);
-        EnsembleConfig reference = adoptConfig(completed);
-        List<Observation> checked =
-                tasks.map(completed, seen -> ServerLineCheck.checkAlias(seen, reference, network), seen -> seen);
-        return new Assessment(reference, checked, self).status(wallMillis.getAsLong());
     }
 
     /** Adds the serving members that only a server in another epoch than the leader's lists in its membership. */
@@ -162,33 +169,24 @@ public final class StatusCollector {
                 .distinct()
                 .toList();
         for (EnsembleConfig other : others) {
-            tasks
-                    .map(missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null))
-                    .stream()
-                    .filter(Observation::serves)
-                    .forEach(all::add);
+            List<Observation> found = tasks.map(missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null));
+            found.stream().filter(Observation::serves).forEach(all::add);
         }
     }
 
-    /** Returns the results of the members that could be checked. */
+    /** Tests a write through each serving member, and returns the results of those that could be checked. */
     private Map<Endpoint, WriteCheck.Result> checkWrites(List<Observation> all, WriteCheck writes)
             throws InterruptedException {
         Map<Endpoint, Observation> byAddress = new HashMap<>();
         all.stream()
                 .filter(seen -> writes != WriteCheck.NONE && seen.serves())
                 .forEach(seen -> byAddress.putIfAbsent(Objects.requireNonNull(seen.address()), seen));
-        List<Endpoint> serving = List.copyOf(byAddress.keySet());
-        List<WriteCheck.Result> results = tasks.map(
-                serving,
+        Map<Endpoint, WriteCheck.Result> written = tasks.byInput(
+                List.copyOf(byAddress.keySet()),
                 server -> writes.check(
                         server, Objects.requireNonNull(byAddress.get(server)).id()),
                 server -> WriteCheck.Result.TIMED_OUT);
-        Map<Endpoint, WriteCheck.Result> written = new HashMap<>();
-        for (int i = 0; i < serving.size(); i++) {
-            if (results.get(i) != WriteCheck.Result.NOT_CHECKED) {
-                written.put(serving.get(i), results.get(i));
-            }
-        }
+        written.values().removeIf(result -> result == WriteCheck.Result.NOT_CHECKED);
         return written;
     }
 
@@ -258,49 +256,52 @@ public final class StatusCollector {
                 .map(Endpoint::host)
                 .distinct()
                 .toList();
-        List<String> resolved = tasks.map(
-                names, name -> network.resolve(name).stream().findFirst().orElse(name), name -> name);
-        Map<String, String> hosts = new HashMap<>();
-        for (int i = 0; i < names.size(); i++) {
-            hosts.put(names.get(i), resolved.get(i));
-        }
-        return hosts;
+        return tasks.byInput(names, name -> network.resolve(name).stream().findFirst().orElse(name), name -> name);
     }
 
     /**
      * Probes a member whose address the caller did not supply. If no address is remembered for the member either,
      * assumes the client port of the first supplied address, since most ensembles use the same client port on every
      * host. Runs on a probe thread; the remembered addresses are not modified during that time.
+     *
+     * @param taken the addresses that belong to other observations, and so are no valid guess
      */
     private Observation discover(ServerLine member, int usualPort, Set<Endpoint> taken) {
         Optional<Endpoint> known = book.find(member);
+        if (known.isPresent()) {
+            return probeMember(member, known.get(), false);
+        }
         Optional<Endpoint> tlsOnly = book.securePort(member);
-        if (known.isEmpty() && tlsOnly.isPresent()) {
+        if (tlsOnly.isPresent()) {
             return checkPort(member, tlsOnly.get(), tlsOnly.get(), "its client port requires TLS");
         }
-        Endpoint address = known.orElse(new Endpoint(member.quorumAddress().host(), usualPort));
-        String unknown = "its client address is not known";
-        if (known.isEmpty() && taken.contains(address)) {
-            return checkPort(member, member.electionAddress(), null, unknown);
-        }
+        Endpoint guess = new Endpoint(member.quorumAddress().host(), usualPort);
+        return taken.contains(guess) ? checkWithoutAddress(member) : probeMember(member, guess, true);
+    }
+
+    private Observation probeMember(ServerLine member, Endpoint address, boolean isGuess) {
         try {
             Observation seen = probe.query(address);
-            // A response from a loopback address that has no server id may come from any member on this host.
+            // A response without a server id from a guessed loopback address may come from any member on this host.
             boolean isMember = seen.id() == null
-                    ? !seen.hasRole("standalone") && (known.isPresent() || !address.isLoopback())
+                    ? !seen.hasRole("standalone") && !(isGuess && address.isLoopback())
                     : seen.id() == member.id();
-            return isMember ? seen.withId(member.id()) : checkPort(member, member.electionAddress(), null, unknown);
+            return isMember ? seen.withId(member.id()) : checkWithoutAddress(member);
         } catch (ProbeException failure) {
-            Observation failed = MemberProbe.failed(address, failure).withId(member.id());
+            Observation failed = Observation.failed(address, failure).withId(member.id());
             if (failure.kind() == ProbeException.Kind.NO_RESPONSE || failure.kind() == ProbeException.Kind.REJECTED) {
                 return failed;
             }
             // Try the election port too: the client address may be wrong, or a firewall may block only the client port.
-            Observation second = known.isPresent()
-                    ? checkPort(member, member.electionAddress(), address, "client port: " + failure.getMessage())
-                    : checkPort(member, member.electionAddress(), null, unknown);
+            Observation second = isGuess
+                    ? checkWithoutAddress(member)
+                    : checkPort(member, member.electionAddress(), address, "client port: " + failure.getMessage());
             return second.state() == MemberState.UNKNOWN ? second : failed;
         }
+    }
+
+    private Observation checkWithoutAddress(ServerLine member) {
+        return checkPort(member, member.electionAddress(), null, "its client address is not known");
     }
 
     /** Determines whether a member that cannot be queried is running, by connecting to one of its ports. */
@@ -309,7 +310,7 @@ public final class StatusCollector {
             network.connect(port);
             return Observation.failed(client, MemberState.UNKNOWN, why).withId(member.id());
         } catch (ProbeException failure) {
-            return MemberProbe.failed(client, failure).withId(member.id());
+            return Observation.failed(client, failure).withId(member.id());
         }
     }
 
@@ -317,7 +318,7 @@ public final class StatusCollector {
         try {
             return probe.query(address);
         } catch (ProbeException failure) {
-            return MemberProbe.failed(address, failure);
+            return Observation.failed(address, failure);
         }
     }
 
@@ -325,7 +326,7 @@ public final class StatusCollector {
         return Observation.failed(address, MemberState.UNREACHABLE, "the query timed out");
     }
 
-    /** Probes the selected members again. */
+    /** Probes the selected members again, and replaces their observations. The collecting member reads its own status instead, after the others. */
     private void refresh(
             List<Observation> all,
             Predicate<Observation> selected,

@@ -1,7 +1,9 @@
 package io.zookit.status;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
@@ -43,5 +45,15 @@ record Tasks(ThreadFactory threads, long limitMillis) {
         } finally {
             running.forEach(future -> future.cancel(true));
         }
+    }
+
+    /** Like {@link #map}, but returns a modifiable map from each input to its result. */
+    <I, R> Map<I, R> byInput(List<I> inputs, Function<I, R> task, Function<I, R> late) throws InterruptedException {
+        List<R> results = map(inputs, task, late);
+        Map<I, R> byInput = new HashMap<>();
+        for (int i = 0; i < inputs.size(); i++) {
+            byInput.put(inputs.get(i), results.get(i));
+        }
+        return byInput;
     }
 }

@@ -24,15 +24,15 @@ class PlannedChangeTest {
 
     @Test
     void anExpiredClientPortCertificateMattersOnlyForAConnectedMemberWithQuorumTls() {
-        Observation expired = rejected(Observation.CERTIFICATE_OUT_OF_DATE);
+        Observation expired = rejected(CertificateFault.OUT_OF_DATE);
         assertTrue(status(leader(true, 1_000L), expired).electionLosesMember());
         assertFalse(status(leader(false, 1_000L), expired).electionLosesMember());
         assertFalse(status(leader(true, null), expired).electionLosesMember());
-        assertFalse(status(leader(true, 1_000L), rejected("connection closed")).electionLosesMember());
+        assertFalse(status(leader(true, 1_000L), rejected(CertificateFault.NONE)).electionLosesMember());
     }
 
-    private static Observation rejected(String detail) {
-        return Observation.failed(ADDRESS, MemberState.UNKNOWN, detail).withId(3L);
+    private static Observation rejected(CertificateFault fault) {
+        return Observation.failed(ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, fault, "rejected")).withId(3L);
     }
 
     private static MemberStatus.Builder leader(boolean thirdIsConnected, Long certificateSeconds) {

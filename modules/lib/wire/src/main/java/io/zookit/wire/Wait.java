@@ -13,10 +13,10 @@ public record Wait(WaitReason reason, String detail, String logDetail, boolean o
     /** The state at the start of each election. */
     public static final Wait ELECTING = WaitReason.ELECTING.with("");
 
-    /** The end of the detail if no connection to the leader's quorum port could be opened. */
+    /** The end of the detail if no connection to the leader's quorum port could be opened. Part of the wire format of a member's status. */
     public static final String UNREACHABLE = ", is unreachable";
 
-    /** The end of the detail if the leader has closed that connection. */
+    /** The end of the detail if the leader has closed that connection. Part of the wire format of a member's status. */
     public static final String CLOSED = ", was closed";
 
     public Wait withLogDetail(String sentence) {

@@ -3,18 +3,20 @@ package io.zookit.gateway;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.status.CertificateFault;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import org.junit.jupiter.api.Test;
 
 class MemberMonitorTest {
-    private static Member relayed(String failure) {
+    private static Member relayed(CertificateFault fault) {
         return new Member(
                 2L,
                 null,
                 MemberState.SERVING,
-                "as reported by the leader; " + failure,
+                "as reported by the leader",
+ fault,
                 true,
                 false,
                 true,
@@ -25,7 +27,7 @@ class MemberMonitorTest {
 
     @Test
     void aRevokedMemberAcceptsNoSessionsWhateverTheLeaderReports() {
-        assertFalse(MemberMonitor.acceptsSessions(relayed("TLS failed: its certificate was revoked")));
-        assertTrue(MemberMonitor.acceptsSessions(relayed("connection closed")));
+        assertFalse(MemberMonitor.acceptsSessions(relayed(CertificateFault.REVOKED)));
+        assertTrue(MemberMonitor.acceptsSessions(relayed(CertificateFault.NONE)));
     }
 }

@@ -15,6 +15,12 @@ final class ClassVersionErrors {
 
     private ClassVersionErrors() {}
 
+    /** Returns the name of the class that is too new, with which the JVM's message starts. */
+    static String className(UnsupportedClassVersionError error) {
+        String message = String.valueOf(error.getMessage());
+        return message.substring(0, Math.max(0, message.indexOf(' '))).replace('/', '.');
+    }
+
     /**
      * Explains a failure to read a class.
      *

@@ -93,13 +93,9 @@ public final class ProviderLoader {
                 return;
             } catch (ServiceConfigurationError | LinkageError broken) {
                 Throwable root = rootOf(broken);
-                String message = String.valueOf(root.getMessage());
-                // The JVM's message starts with the offending class, which may not be the provider.
-                String type = root instanceof UnsupportedClassVersionError
-                        ? message.substring(0, Math.max(0, message.indexOf(' ')))
-                                .replace('/', '.')
-                        : current;
-                String reason = ClassVersionErrors.newerJava(message)
+                // The class that is too new may not be the provider.
+                String type = root instanceof UnsupportedClassVersionError tooNew ? ClassVersionErrors.className(tooNew) : current;
+                String reason = ClassVersionErrors.newerJava(root.getMessage())
                         .orElse("cannot be created: " + root
                                 + ". A jar is missing or is incompatible with the others.");
                 problems.add(Problem.error(where + type + " " + reason));

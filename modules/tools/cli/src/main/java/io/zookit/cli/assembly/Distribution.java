@@ -81,14 +81,14 @@ record Distribution(Path directory) {
                 directory.resolve("bin/zkTool.sh").toString(),
                 "check-config",
                 "--config-only",
+                "--no-migration-notes",
                 configuration().toString());
         Map.of("ZOOCFGDIR", "conf", "ZOOLIBDIR", "lib", "ZOOPLUGINDIR", "plugins")
                 .forEach((variable, name) -> check.environment()
                         .put(variable, directory.resolve(name).toString()));
         Process process = check.redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
-            // These notes concern a migration.
-            output.lines().filter(line -> !line.startsWith("NOTE unlike")).forEach(out::println);
+            output.lines().forEach(out::println);
         }
         return process.waitFor() == 0;
     }

@@ -3,7 +3,6 @@ package io.zookit.cli.config;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolCommand;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
@@ -12,7 +11,6 @@ import io.zookit.config.ToolTarget;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,59 +83,74 @@ public final class CheckConfigCommand extends ToolCommand {
                     + " directory, the version or the build number of the installation that you replace.")
     private @Nullable Integer oldBuild;
 
+    /** For zkAssemble.sh, which checks a new distribution and not a migration from ZooKeeper. */
+    @Option(names = "--no-migration-notes", hidden = true)
+    private boolean noMigrationNotes;
+
     @Override
     public Integer call() {
-        PrintWriter out = out();
-        ToolContext context = context();
-        if (file.isEmpty()) {
-            file = context.properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg");
+        DataLocation place = readConfiguration();
+        ServerCheck check = configOnly
+                ? ServerCheck.ofConfiguration(place.config(), context())
+                : ServerCheck.onThisMachine(place, false, context());
+        List<Problem> problems = new ArrayList<>(check.problems());
+        DataLimitCheck.Result size = DataLimitCheck.Result.SKIPPED;
+        if (Problem.errorsOf(problems).isEmpty()) {
+            if (!configOnly || Files.isWritable(place.config().dataDir())) {
+                place = place.resolved();
+            }
+            addNotes(place.config(), problems);
+            size = configOnly ? size : checkMemory(place, problems);
         }
-        Config config = Config.read(List.of(file), context.serverProperties());
+        // The entry config.file is present only if the file could be read.
+        if (place.config().entry("config.file").isPresent()) {
+            printRequestedDetails(place.config());
+        }
+        return report(problems, check.joinProblems(), size);
+    }
+
+    /** Reads the file, and suggests {@code --upgrade-from} if the server has data, which does not record the build that wrote it. */
+    private DataLocation readConfiguration() {
+        String name = file.isEmpty() ? context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg") : file;
+        Config config = Config.read(List.of(name), context().serverProperties());
         if (oldBuild == null && !configOnly && Files.exists(config.dataDir())) {
-            // The data does not record which build wrote it. Scripts parse the standard output.
-            err().println(
-                            "If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
+            // Printed on standard error, because scripts parse the standard output.
+            err().println("If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
             err().flush();
         }
-        DataLocation place = new DataLocation(file, config);
-        ServerCheck check = configOnly
-                ? ServerCheck.ofConfiguration(config, context)
-                : ServerCheck.onThisMachine(place, false, context);
-        List<Problem> problems = new ArrayList<>(check.problems());
-        boolean valid = Problem.errorsOf(problems).isEmpty();
-        if (valid && (!configOnly || Files.isWritable(config.dataDir()))) {
-            place = place.resolved();
-            config = place.config();
-        }
-        if (oldBuild == null && valid) {
+        return new DataLocation(name, config);
+    }
+
+    private void addNotes(Config config, List<Problem> problems) {
+        if (oldBuild == null && !noMigrationNotes) {
             problems.addAll(MigrationNotes.unlessMigrated(config, verbose || configOnly));
         }
-        if (valid) {
-            problems.addAll(DeletionNotes.of(config, Path.of("/")));
+        problems.addAll(DeletionNotes.of(config, Path.of("/")));
+    }
+
+    /** Compares the heap with the machine's memory, and the stored data with its limit. Returns the result of the latter. */
+    private DataLimitCheck.Result checkMemory(DataLocation place, List<Problem> problems) {
+        if (verbose || effective) {
+            MemoryReport.print(place.config(), err());
         }
-        DataLimitCheck.Result size = DataLimitCheck.Result.SKIPPED;
-        if (!configOnly && valid) {
-            if (verbose || effective) {
-                // Scripts parse the standard output.
-                MemoryReport.print(config, err());
+        ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
+        DataLimitCheck.Result size = skipDataSize ? DataLimitCheck.Result.SKIPPED : DataLimitCheck.run(place, ServerHeap.of(place.config()), context());
+        size.problem().ifPresent(problems::add);
+        return size;
+    }
+
+    /** Prints the output of {@code --effective} and {@code --upgrade-from}. */
+    private void printRequestedDetails(Config config) {
+        if (effective) {
+            Predicate<String> isPublic = Plugins.publicKeys(config, context().pluginSource());
+            for (ConfigEntry entry : Plugins.effectiveSettings(config, context().pluginSource())) {
+                String value = entry.shownValue(isPublic.test(entry.key()));
+                out().println(entry.key() + "=" + value + "  # " + origin(entry));
             }
-            ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
-            if (!skipDataSize) {
-                size = DataLimitCheck.run(place, ServerHeap.of(config), context);
-                size.problem().ifPresent(problems::add);
-            }
         }
-        // Print the settings only if the file could be read, which is when the entry config.file is present.
-        if (effective && config.entry("config.file").isPresent()) {
-            Predicate<String> isPublic = Plugins.publicKeys(config, context.pluginSource());
-            Plugins.effectiveSettings(config, context.pluginSource())
-                    .forEach(entry -> out.println(
-                            entry.key() + "=" + entry.shownValue(isPublic.test(entry.key())) + "  # " + origin(entry)));
+        if (oldBuild != null) {
+            UpgradeSteps.load().print(oldBuild, config, verbose, out());
         }
-        if (oldBuild != null && config.entry("config.file").isPresent()) {
-            UpgradeSteps.load().print(oldBuild, config, verbose, out);
-        }
-        return report(problems, check.joinProblems(), size, out);
     }
 
     private static String origin(ConfigEntry entry) {
@@ -150,32 +163,30 @@ public final class CheckConfigCommand extends ToolCommand {
         return entry.origin() instanceof Origin.Default ? "default" : "command line";
     }
 
-    private int report(List<Problem> problems, List<String> joinProblems, DataLimitCheck.Result size, PrintWriter out) {
-        problems.forEach(problem -> out.println(problem.severity() + " " + problem.message()));
-        joinProblems.forEach(problem -> out.println(Problem.Severity.WARNING + " " + problem));
+    /** Prints the findings and the verdict, and returns the exit code. */
+    private int report(List<Problem> problems, List<String> joinProblems, DataLimitCheck.Result size) {
+        problems.forEach(problem -> out().println(problem.severity() + " " + problem.message()));
+        joinProblems.forEach(problem -> out().println(Problem.Severity.WARNING + " " + problem));
         int errors = Problem.errorsOf(problems).size();
-        int exitCode;
         if (errors > 0) {
-            out.println("a server would not start: " + errors + (errors == 1 ? " error" : " errors"));
-            exitCode = ExitCodes.INVALID;
-        } else {
-            List<String> obstacles = new ArrayList<>();
-            if (!joinProblems.isEmpty()) {
-                obstacles.add("could not join its ensemble");
-            }
-            if (size.aboveLimit()) {
-                obstacles.add("would refuse writes that add data");
-            }
-            if (context().properties().containsKey(UNREAD_ENVIRONMENT)) {
-                obstacles.add("would lack the settings of an environment file that is not read");
-            }
-            String skipped = configOnly ? BEYOND_CONFIGURATION : "the size of the data";
-            out.println("a server would start with it"
-                    + (obstacles.isEmpty() ? "" : ", but " + String.join(" and ", obstacles))
-                    + (size.compared() ? "" : " (not checked: " + skipped + ")"));
-            exitCode = obstacles.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
+            out().println("a server would not start: " + errors + (errors == 1 ? " error" : " errors"));
+            out().flush();
+            return ExitCodes.INVALID;
         }
-        out.flush();
-        return exitCode;
+        List<String> obstacles = new ArrayList<>();
+        if (!joinProblems.isEmpty()) {
+            obstacles.add("could not join its ensemble");
+        }
+        if (size.aboveLimit()) {
+            obstacles.add("would refuse writes that add data");
+        }
+        if (context().properties().containsKey(UNREAD_ENVIRONMENT)) {
+            obstacles.add("would lack the settings of an environment file that is not read");
+        }
+        String but = obstacles.isEmpty() ? "" : ", but " + String.join(" and ", obstacles);
+        String skipped = configOnly ? BEYOND_CONFIGURATION : "the size of the data";
+        out().println("a server would start with it" + but + (size.compared() ? "" : " (not checked: " + skipped + ")"));
+        out().flush();
+        return obstacles.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }
 }

@@ -11,6 +11,7 @@ import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
 import io.zookit.status.LoadQueries;
 import io.zookit.status.ProbeException;
+import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.JsonReader;
 import java.io.IOException;
@@ -138,7 +139,7 @@ public final class TopCommand extends QueryCommand {
         clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
         try {
             return ensemble.servers().size() > 1
-                    || ensemble.srvr(ensemble.servers().get(0)).matches("(?s)(Zookeeper version|This ZooKeeper).*");
+                    || new SrvrResponse(ensemble.srvr(ensemble.servers().get(0))).isValid();
         } catch (ProbeException failure) {
             clientPortProblem = String.valueOf(failure.getMessage());
             return false;
