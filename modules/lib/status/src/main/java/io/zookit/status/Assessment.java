@@ -95,7 +95,8 @@ final class Assessment {
         }
         if (!connected.equals("true")) {
             String detail = "not connected to the leader; " + seen.detail();
-            return new Observation(id, seen.address(), MemberState.UNREACHABLE, detail, seen.certificateFault(), seen.report());
+            return new Observation(
+                    id, seen.address(), MemberState.UNREACHABLE, detail, seen.certificateFault(), seen.report());
         }
         String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(seen) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()

@@ -80,7 +80,9 @@ final class MemberRound {
 
     /** Returns whether a member is missing because it omits the module that a query needs. */
     boolean omitsModule(long serverId) {
-        return Optional.ofNullable(missing.get(serverId)).filter(QueryException::isModuleOmitted).isPresent();
+        return Optional.ofNullable(missing.get(serverId))
+                .filter(QueryException::isModuleOmitted)
+                .isPresent();
     }
 
     /** Returns the failure of a command that needs a missing member. */
@@ -99,7 +101,9 @@ final class MemberRound {
         return result.putRows(
                 "missing",
                 missing.entrySet().stream()
-                        .map(each -> new Fields().put("member", each.getKey()).put("reason", String.valueOf(each.getValue().getMessage())))
+                        .map(each -> new Fields()
+                                .put("member", each.getKey())
+                                .put("reason", String.valueOf(each.getValue().getMessage())))
                         .toList());
     }
 }

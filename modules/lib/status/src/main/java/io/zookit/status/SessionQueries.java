@@ -100,8 +100,7 @@ public final class SessionQueries {
         throw new QueryException("Session " + Zxid.text(ids.get(0)) + " does not exist"
                 + (round.missing().isEmpty()
                         ? "."
-                        : ", unless it is local to a member that did not report: "
-                                + round.missing() + "."));
+                        : ", unless it is local to a member that did not report: " + round.missing() + "."));
     }
 
     private static Optional<Fields> find(MemberRound round, long sessionId) throws InterruptedException {

@@ -133,11 +133,12 @@ public final class SocketNetwork implements Network {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 String text = "TLS failed: its certificate is outside its validity period (" + cause.getMessage() + ")";
-return new ProbeException(Kind.REJECTED, CertificateFault.OUT_OF_DATE, text);
+                return new ProbeException(Kind.REJECTED, CertificateFault.OUT_OF_DATE, text);
             }
             if (cause instanceof CertPathValidatorException path
                     && path.getReason() == CertPathValidatorException.BasicReason.REVOKED) {
-                return new ProbeException(Kind.REJECTED, CertificateFault.REVOKED, "TLS failed: its certificate was revoked");
+                return new ProbeException(
+                        Kind.REJECTED, CertificateFault.REVOKED, "TLS failed: its certificate was revoked");
             }
         }
         String text = (failure instanceof SSLException ? "TLS failed: " : "connection closed: ") + failure.getMessage();

@@ -119,7 +119,8 @@ public final class StatusCollector {
         discoverMembers(all, usualPort);
         discoverOtherQuorums(all, usualPort);
         Map<Endpoint, WriteCheck.Result> written = checkWrites(all, writes);
-        // Probe again after a write, which updates the digest comparison, or after a timeout, during which an election may have begun or ended.
+        // Probe again after a write, which updates the digest comparison, or after a timeout, during which an election
+        // may have begun or ended.
         if (!written.isEmpty() || all.stream().anyMatch(seen -> seen.state() == MemberState.UNREACHABLE)) {
             refresh(all, Observation::responded, self, local);
         }
@@ -131,12 +132,15 @@ public final class StatusCollector {
 
     private static Predicate<Observation> lagsBehindLeader(List<Observation> all) {
         Optional<Observation> leader = Assessment.leader(all);
-        return seen -> leader.isPresent() && seen.serves() && Assessment.lag(seen, leader.get()).orElse(0L) > 0;
+        return seen -> leader.isPresent()
+                && seen.serves()
+                && Assessment.lag(seen, leader.get()).orElse(0L) > 0;
     }
 
     private EnsembleStatus assess(List<Observation> all, @Nullable Long self) throws InterruptedException {
         EnsembleConfig members = adoptConfig(all);
-        List<Observation> checked = tasks.map(all, seen -> ServerLineCheck.checkAlias(seen, members, network), seen -> seen);
+        List<Observation> checked =
+                tasks.map(all, seen -> ServerLineCheck.checkAlias(seen, members, network), seen -> seen);
         return new Assessment(members, checked, self).status(wallMillis.getAsLong());
     }
 
@@ -169,7 +173,8 @@ public final class StatusCollector {
                 .distinct()
                 .toList();
         for (EnsembleConfig other : others) {
-            List<Observation> found = tasks.map(missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null));
+            List<Observation> found = tasks.map(
+                    missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null));
             found.stream().filter(Observation::serves).forEach(all::add);
         }
     }
@@ -256,7 +261,8 @@ public final class StatusCollector {
                 .map(Endpoint::host)
                 .distinct()
                 .toList();
-        return tasks.byInput(names, name -> network.resolve(name).stream().findFirst().orElse(name), name -> name);
+        return tasks.byInput(
+                names, name -> network.resolve(name).stream().findFirst().orElse(name), name -> name);
     }
 
     /**

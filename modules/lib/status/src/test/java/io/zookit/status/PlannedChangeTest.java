@@ -28,11 +28,13 @@ class PlannedChangeTest {
         assertTrue(status(leader(true, 1_000L), expired).electionLosesMember());
         assertFalse(status(leader(false, 1_000L), expired).electionLosesMember());
         assertFalse(status(leader(true, null), expired).electionLosesMember());
-        assertFalse(status(leader(true, 1_000L), rejected(CertificateFault.NONE)).electionLosesMember());
+        assertFalse(
+                status(leader(true, 1_000L), rejected(CertificateFault.NONE)).electionLosesMember());
     }
 
     private static Observation rejected(CertificateFault fault) {
-        return Observation.failed(ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, fault, "rejected")).withId(3L);
+        return Observation.failed(ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, fault, "rejected"))
+                .withId(3L);
     }
 
     private static MemberStatus.Builder leader(boolean thirdIsConnected, Long certificateSeconds) {

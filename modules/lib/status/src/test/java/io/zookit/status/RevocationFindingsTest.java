@@ -33,7 +33,8 @@ class RevocationFindingsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3})
     void aRevokedMemberIsOutsideTheFaultTolerance(long leader) {
-        Observation revoked = Observation.failed(ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, CertificateFault.REVOKED, "rejected"))
+        Observation revoked = Observation.failed(
+                        ADDRESS, new ProbeException(ProbeException.Kind.REJECTED, CertificateFault.REVOKED, "rejected"))
                 .withId(3L);
         EnsembleStatus status = status(serving(1, leader, "1,7"), serving(2, leader, "1,7"), revoked);
         assertEquals(Health.DEGRADED, status.health());

@@ -16,7 +16,7 @@ class MemberMonitorTest {
                 null,
                 MemberState.SERVING,
                 "as reported by the leader",
- fault,
+                fault,
                 true,
                 false,
                 true,

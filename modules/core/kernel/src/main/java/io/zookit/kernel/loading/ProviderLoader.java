@@ -94,7 +94,9 @@ public final class ProviderLoader {
             } catch (ServiceConfigurationError | LinkageError broken) {
                 Throwable root = rootOf(broken);
                 // The class that is too new may not be the provider.
-                String type = root instanceof UnsupportedClassVersionError tooNew ? ClassVersionErrors.className(tooNew) : current;
+                String type = root instanceof UnsupportedClassVersionError tooNew
+                        ? ClassVersionErrors.className(tooNew)
+                        : current;
                 String reason = ClassVersionErrors.newerJava(root.getMessage())
                         .orElse("cannot be created: " + root
                                 + ". A jar is missing or is incompatible with the others.");

@@ -111,11 +111,13 @@ public final class CheckConfigCommand extends ToolCommand {
 
     /** Reads the file, and suggests {@code --upgrade-from} if the server has data, which does not record the build that wrote it. */
     private DataLocation readConfiguration() {
-        String name = file.isEmpty() ? context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg") : file;
+        String name =
+                file.isEmpty() ? context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg") : file;
         Config config = Config.read(List.of(name), context().serverProperties());
         if (oldBuild == null && !configOnly && Files.exists(config.dataDir())) {
             // Printed on standard error, because scripts parse the standard output.
-            err().println("If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
+            err().println(
+                            "If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
             err().flush();
         }
         return new DataLocation(name, config);
@@ -134,7 +136,9 @@ public final class CheckConfigCommand extends ToolCommand {
             MemoryReport.print(place.config(), err());
         }
         ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
-        DataLimitCheck.Result size = skipDataSize ? DataLimitCheck.Result.SKIPPED : DataLimitCheck.run(place, ServerHeap.of(place.config()), context());
+        DataLimitCheck.Result size = skipDataSize
+                ? DataLimitCheck.Result.SKIPPED
+                : DataLimitCheck.run(place, ServerHeap.of(place.config()), context());
         size.problem().ifPresent(problems::add);
         return size;
     }
@@ -185,7 +189,8 @@ public final class CheckConfigCommand extends ToolCommand {
         }
         String but = obstacles.isEmpty() ? "" : ", but " + String.join(" and ", obstacles);
         String skipped = configOnly ? BEYOND_CONFIGURATION : "the size of the data";
-        out().println("a server would start with it" + but + (size.compared() ? "" : " (not checked: " + skipped + ")"));
+        out().println("a server would start with it" + but
+                + (size.compared() ? "" : " (not checked: " + skipped + ")"));
         out().flush();
         return obstacles.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
     }

@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.backup.Connection;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.ToolException;
+import io.zookit.status.CertificateFault;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.CertificateFault;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
@@ -60,7 +60,8 @@ class EnsembleChecksTest {
     void aFailingVoterIsTheLastChoiceAsSuccessor() {
         MemberStatus report =
                 MemberStatus.builder().set(Field.DISK_HEADROOM_BYTES, 0).build();
-        Member full = new Member(2L, null, MemberState.SERVING, null, CertificateFault.NONE, true, false, true, 0L, false, report);
+        Member full = new Member(
+                2L, null, MemberState.SERVING, null, CertificateFault.NONE, true, false, true, 0L, false, report);
         assertEquals(Optional.of(3L), LeaderTransfer.successor(status(voter(1, VALID), full, voter(3, VALID))));
         assertEquals(Optional.of(2L), LeaderTransfer.successor(status(voter(1, VALID), full)));
     }
@@ -94,6 +95,7 @@ class EnsembleChecksTest {
         MemberStatus report = MemberStatus.builder()
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, certificateSeconds)
                 .build();
-        return new Member(id, null, MemberState.SERVING, null, CertificateFault.NONE, true, id == 1, true, 0L, false, report);
+        return new Member(
+                id, null, MemberState.SERVING, null, CertificateFault.NONE, true, id == 1, true, 0L, false, report);
     }
 }

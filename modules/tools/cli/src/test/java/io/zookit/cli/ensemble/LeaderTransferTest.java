@@ -2,11 +2,11 @@ package io.zookit.cli.ensemble;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.status.CertificateFault;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.EnsembleStatus.Member;
-import io.zookit.status.CertificateFault;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import java.util.List;
@@ -37,6 +37,7 @@ class LeaderTransferTest {
 
     private static Member voter(long id, boolean leads, long lag) {
         MemberStatus report = MemberStatus.builder().build();
-        return new Member(id, null, MemberState.SERVING, null, CertificateFault.NONE, true, leads, true, lag, false, report);
+        return new Member(
+                id, null, MemberState.SERVING, null, CertificateFault.NONE, true, leads, true, lag, false, report);
     }
 }

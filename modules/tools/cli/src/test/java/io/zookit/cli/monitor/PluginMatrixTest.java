@@ -2,8 +2,8 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.CertificateFault;
+import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import io.zookit.status.MemberStatus;
 import java.util.List;
@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class PluginMatrixTest {
     private static Member member(long id, String lines) {
         MemberStatus report = MemberStatus.parse("state=serving\n" + lines).orElseThrow();
-        return new Member(id, null, MemberState.SERVING, null, CertificateFault.NONE, true, false, true, null, false, report);
+        return new Member(
+                id, null, MemberState.SERVING, null, CertificateFault.NONE, true, false, true, null, false, report);
     }
 
     @Test

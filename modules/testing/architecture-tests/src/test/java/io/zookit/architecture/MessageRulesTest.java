@@ -1,0 +1,104 @@
+package io.zookit.architecture;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rules about decisions that depend on the wording of a message. */
+class MessageRulesTest {
+    /** The classes that convert a text into a typed value, because its source offers nothing else. */
+    private static final Set<String> TEXT_PARSERS = Set.of(
+            // The JDK reports an error of the operating system only as text.
+            "disk.DiskFailure",
+            "spi.storage.DirectorySync",
+            "spi.storage.UnreadableStorageException",
+            "status.SocketNetwork",
+            "transport.netty.BindFailure",
+            // The JDK and BoringSSL have one exception type for many causes.
+            "kernel.loading.ClassVersionErrors",
+            "sasl.KerberosLogin",
+            "sasl.LoginSection",
+            "sasl.SaslFailure",
+            "tls.HandshakeFailure",
+            "tls.Stores",
+            // The text comes from another process, which may be ZooKeeper or an earlier release.
+            "status.JoinFailure",
+            "status.QueryException",
+            "status.SrvrResponse",
+            "takeover.DerivedCheck",
+            // The text is the content of a stored file, and so part of a released format.
+            "storage.RollbackMarker",
+            // The released types Problem, Setting and SettingException have no component for the value.
+            "config.Problem",
+            "gateway.GatewayFile",
+            "spi.Setting");
+
+    /** Reason: rewording a message must not change behavior. Carry the fact as an enum, a field or an exception type. */
+    @Test
+    @Tag("slow")
+    void onlyTheListedParsersSearchMessages() {
+        Map<String, String> sources = new HashMap<>();
+        for (SourceModule module : SourceTree.here().all()) {
+            if (!module.group().equals("testing")) {
+                module.sources().forEach(file -> sources.put(className(module, file), SourceTree.textOf(file)));
+            }
+        }
+        Map<String, String> found = MessageSearches.find(sources);
+        Set<String> obsolete = new TreeSet<>(TEXT_PARSERS);
+        obsolete.removeAll(found.keySet());
+        found.keySet().removeAll(TEXT_PARSERS);
+        assertEquals(Map.of(), found, "These classes search a message");
+        assertEquals(Set.of(), obsolete, "These classes no longer need an exception");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "failure.getMessage().contains(key)",
+                "String.valueOf(member.detail())\n.startsWith(prefix)",
+                "problem.message().toLowerCase(Locale.ROOT).endsWith(name)",
+                "problem.message().equals(\"closed\")",
+                "String why = String.valueOf(failure.getMessage()); why.matches(form);",
+                "FORM.matcher(failure.getMessage()).find()",
+                "catch (IOException failure) { failure.toString().contains(key); }",
+                "line.startsWith(\"NOTE unlike\")",
+                "String GONE = \"is gone\"; text.contains(GONE);",
+                "text.endsWith(Messages.REVOKED)",
+                "Messages.REVOKED.equals(text)"
+            })
+    void aSearchIsDetected(String code) {
+        assertEquals(Set.of("a.Subject"), offenders(code));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "log(\"it has failed: \" + failure.getMessage())",
+                "String text = failure.getMessage(); text.equals(lastLogged);",
+                "file.toString().endsWith(\".jar\")",
+                "key.startsWith(Messages.PREFIX)",
+                "// failure.getMessage().contains(key)"
+            })
+    void otherUsesOfTextAreAllowed(String code) {
+        assertEquals(Set.of(), offenders(code));
+    }
+
+    private static Set<String> offenders(String code) {
+        String constants = "String REVOKED = \"it was revoked\"; String PREFIX = \"ssl.\";";
+        return MessageSearches.find(Map.of("a.Subject", code, "b.Messages", constants))
+                .keySet();
+    }
+
+    private static String className(SourceModule module, Path file) {
+        Path relative = module.folder().resolve("src/main/java").relativize(file);
+        return relative.toString().replaceAll("[/\\\\]", ".").replaceAll("^io\\.zookit\\.|\\.java$", "");
+    }
+}
