@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Page;
 import io.zookit.assembly.fixture.PluginCompiler;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -28,11 +27,11 @@ class GuidePluginsIT {
     @Test
     void onlyTheHolderOfTheKeyCreatesItsHome() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        for (String kind : List.of("auth", "authorization")) {
-            Path project = Files.createDirectory(directory.resolve(kind));
-            Page.of("docs/extend/writing-an-" + kind + "-plugin.md").writeAll(project);
-            PluginCompiler.build(project, kit, project, kit.plugins().resolve(kind + "-guide"));
-        }
+        PluginCompiler.build(directory.resolve("auth"), kit, Maven.source().resolve("docs/examples/auth-key"), kit.plugins().resolve("auth-guide"));
+        Path project = directory.resolve("authorization");
+        Distribution.copy(Maven.source().resolve("templates/authorization-plugin/src"), project.resolve("src"));
+        Page.of("docs/extend/writing-an-authorization-plugin.md").writeAll(project);
+        PluginCompiler.build(project, kit, project, kit.plugins().resolve("authorization-guide"));
         byte[] key = Client.bytes("s3cret");
         String hash =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));

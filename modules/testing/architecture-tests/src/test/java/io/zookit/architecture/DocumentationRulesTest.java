@@ -121,6 +121,23 @@ class DocumentationRulesTest {
         assertEquals("", String.join("\n", violations));
     }
 
+    /** Reason: tests compile the linked file, but not the excerpt that a guide shows after the link. */
+    @Test
+    void excerptsMatchTheirSources() {
+        Pattern excerpt = Pattern.compile("\\]\\(([^)]+\\.java)\\).*:\n\n```java\n([^`]+)```");
+        List<String> checked = new ArrayList<>();
+        for (Path page : pages()) {
+            excerpt.matcher(SourceTree.textOf(page)).results().forEach(found -> {
+                String source = SourceTree.textOf(page.resolveSibling(found.group(1)));
+                assertTrue(
+                        source.replaceAll("\\s", "").contains(found.group(2).replaceAll("\\s", "")),
+                        () -> ROOT.relativize(page) + " differs from " + found.group(1));
+                checked.add(found.group(1));
+            });
+        }
+        assertTrue(checked.size() >= 2, checked::toString);
+    }
+
     /** Reason: readers cannot find a page that the index omits. */
     @Test
     void theIndexHasEveryPage() {
