@@ -27,7 +27,11 @@ class GuidePluginsIT {
     @Test
     void onlyTheHolderOfTheKeyCreatesItsHome() throws Exception {
         Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        PluginCompiler.build(directory.resolve("auth"), kit, Maven.source().resolve("docs/examples/auth-key"), kit.plugins().resolve("auth-guide"));
+        PluginCompiler.build(
+                directory.resolve("auth"),
+                kit,
+                Maven.source().resolve("docs/examples/auth-key"),
+                kit.plugins().resolve("auth-guide"));
         Path project = directory.resolve("authorization");
         Distribution.copy(Maven.source().resolve("templates/authorization-plugin/src"), project.resolve("src"));
         Page.of("docs/extend/writing-an-authorization-plugin.md").writeAll(project);

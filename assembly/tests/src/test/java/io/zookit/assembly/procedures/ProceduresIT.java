@@ -9,7 +9,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares operators' procedures with ZooKeeper. The property {@code zookit.procedures} selects a seed or a range, such as {@code 1-100}. */
+/**
+ * Compares operators' procedures with ZooKeeper. The property {@code zookit.procedures} selects a seed or a range, such as {@code 1-100}.
+ *
+ * <p>A membership step has a goal: one leader, the intended voters and groups, all acknowledged data, and no outage. If it misses that goal, the same
+ * steps run on ZooKeeper, and Zookit must be as good. A migration step must reach its goal, and {@code check-config} must predict each startup. A
+ * {@link Job} also runs on ZooKeeper if it fails or leaves another tree than intended. After a restore, every server must serve the backup or
+ * ZooKeeper's tree; a server that refuses the copy first gets the command that it prints.
+ *
+ * <p>If a member waits or refuses to start, the {@link Operator} intervenes. The ensemble must then become healthy, and have every write whose loss the
+ * remedy did not state. A member may wait because of conflicting data only if it has a write that the leader lacks or, without a leader, that was not
+ * seen on another member. The sequence ends early if it is left with other voters than its later steps assume.
+ *
+ * <p>Clients write between the steps, and one also during each membership step. It avoids a member that is temporarily standalone, and a server that
+ * lacks the last acknowledged write. No sequence removes a majority with a rolling restart, which also splits ZooKeeper; {@code RemovedMajorityIT}
+ * covers that.
+ */
 @Timeout(900)
 class ProceduresIT {
     @TempDir

@@ -212,7 +212,8 @@ final class AvailabilityScenario {
 
     /**
      * A short pause, the death or a transfer of the leader ends no session on a running member. Among Zookit members it
-     * also closes no connection to the other voters (L13).
+     * also closes no connection to the other voters (L13), unless that voter rejoins the same leader or the election outlasts the clients'
+     * wait for a leader. Local sessions may end if read-only mode is enabled.
      */
     private void replaceLeader(SimulatedServer leader, SingleFault fault) {
         rule = "L13";
@@ -267,8 +268,10 @@ final class AvailabilityScenario {
         require(stale, probe -> probe.syncedZxid() >= writer.lastZxid(), "has missed a write despite a sync");
     }
 
-    /** Disks that sync within {@code syncLimit} slow writes down, but cause no election and no disconnection. No bookkeeping
-     * delays the log (L14). */
+    /**
+     * Disks that sync within {@code syncLimit} slow writes down, but cause no election and no disconnection. No bookkeeping delays the log (L14).
+     * With a member that lacks the heartbeat extension, the check ends when starting a log file exceeds {@code syncLimit}.
+     */
     private void slowDisks() {
         rule = "L14";
         long forceMicros = random.between(SYNC_LIMIT_MICROS / 8, SYNC_LIMIT_MICROS * 2 / 5);

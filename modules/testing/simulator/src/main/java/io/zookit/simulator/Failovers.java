@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Tests heartbeats and leader transfer. While faults are being injected, this class transfers the leadership at random.
  * Afterwards it freezes or isolates the leader without closing any connection, and checks that the ensemble reacts long
  * before {@code syncLimit} expires (invariant L10).
+ *
+ * <p>The check does not apply if an idle election link has broken unnoticed.
  */
 final class Failovers {
     private static final int HEARTBEAT_TIMEOUT_MILLIS = 210;

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  *       before any request of a later connection does.
  *   <li>A watch on the private znode fires before the response to the write that changes it.
  * </ul>
+ *
+ * <p>ZooKeeper's protocol guarantees less in some cases. Requests are not ordered across sessions if local sessions or read-only mode are enabled.
+ * They are not ordered across connections if an Apache leader revalidates early, or if a mixed ensemble has observer masters. A restarted member in
+ * read-only mode may show uncommitted transactions from its log, so its responses are not checked.
  */
 public final class SessionOrderChecker {
     private static final String RULE = "I28";

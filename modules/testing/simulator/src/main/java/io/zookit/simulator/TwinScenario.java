@@ -16,6 +16,17 @@ import java.util.stream.Stream;
  * <p>In an outage, one member fails for up to 5/4 of the session timeout, or all for up to half of it. Other runs slow
  * all disks, freeze all clients, or compare the throughput. A third inject their random faults, reconfigurations and
  * leader transfers again. The gateways do not use the production {@code MemberTable}; those of the fault suite do.
+ *
+ * <p>The comparison has these exceptions:
+ *
+ * <ul>
+ *   <li>Under random faults, a gateway client may lose its connection after a move.
+ *   <li>With slow disks, it may time out if its twin comes within one sync of a timeout. It may also be disconnected after a move, if the direct
+ *       client of its new member is disconnected too, or if that member leads and then pauses.
+ *   <li>A direct client may have to wait for faster disks if a commit outlasts its connect timeout. The comparison starts with its first response.
+ *       A gateway client may have to wait if a member lacks the heartbeat extension and starting a log file exceeds {@code syncLimit}.
+ *   <li>With slow links, a gateway client may be disconnected if writes evict the changes that an accepted move needs.
+ * </ul>
  */
 final class TwinScenario {
     private static final int RANDOM_FAULTS_PERCENT = 33;

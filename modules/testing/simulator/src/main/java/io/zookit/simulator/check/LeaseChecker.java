@@ -11,6 +11,8 @@ import java.util.function.LongSupplier;
  * Checks invariant I29: every response guarantees the session a minimum remaining lifetime. If any server responds to a
  * request that was sent at time t, no server applies the expiry of that session before t plus two thirds of the session
  * timeout.
+ *
+ * <p>Local sessions and ensembles with Apache members have no leases, and are not checked.
  */
 public final class LeaseChecker implements Checker {
     private final LongSupplier nowMicros;
