@@ -381,7 +381,7 @@
                                     <fileset dir=".." includes="conf/logback.xml,conf/zoo_sample.cfg,conf/zoo_production.cfg,docs/**,LICENSE,NOTICE,README.md,SECURITY.md,ARCHITECTURE.md,CHANGELOG.md" excludes="docs/examples/target/**"/>
                                     <!-- The deployment files that the docs refer to. Image and package build scripts stay in the
                                          source tree. -->
-                                    <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service"/>
+                                    <fileset dir=".." includes="deploy/monitoring/**,deploy/helm/**,deploy/*.yaml,deploy/*.service,deploy/*.sh"/>
                                 </copy>
                                 <!-- Pages of the source tree are not shipped, so a link to one becomes its path. -->
                                 <replaceregexp flags="g" encoding="UTF-8" match="\[([^\]]+)\]\((?:\.\./)*((?:modules|plugins|assembly|site)/[^)#]+|CONTRIBUTING\.md)[^)]*\)" replace="\1 (`\2` in the sources)">

@@ -35,7 +35,7 @@ class CustomizedHostIT {
                 client 'zk.create("/apache/zookit")'
                 mkdir -p /var/lib/zookit/log/lost+found
                 """);
-        host.step("the move keeps the log and the permissions", manual(MIGRATION, "old=") + """
+        host.step("the move keeps the log and the permissions", manual(MIGRATION, "move-from-debian.sh") + """
                 fails pgrep -u zookeeper
                 dpkg --purge zookeeperd zookeeper
                 client 'zk.create("/apache/zookit/moved")'

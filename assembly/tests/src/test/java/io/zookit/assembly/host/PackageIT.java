@@ -40,7 +40,7 @@ class PackageIT {
                     reports zk1 zookit
                     client 'zk.get("/apache/zookit")'
                     """);
-            host.step("remove ZooKeeper", manual(MIGRATION, "old=") + manual(MIGRATION, "apt purge"));
+            host.step("remove ZooKeeper", manual(MIGRATION, "move-from-debian.sh") + manual(MIGRATION, "apt purge"));
             host.guest().reboot();
             host.step("the data survives the purge and a reboot", """
                     test ! -e /tmp/zookeeper
@@ -194,7 +194,7 @@ class PackageIT {
                     fails systemctl is-active zookit zookit2 zookit3
                     client 'zk.get("/apache/zookit")'
                     """, "All members run Apache ZooKeeper");
-            host.step("move a member out of ZooKeeper's directories", manual(MIGRATION, "old=") + """
+            host.step("move a member out of ZooKeeper's directories", manual(MIGRATION, "move-from-debian.sh") + """
                     client 'zk.create("/apache/zookit/moved")'
                     reports zk1 'zookit.*follower'
                     test ! -L /var/lib/zookit/data/myid

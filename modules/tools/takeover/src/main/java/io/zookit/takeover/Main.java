@@ -155,7 +155,17 @@ public final class Main {
                         "For TLS or SASL, pass the same CLIENT_JVMFLAGS as to zkCli.sh.",
                         "Each COMMAND runs locally in sh, with the member's address in ZK_HOST and ZK_PORT:",
                         "  --stop-apache 'ssh \"$ZK_HOST\" sudo systemctl stop zookeeper'")
-                .footer("Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments.");
+                .footer(
+                        "A member is stopped only while all members serve, and keeps its data in place. --back therefore"
+                                + " refuses while a member has another storage engine than files.",
+                        "A step fails only after --patience, even if the new servers cannot elect a leader. The tool then"
+                                + " restarts the previous server, and prompts you to exit, retry or roll back. If a member"
+                                + " has started as a standalone server, the tool returns it to its previous server, and"
+                                + " prompts if it cannot identify the member.",
+                        "A check that is derived from systemctl covers the unit's configuration but not its data, and"
+                                + " refuses a unit that would start a standalone server. It only warns if ZOOCFG or an"
+                                + " EnvironmentFile may select the configuration.",
+                        "Exit codes: 0 all members migrated, 1 migration incomplete, 2 invalid arguments.");
         command.addPositional(PositionalParamSpec.builder()
                 .index("0")
                 .arity("0..1")
