@@ -234,7 +234,8 @@ class LayoutIT {
     void filesReferencedByOperatorDocsExist() throws Exception {
         Pattern named = Pattern.compile("\\bdeploy/(?!image/|Containerfile)[\\w./-]*\\w");
         Set<String> files = new TreeSet<>();
-        for (String page : List.of("monitoring", "deploying", "kubernetes", "kubernetes-backup", "migrating-from-apache")) {
+        for (String page :
+                List.of("monitoring", "deploying", "kubernetes", "kubernetes-backup", "migrating-from-apache")) {
             String text = Files.readString(distribution.directory().resolve("docs/operate/" + page + ".md"));
             named.matcher(text).results().map(MatchResult::group).forEach(files::add);
         }

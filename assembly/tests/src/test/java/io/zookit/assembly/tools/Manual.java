@@ -52,11 +52,11 @@ final class Manual {
     }
 
     /**
-     * Returns the first {@code zkTool.sh} command in a page of {@code docs/operate} that contains a text. The variables of
+     * Returns the first {@code zkTool.sh} command in a page below {@code docs} that contains a text. The variables of
      * {@link ProductionEnsemble} replace the example's hosts and paths, and {@code LINE} replaces a server line.
      */
     String command(String page, String text) throws IOException {
-        return localize(Files.readAllLines(docs.resolve("operate/" + page + ".md")).stream()
+        return localize(Files.readAllLines(docs.resolve(page + ".md")).stream()
                 .filter(line -> line.matches(" {4,}(\\$ )?(bin/)?zkTool.sh .*") && line.contains(text))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " has no command with " + text)));

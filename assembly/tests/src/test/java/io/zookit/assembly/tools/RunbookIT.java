@@ -158,15 +158,15 @@ class RunbookIT {
 
             page.run("--overwrite", 0);
             assertNotNull(client.zk().exists("/app/0", false));
-            run(manual.command("backup", "for inspection"), 1);
+            run(manual.command("operate/backup", "for inspection"), 1);
             assertNotNull(client.zk().exists("/old/app/0", false));
             // Replaces ssh with a function that runs the command locally.
             String ssh = "ssh() { shift; sh -c \"$*\"; }; set -o pipefail; ";
-            run(ssh + manual.command("backup", "| ssh"), 1);
+            run(ssh + manual.command("operate/backup", "| ssh"), 1);
             client.zk().delete("/app/0", -1);
             client.zk().delete("/app/1", -1);
             client.zk().delete("/app", -1);
-            run(manual.command("backup", "one subtree"), 1);
+            run(manual.command("operate/backup", "one subtree"), 1);
             assertNotNull(client.zk().exists("/app/0", false));
         }
     }
@@ -177,11 +177,11 @@ class RunbookIT {
                 .expect(1, "Apache ZooKeeper cannot read the storage")
                 .text();
         assertFalse(plan.contains("does not let clients read"), plan);
-        run(manual.command("upgrading", "--upgrade-from"), 2);
+        run(manual.command("reference/upgrade-steps", "--upgrade-from"), 2);
         run("zkServer.sh stop $CONFIG", 2);
-        run(manual.command("migrating-from-apache", "--set-aside mapdb:"), 2);
-        run(manual.command("migrating-from-apache", "convert files:"), 2);
-        run(manual.command("upgrading", "--snapshot-format"), 2);
+        run(manual.command("operate/migrating-from-apache", "--set-aside mapdb:"), 2);
+        run(manual.command("operate/migrating-from-apache", "convert files:"), 2);
+        run(manual.command("reference/upgrade-steps", "--snapshot-format"), 2);
         run("zkServer.sh start $CONFIG", 2);
         awaitStatus(0, "HEALTHY");
     }
@@ -224,10 +224,10 @@ class RunbookIT {
         for (int id : List.of(2, 3)) {
             ensemble.set("LINE", ensemble.serverLine(id));
             run("zkServer.sh start $CONFIG", id);
-            run(manual.command("membership", "member add"), id);
+            run(manual.command("operate/membership", "member add"), id);
         }
         awaitStatus(0, "3 of 3 voters are serving");
-        run(manual.command("membership", "member remove"), 1).expect(0, "Removed server 1");
+        run(manual.command("operate/membership", "member remove"), 1).expect(0, "Removed server 1");
     }
 
     private void majorityLostWithoutReconfiguration() throws Exception {

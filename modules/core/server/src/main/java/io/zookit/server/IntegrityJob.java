@@ -35,7 +35,9 @@ final class IntegrityJob implements BackgroundJob.Task {
 
     private static final int RECHECK_IDLE_FACTOR = 10;
 
+    /** The check pauses after working this long, so that it uses a tenth of one thread's time. */
     private static final long SLICE_MILLIS = 5;
+
     private static final long PAUSE_MILLIS = 45;
 
     /** Unless the interval is configured, it is at least this multiple of the time that a check takes with its pauses. */

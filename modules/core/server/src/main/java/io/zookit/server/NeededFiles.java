@@ -33,10 +33,13 @@ import org.slf4j.LoggerFactory;
 final class NeededFiles {
     private static final Logger LOG = LoggerFactory.getLogger(NeededFiles.class);
 
-    /** Any write keeps ZooKeeper's single log file recent, so it survives a job with a short age in {@code dataLogDir}. */
+    /**
+     * A write renews times of this age. Any write keeps ZooKeeper's single log file recent, so it survives a job with a short age in
+     * {@code dataLogDir}.
+     */
     private static final long AGE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(30);
 
-    /** A busy server reaches {@code snapCount} every few seconds. */
+    /** Half of {@code snapCount} renews times of this age. A busy server reaches that count every few seconds. */
     private static final long AGE_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
     /** File systems use a coarse clock, and a file that is written after a renewal must not appear older. */

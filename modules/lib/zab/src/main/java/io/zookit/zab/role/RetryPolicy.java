@@ -13,6 +13,7 @@ public final class RetryPolicy {
 
     /** After a failure, a shadow waits for {@code syncLimit}, and for up to 128 times as long after repeated ones, to spare the leader. */
     private static final int SHADOW_DOUBLINGS_MAX = 7;
+
     private static final long SHADOW_RESET_MILLIS = 3_600_000;
 
     private final ZabSettings settings;
