@@ -1,6 +1,12 @@
 package io.zookit.config;
 
 import io.zookit.config.Ensemble.Member;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.SecurityKey;
+import io.zookit.config.keys.StorageKey;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the configuration as a whole, including constraints between keys. */
 final class ConfigChecks {
-    /** The default audit logger class of Apache ZooKeeper. */
-    static final String AUDIT_LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private static final long TTL_SERVER_ID_MAX = 254;
 
@@ -61,12 +65,12 @@ final class ConfigChecks {
 
     private void checkDirectories() {
         // In-memory storage needs no data directory.
-        boolean inMemory = config.text("plugin.storage").orElse("").equals("memory");
-        if (config.entry("dataDir").isEmpty() && !inMemory) {
+        boolean inMemory = BasicKey.PLUGIN_STORAGE.text(config).orElse("").equals("memory");
+        if (!BasicKey.DATA_DIR.isSet(config) && !inMemory) {
             problems.add(
                     Problem.error("dataDir is not set. Set dataDir=<path> to the directory for the server's data."));
         }
-        for (String key : List.of("dataDir", "dataLogDir")) {
+        for (DeclaredKey key : List.of(BasicKey.DATA_DIR, BasicKey.DATA_LOG_DIR)) {
             ConfigEntry entry = written(key);
             if (entry == null) {
                 continue;
@@ -107,7 +111,7 @@ final class ConfigChecks {
 
     private void checkPorts() {
         config.clientContradiction().ifPresent(problems::add);
-        ConfigEntry address = written("clientPortAddress");
+        ConfigEntry address = written(BasicKey.CLIENT_PORT_ADDRESS);
         if (address != null && address.value().isEmpty()) {
             problems.add(Problem.warning(
                     address,
@@ -122,7 +126,7 @@ final class ConfigChecks {
         if (config.clientPort().isEmpty()
                 && (config.secureClientPort().isEmpty() || address != null)
                 && !inServerLines
-                && config.entry("clientPort").isEmpty()) {
+                && !BasicKey.CLIENT_PORT.isSet(config)) {
             problems.add(
                     address == null
                             ? Problem.warning(
@@ -133,10 +137,12 @@ final class ConfigChecks {
 
     private void checkSecurePort() {
         if (config.secureClientPort().isEmpty()) {
-            config.entry("secureClientPortAddress")
+            BasicKey.SECURE_CLIENT_PORT_ADDRESS
+                    .entry(config)
                     .ifPresent(entry -> problems.add(Problem.error(entry, "has no port. Add secureClientPort=2281.")));
         } else if (config.secureClientPort().equals(config.clientPort())) {
-            config.entry("secureClientPort")
+            BasicKey.SECURE_CLIENT_PORT
+                    .entry(config)
                     .ifPresent(entry -> problems.add(Problem.error(
                             entry,
                             "is the plaintext client port. Choose another port, or remove the line and set"
@@ -146,9 +152,10 @@ final class ConfigChecks {
 
     private void checkTimes() {
         if (config.minSessionTimeoutMillis() > config.maxSessionTimeoutMillis()) {
-            String where = config.entry("minSessionTimeout")
-                    .or(() -> config.entry("maxSessionTimeout"))
-                    .or(() -> config.entry("tickTime"))
+            String where = BasicKey.MIN_SESSION_TIMEOUT
+                    .entry(config)
+                    .or(() -> BasicKey.MAX_SESSION_TIMEOUT.entry(config))
+                    .or(() -> BasicKey.TICK_TIME.entry(config))
                     .map(entry -> entry.shown() + ": ")
                     .orElse("");
             problems.add(Problem.error(where + "the minimum session timeout (" + config.minSessionTimeoutMillis()
@@ -158,19 +165,19 @@ final class ConfigChecks {
     }
 
     private void checkLeastCounts() {
-        warnBelow("snapCount", Config.SNAP_COUNT_MIN);
-        warnBelow("autopurge.snapRetainCount", Config.SNAP_RETAIN_COUNT_MIN);
+        warnBelow(StorageKey.SNAP_COUNT, Config.SNAP_COUNT_MIN);
+        warnBelow(BasicKey.AUTOPURGE_SNAP_RETAIN_COUNT, Config.SNAP_RETAIN_COUNT_MIN);
     }
 
-    private void warnBelow(String key, int least) {
+    private void warnBelow(DeclaredKey key, int least) {
         ConfigEntry entry = written(key);
         if (entry != null && ValueText.number(entry.value()).orElse(least) < least) {
             problems.add(Problem.warning(entry, "is too low; " + least + " is used."));
         }
     }
 
-    private @Nullable ConfigEntry written(String key) {
-        return config.entry(key).orElse(null);
+    private @Nullable ConfigEntry written(DeclaredKey key) {
+        return key.entry(config).orElse(null);
     }
 
     /**
@@ -193,18 +200,18 @@ final class ConfigChecks {
     /** Warns about valid settings that weaken security or durability. */
     private void warnAboutDanger() {
         warnIf(
-                "skipACL",
+                SecurityKey.SKIP_ACL,
                 "true",
                 "NO ACL IS CHECKED. Every client that can connect may read, change and delete every znode. Remove the"
                         + " line unless this is intended.");
         warnIf(
-                "forceSync",
+                StorageKey.FORCE_SYNC,
                 "false",
                 "writes are acknowledged before they are on disk: a machine crash can lose them. Remove the line"
                         + " unless this is intended.");
     }
 
-    private void warnIf(String key, String meaning, String what) {
+    private void warnIf(DeclaredKey key, String meaning, String what) {
         ConfigEntry entry = written(key);
         if (entry != null && config.meaning(entry).equals(meaning)) {
             problems.add(Problem.warning(entry, what));
@@ -212,8 +219,10 @@ final class ConfigChecks {
     }
 
     private void checkAuditLogger() {
-        ConfigEntry entry = written("audit.impl.class");
-        if (entry != null && !entry.value().equals(AUDIT_LOGGER) && config.flag("audit.enable")) {
+        ConfigEntry entry = written(MonitoringKey.AUDIT_IMPL_CLASS);
+        if (entry != null
+                && !entry.value().equals(MonitoringKey.AUDIT_IMPL_CLASS.defaultValue())
+                && MonitoringKey.AUDIT_ENABLE.flag(config)) {
             problems.add(Problem.warning(
                     entry,
                     "audit logger classes are not loaded. Audit events go to the logger with this name; configure that"
@@ -237,16 +246,16 @@ final class ConfigChecks {
     }
 
     private void checkRequiredSchemes() {
-        ConfigEntry required = written("enforce.auth.enabled");
+        ConfigEntry required = written(SecurityKey.ENFORCE_AUTH_ENABLED);
         if (required != null
                 && config.flag(required.key())
                 && config.requiredAuthSchemes().isEmpty()) {
             problems.add(Problem.error(
                     required, "requires an authentication scheme. Add enforce.auth.schemes=<scheme>,..."));
         }
-        ConfigEntry digest = written("DigestAuthenticationProvider.enabled");
+        ConfigEntry digest = written(SecurityKey.DIGEST_AUTH_ENABLED);
         if (digest != null
-                && config.meaning(digest).equals("false")
+                && !SecurityKey.DIGEST_AUTH_ENABLED.flag(config)
                 && config.requiredAuthSchemes().equals(Set.of("digest"))) {
             problems.add(
                     Problem.error(
@@ -265,14 +274,15 @@ final class ConfigChecks {
 
     private void checkEnsemble() {
         Ensemble ensemble = config.ensemble();
-        ConfigEntry type = written("peerType");
+        ConfigEntry type = written(EnsembleKey.PEER_TYPE);
         if (type != null
                 && !List.of("participant", "observer").contains(type.value().toLowerCase(Locale.ROOT))) {
             problems.add(Problem.error(type, "expected participant or observer."));
         }
         if (ensemble.members().isEmpty()) {
             if (!config.standaloneEnabled()) {
-                config.entry("standaloneEnabled")
+                EnsembleKey.STANDALONE_ENABLED
+                        .entry(config)
                         .ifPresent(
                                 entry -> problems.add(
                                         Problem.error(
@@ -294,8 +304,8 @@ final class ConfigChecks {
             problems.add(Problem.error(observer, "an observer needs at least two voters. Add server lines."));
         }
         if (config.mode() == Mode.QUORUM) {
-            checkLimit("initLimit", config.initLimitTicks(), 10);
-            checkLimit("syncLimit", config.syncLimitTicks(), 5);
+            checkLimit(EnsembleKey.INIT_LIMIT, 10);
+            checkLimit(EnsembleKey.SYNC_LIMIT, 5);
             if (voters > 0 && voters % 2 == 0) {
                 problems.add(Problem.warning("the ensemble has " + voters
                         + " voters, which tolerates no more failures than " + (voters - 1) + ". Use an odd number."));
@@ -333,19 +343,20 @@ final class ConfigChecks {
         }
     }
 
-    private void checkLimit(String key, int ticks, int usual) {
-        if (ticks == 0) {
+    private void checkLimit(DeclaredKey limit, int usual) {
+        if (limit.number(config) == 0) {
+            String key = limit.key();
             problems.add(Problem.error(key + " is not set, and an ensemble needs it. Set " + key + "=" + usual + "."));
         }
     }
 
     private boolean isShadow(Member member) {
-        return config.flag("shadow.enabled") && config.serverId().orElse(member.id()) == member.id();
+        return EnsembleKey.SHADOW_ENABLED.flag(config) && config.serverId().orElse(member.id()) == member.id();
     }
 
     /** A shadow has no election port, and only the server with the higher id keeps a connection that it has opened. */
     private void checkShadow() {
-        ConfigEntry entry = written("shadow.enabled");
+        ConfigEntry entry = written(EnsembleKey.SHADOW_ENABLED);
         if (entry == null || !config.flag(entry.key())) {
             return;
         }

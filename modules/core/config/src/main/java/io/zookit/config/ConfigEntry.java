@@ -1,5 +1,8 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyProperty;
+import io.zookit.config.keys.MonitoringKey;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -80,14 +83,18 @@ public record ConfigEntry(String key, String value, Origin origin) {
         // The catalog accepts any key of a metrics provider, without knowing what it holds.
         return !isNameOfSecret(key)
                 && KeyCatalogue.find(key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : key)
-                        .filter(known -> !known.name().equals("metricsProvider.*"))
+                        .filter(known -> !known.name().equals(MonitoringKey.METRICS_PROVIDER_OTHER.key()))
                         .isPresent();
     }
 
+    /** A declared key states whether it is a secret. Any other key, such as a plugin's setting, is judged by its name. */
     private static boolean isNameOfSecret(String key) {
+        if (KeyCatalogue.find(key).filter(known -> !known.isPattern()).isPresent()) {
+            return Declarations.has(key, KeyProperty.SECRET);
+        }
         String name = key.toLowerCase(Locale.ROOT);
         return (name.contains("password") && !name.endsWith("passwordpath"))
-                || (name.contains("secret") && !name.endsWith("file") && !name.equals("session.secretuse"))
+                || (name.contains("secret") && !name.endsWith("file"))
                 // Mask digests too: a short password can be recovered from its digest, and an operator may have entered
                 // the password itself by mistake.
                 || name.endsWith("superdigest")

@@ -1,5 +1,7 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.Forms;
+import io.zookit.config.keys.StorageKey;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,7 +51,8 @@ record EffectiveValue(String text, Optional<Problem> problem) {
     }
 
     private static EffectiveValue ofText(Key key, ConfigEntry entry) {
-        if (key.name().equals("snapshot.compression.method") && !entry.value().matches("(?i)|none|gz|snappy")) {
+        if (StorageKey.SNAPSHOT_COMPRESSION_METHOD.matches(key.name())
+                && !entry.value().matches("(?i)|none|gz|snappy")) {
             return warning("none", entry, "is unknown, so snapshots are not compressed. Write gz or snappy.");
         }
         return plain(entry.value());
@@ -74,7 +77,7 @@ record EffectiveValue(String text, Optional<Problem> problem) {
         String expected = ValueText.expectedNumber(form.min(), form.max(), form.unit());
         boolean property = key.spelling() != Spelling.FILE && !key.isOurs();
         OptionalLong read = property ? ValueText.propertyNumber(entry.value()) : ValueText.number(entry.value());
-        if (read.isEmpty() && form == ValueForm.HOURS) {
+        if (read.isEmpty() && form == Forms.HOURS) {
             read = hoursRoundedUp(entry.value());
         }
         if (read.isEmpty() || read.getAsLong() > form.max()) {

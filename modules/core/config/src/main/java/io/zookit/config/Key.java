@@ -1,7 +1,7 @@
 package io.zookit.config;
 
-import java.util.ArrayList;
-import java.util.List;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyProperty;
 
 /**
  * The definition of a known configuration key. The keys are those of Apache ZooKeeper 3.9 and a few of Zookit's own.
@@ -23,54 +23,9 @@ public record Key(
         Effect effect,
         String reason) {
 
-    /** The prefixes of keys that Apache ZooKeeper does not have. */
-    private static final List<String> OURS = List.of(
-            "plugin.",
-            "config.",
-            "limits.",
-            "session.",
-            "history.",
-            "repair.",
-            "shadow.",
-            "enforce.auth.exemptSuperuser",
-            "snapshot.afterRestart",
-            "gateway.",
-            "admin.hostNames",
-            "admin.remoteProbes",
-            "auth.timeoutMillis");
-
-    /**
-     * Defines a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a
-     * boolean that is neither true nor false.
-     */
-    static Key file(String name, ValueForm form, Object defaultValue, String meaning) {
-        ValueForm strict = form == ValueForm.SWITCH ? ValueForm.STRICT_SWITCH : form;
-        return new Key(name, strict, defaultValue.toString(), meaning, Spelling.FILE, Effect.SERVER, "");
-    }
-
-    /** Defines a key that can also be set as the system property {@code zookeeper.<name>}. */
-    static Key prefixed(String name, ValueForm form, Object defaultValue, String meaning) {
-        return new Key(name, form, defaultValue.toString(), meaning, Spelling.PREFIXED, Effect.SERVER, "");
-    }
-
-    /** Defines a key that can also be set as a system property of the same name. */
-    static Key bare(String name, ValueForm form, Object defaultValue, String meaning) {
-        return new Key(name, form, defaultValue.toString(), meaning, Spelling.BARE, Effect.SERVER, "");
-    }
-
-    /** Returns a copy of this key that is marked as used by plugins. */
-    Key ofPlugin() {
-        return new Key(name, form, defaultValue, meaning, spelling, Effect.PLUGIN, "");
-    }
-
-    /** Returns a copy of this key that is marked as having no effect, for the given reason. */
-    Key without(String because) {
-        return new Key(name, form, defaultValue, meaning, spelling, Effect.NONE, because);
-    }
-
     /** Returns whether the key is specific to Zookit, so that Apache ZooKeeper does not have it. */
     public boolean isOurs() {
-        return OURS.stream().anyMatch(name::startsWith);
+        return Declarations.has(name, KeyProperty.OWN);
     }
 
     /** Returns whether the name is a pattern that matches many keys. */
@@ -90,15 +45,5 @@ public record Key(
             case PREFIXED -> "zookeeper." + name;
             case BARE -> name;
         };
-    }
-
-    /** Concatenates lists of keys. */
-    @SafeVarargs
-    static List<Key> concat(List<Key>... parts) {
-        List<Key> all = new ArrayList<>();
-        for (List<Key> part : parts) {
-            all.addAll(part);
-        }
-        return List.copyOf(all);
     }
 }

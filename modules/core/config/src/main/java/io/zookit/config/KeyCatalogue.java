@@ -1,6 +1,8 @@
 package io.zookit.config;
 
-import java.util.ArrayList;
+import io.zookit.config.keys.Declaration;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.ForeignKeys;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,7 +17,7 @@ public final class KeyCatalogue {
 
     /**
      * The prefixes of Zookit's own keys. {@code plugin.<kind>} selects a plugin, and {@code <kind>.<id>.<name>} is a
-     * plugin setting.
+     * plugin setting. The prefixes also cover names that no key declares.
      */
     private static final List<String> OWN_PREFIXES = List.of(
             "plugin.",
@@ -66,7 +68,7 @@ public final class KeyCatalogue {
 
     /** Returns the names of the keys that only clients read, without the prefix {@code zookeeper.}. */
     public static Collection<String> clientNames() {
-        return ForeignKeys.CLIENT_KEYS.stream().map(Key::name).toList();
+        return ForeignKeys.CLIENT_KEYS.stream().map(each -> each.key().name()).toList();
     }
 
     /**
@@ -87,31 +89,24 @@ public final class KeyCatalogue {
      * properties.
      */
     static boolean isForeign(Key key) {
-        return ForeignKeys.KEYS.stream().anyMatch(each -> each == key);
+        return ForeignKeys.KEYS.stream().anyMatch(each -> each.key() == key);
     }
 
     private static Map<String, List<Key>> groupsInOrder() {
         Map<String, List<Key>> groups = new LinkedHashMap<>();
-        groups.put("Basics", BasicKeys.KEYS);
-        groups.put("Storage", StorageKeys.KEYS);
-        groups.put("Connections and limits", NetworkKeys.KEYS);
-        groups.put("Ensemble", EnsembleKeys.KEYS);
-        groups.put("Security", SecurityKeys.KEYS);
-        groups.put("Security between servers", PeerSecurityKeys.KEYS);
-        groups.put("Monitoring", MonitoringKeys.KEYS);
-        groups.put("For clients and scripts", ForeignKeys.KEYS);
+        Declarations.groups()
+                .forEach((title, group) ->
+                        groups.put(title, group.stream().map(Declaration::key).toList()));
         return Collections.unmodifiableMap(groups);
     }
 
     private static Map<String, Key> byName() {
         Map<String, Key> byName = new LinkedHashMap<>();
-        List<Key> all = new ArrayList<>();
         for (List<Key> group : GROUPS.values()) {
-            all.addAll(group);
-        }
-        for (Key key : all) {
-            if (byName.put(key.prefix(), key) != null) {
-                throw new IllegalStateException("the key " + key.name() + " is in the catalogue twice");
+            for (Key key : group) {
+                if (byName.put(key.prefix(), key) != null) {
+                    throw new IllegalStateException("the key " + key.name() + " is in the catalogue twice");
+                }
             }
         }
         return Collections.unmodifiableMap(byName);

@@ -1,5 +1,9 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.SecurityKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,14 +13,10 @@ import java.util.Map;
  * default plugin of each kind, plus the plugins that other configuration keys require.
  */
 public final class PluginDefaults {
-    static final String TRANSPORT = "netty";
-    static final String STORAGE = "mapdb";
-    static final String SESSION = "buckets";
-    static final String AUTH = "world,ip,digest,super";
+
     private static final String STANDALONE_CONSENSUS = "single";
     private static final String ENSEMBLE_CONSENSUS = "zab";
 
-    private static final String AUTH_PROVIDER = "authProvider.";
     private static final String APACHE_AUTH = "org.apache.zookeeper.server.auth.";
     /** The authentication plugins that replace the classes in {@code authProvider.*}. */
     private static final Map<String, String> AUTH_CLASSES = Map.of(
@@ -33,19 +33,23 @@ public final class PluginDefaults {
      * rules follow Apache ZooKeeper's behavior. The console is served on the admin server's port.
      */
     private static final List<Rule> RULES = List.of(
-            new Rule("auth", "x509", "secureClientPort", When.SET, NO_AUTH),
-            new Rule("auth", "x509", "client.portUnification", When.SET, NO_AUTH),
-            new Rule("auth", "sasl", "java.security.auth.login.config", When.SET, NO_AUTH),
-            new Rule("auth", "sasl", "sessionRequireClientSASLAuth", When.SET, NO_AUTH),
+            new Rule("auth", "x509", BasicKey.SECURE_CLIENT_PORT.key(), When.SET, NO_AUTH),
+            new Rule("auth", "x509", NetworkKey.CLIENT_PORT_UNIFICATION.key(), When.SET, NO_AUTH),
+            new Rule("auth", "sasl", SecurityKey.JAAS_LOGIN_CONFIG.key(), When.SET, NO_AUTH),
+            new Rule("auth", "sasl", SecurityKey.SESSION_REQUIRE_CLIENT_SASL_AUTH.key(), When.SET, NO_AUTH),
             new Rule(
                     "metrics",
                     "prometheus",
-                    "metricsProvider.className",
+                    MonitoringKey.METRICS_PROVIDER_CLASS_NAME.key(),
                     When.PROMETHEUS_CLASS,
                     "so no metrics are exported"),
             new Rule("metrics", "jmx", "metrics.jmx.enabled", When.ALWAYS, "so there are no JMX beans"),
             new Rule(
-                    "management", "admin", "admin.enableServer", When.TRUE, "so there are no admin commands over HTTP"),
+                    "management",
+                    "admin",
+                    MonitoringKey.ADMIN_ENABLE_SERVER.key(),
+                    When.TRUE,
+                    "so there are no admin commands over HTTP"),
             new Rule(
                     "management",
                     "console",
@@ -100,7 +104,7 @@ public final class PluginDefaults {
     public static List<Implied> implied(Config config) {
         List<Implied> implied = new ArrayList<>();
         for (ConfigEntry entry : config.entries()) {
-            String id = entry.key().startsWith(AUTH_PROVIDER) ? AUTH_CLASSES.get(entry.value()) : null;
+            String id = SecurityKey.AUTH_PROVIDER.matches(entry.key()) ? AUTH_CLASSES.get(entry.value()) : null;
             if (id != null) {
                 implied.add(new Implied("auth", id, entry, NO_AUTH));
             }
@@ -130,7 +134,9 @@ public final class PluginDefaults {
                         && entry.value().equals("org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
             case ALWAYS -> true;
             case ADMIN_SELECTED ->
-                config.flag("admin.enableServer") || listsAdmin(config, "management") || listsAdmin(config, "metrics");
+                MonitoringKey.ADMIN_ENABLE_SERVER.flag(config)
+                        || listsAdmin(config, "management")
+                        || listsAdmin(config, "metrics");
         };
     }
 

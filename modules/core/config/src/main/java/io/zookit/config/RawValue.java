@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.Forms;
 import java.util.Optional;
 
 /** Warns if the properties file format silently changes a value, through backslash escapes or character encoding. */
@@ -17,7 +18,7 @@ final class RawValue {
      */
     static Optional<Problem> problem(ConfigEntry entry, String raw) {
         Key key = KeyCatalogue.find(entry.key()).orElse(null);
-        boolean path = key != null && key.form() == ValueForm.PATH;
+        boolean path = key != null && key.form() == Forms.PATH;
         if (losesBackslash(raw, path)) {
             String advice = path
                     ? "Write " + entry.key() + "=" + TextFile.legible(raw.replace('\\', '/')) + "."

@@ -1,5 +1,9 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.KeyProperty;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,11 +14,6 @@ import java.util.regex.Pattern;
 
 /** Reports the keys that have no effect, so that none is ignored silently. */
 final class UnusedKeys {
-    /**
-     * The ignored keys that produce a warning instead of a note when set to a non-default value, because an operator
-     * who relies on them could unexpectedly lose availability or data.
-     */
-    private static final Set<String> CONSEQUENTIAL = Set.of("oraclePath", "emulate353TTLNodes");
 
     /** An unknown key for a store would leave another store in effect, which may admit other peers. */
     private static final Pattern STORE = Pattern.compile("(?i).*(key|trust)[._-]?store.*");
@@ -36,8 +35,8 @@ final class UnusedKeys {
             if (known.isEmpty() || pluginAliases.contains(entry.key())) {
                 continue;
             }
-            if (isTrue(entry, "emulate353TTLNodes")
-                    && entries.stream().anyMatch(other -> isTrue(other, "extendedTypesEnabled"))) {
+            if (isTrue(entry, BasicKey.EMULATE_353_TTL_NODES)
+                    && entries.stream().anyMatch(other -> isTrue(other, BasicKey.EXTENDED_TYPES_ENABLED))) {
                 problems.add(Problem.error(entry, known.get().reason() + ". Then remove this key."));
             } else if (known.get().effect() == Effect.PLUGIN) {
                 problems.add(Problem.note(entry, "has no effect here, because no chosen plugin has this setting."));
@@ -67,7 +66,8 @@ final class UnusedKeys {
 
     private static Problem ignored(ConfigEntry entry, Key key) {
         String text = "accepted, has no effect here, because " + key.reason() + ".";
-        boolean requested = CONSEQUENTIAL.contains(key.name()) && !entry.value().equalsIgnoreCase(key.defaultValue());
+        boolean requested = Declarations.has(key.name(), KeyProperty.CONSEQUENTIAL)
+                && !entry.value().equalsIgnoreCase(key.defaultValue());
         return requested ? Problem.warning(entry, text) : Problem.note(entry, text);
     }
 
@@ -102,8 +102,8 @@ final class UnusedKeys {
                 : Problem.warning(entry, "unknown key, ignored." + question);
     }
 
-    private static boolean isTrue(ConfigEntry entry, String key) {
-        return entry.key().equals(key) && entry.value().equalsIgnoreCase("true");
+    private static boolean isTrue(ConfigEntry entry, DeclaredKey key) {
+        return key.matches(entry.key()) && entry.value().equalsIgnoreCase("true");
     }
 
     private static boolean enablesTls(ConfigEntry entry) {

@@ -351,6 +351,11 @@ class ConfigTest {
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "true\n")));
         assertEquals(1, Problem.errorsOf(problems(digest + "false\n")).size());
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nenforce.auth.schemes=digest,sasl\n")));
+        assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nauth.digest.enabled=true\n")));
+        assertEquals(
+                1,
+                Problem.errorsOf(problems(digest + "true\nauth.digest.enabled=false\n"))
+                        .size());
     }
 
     @Test

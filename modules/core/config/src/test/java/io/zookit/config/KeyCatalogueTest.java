@@ -3,6 +3,8 @@ package io.zookit.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -99,6 +101,14 @@ class KeyCatalogueTest {
                     || key.name().equals("kerberos.shutdownTimeoutMs")
                     || key.name().equals("jute.maxbuffer.extrasize");
             assertEquals(!known, key.isOurs(), key.name());
+        }
+    }
+
+    @Test
+    void passwordsAndTheirDigestsAreDeclaredSecret() {
+        for (Key key : all()) {
+            boolean secret = key.name().matches("(?i).*(password|superDigest|secret|token|credentials)");
+            assertEquals(secret, Declarations.has(key.name(), KeyProperty.SECRET), key.name());
         }
     }
 

@@ -380,10 +380,17 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
-    /** Reason: packages in a cycle cannot be read in order or separated. */
+    /**
+     * Reason: packages in a cycle cannot be read in order or separated. The declarations of the keys are separate from
+     * {@code io.zookit.config} only to keep them out of its public API, whose types they use.
+     */
     @Test
     void packagesAreFreeOfCycles() {
-        slices().matching("io.zookit.(**)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("io.zookit.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(resideInAnyPackage("io.zookit.config.keys"), resideInAnyPackage("io.zookit.config"))
+                .check(CLASSES);
     }
 
     /** Reason: if the protocol's components referenced the object that owns them, each could change all state. */
