@@ -42,6 +42,7 @@ public final class SessionRelay<M> {
     private final @Nullable ForwardedClient client;
     private final SessionStream stream;
     private final MemberSearch<M> search;
+    private final SilenceDetector silence;
     private final DeferredInput deferred = new DeferredInput();
 
     private @Nullable SessionHandshake handshake;
@@ -58,13 +59,8 @@ public final class SessionRelay<M> {
     // The member connection.
     private Phase phase = Phase.NEW;
     private @Nullable M member;
-    private long lastLifeMillis;
-    private long unconfirmedMillis = Long.MIN_VALUE;
-    private long silenceEndMillis;
-    private boolean readPaused;
 
-    // How much the heartbeat intervals of the two connections exceed that of the options.
-    private int memberSlackMillis;
+    /** How much the candidate's heartbeat interval exceeds that of the options. */
     private int candidateSlackMillis;
 
     /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
@@ -77,6 +73,7 @@ public final class SessionRelay<M> {
         this.client = client;
         this.stream = new SessionStream(effects, options.retainedBytesMax());
         this.search = new MemberSearch<>(options, effects);
+        this.silence = new SilenceDetector(options.silenceMillis());
     }
 
     // ---- the client
@@ -146,7 +143,7 @@ public final class SessionRelay<M> {
      */
     public boolean clientClosed(long now) {
         boolean isUnserved =
-                phase == Phase.DETACHED || (hasMember() && !readPaused && now - lastLifeMillis >= silenceMillis());
+                phase == Phase.DETACHED || (hasMember() && silence.isSilent(now));
         if (!isUnserved
                 || sessionId() == 0
                 || isClientSilent(now)
@@ -215,11 +212,7 @@ public final class SessionRelay<M> {
                     || (notice.kind() == RelayNotice.Kind.HEARTBEAT && !notice.has(RelayNotice.UNCONFIRMED))) {
                 memberReceiving(now);
             } else if (notice.has(RelayNotice.UNCONFIRMED)) {
-                if (memberSlackMillis > 0 && unconfirmedMillis < lastLifeMillis) {
-                    // One rare heartbeat may have met a short pause of the leader, so the next one decides.
-                    silenceEndMillis = now + silenceMillis();
-                }
-                unconfirmedMillis = now;
+                silence.unconfirmed(now);
             }
             if (search.is(Step.HANDSHAKING)
                     && !(usesMemberDuringMove() && stream.state().staysMovable(notice))) {
@@ -249,8 +242,7 @@ public final class SessionRelay<M> {
 
     /** Reports a sign of life, such as a part of a long frame. A member that was unresponsive keeps the session. */
     public void memberReceiving(long now) {
-        lastLifeMillis = now;
-        silenceEndMillis = now + silenceMillis();
+        silence.alive(now);
         memberRecovered(now);
     }
 
@@ -361,10 +353,7 @@ public final class SessionRelay<M> {
 
     /** Reports whether the caller has stopped reading from the member. Missing heartbeats mean nothing during that time. */
     public void memberReadPaused(boolean paused, long now) {
-        if (readPaused != paused) {
-            readPaused = paused;
-            silenceEndMillis = now + silenceMillis();
-        }
+        silence.readPaused(paused, now);
     }
 
     // ---- moves
@@ -422,7 +411,7 @@ public final class SessionRelay<M> {
     /** Returns whether the client cannot notice a move now. Otherwise ends the search. */
     private boolean mayAttempt(long now) {
         String obstacle = sessionId() == 0 ? null : obstacle(now);
-        boolean isBusy = readPaused || stream.requests().oldest() != null;
+        boolean isBusy = silence.isReadPaused() || stream.requests().oldest() != null;
         if (hasMember()
                 && (obstacle != null || (isBusy && phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED))) {
             stay();
@@ -539,9 +528,8 @@ public final class SessionRelay<M> {
         }
         deferred.clear();
         member = search.candidate();
-        memberSlackMillis = candidateSlackMillis;
+        silence.connected(candidateSlackMillis);
         phase = next;
-        readPaused = false;
         expectsClose = false;
         search.stop();
         memberReceiving(now);
@@ -577,7 +565,7 @@ public final class SessionRelay<M> {
                 && !stream.state().memberReplaysReads();
         boolean recovered = usesMemberDuringMove()
                 && move().cause() == MoveCause.UNRESPONSIVE
-                && now - lastLifeMillis < options.silenceMillis();
+                && silence.wasAliveRecently(now);
         search.backOff(reason, now);
         if (recovered || (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED)) {
             stay();
@@ -619,13 +607,13 @@ public final class SessionRelay<M> {
     }
 
     private void memberSilent(long now) {
-        silenceEndMillis = now + options.silenceMillis();
-        effects.memberUnresponsive(unconfirmedMillis > lastLifeMillis);
+        silence.timedOut(now);
+        effects.memberUnresponsive(silence.isUnconfirmed());
         if (!search.isActive()) {
             if (!search.hasMove()) {
                 startMove(
                         MoveCause.UNRESPONSIVE,
-                        Math.min(lastLifeMillis + memberSlackMillis, now - options.silenceMillis()));
+                        silence.silenceStartMillis(now));
             }
             attempt(now);
         }
@@ -633,23 +621,13 @@ public final class SessionRelay<M> {
 
     /** Reports that the member has fallen silent on all connections, or is back. A long heartbeat interval does not excuse that silence. */
     public void sharedSilence(boolean silent, long now) {
-        long lifeMillis = lastLifeMillis;
-        if (memberSlackMillis == 0 || !hasMember()) {
-            return;
-        } else if (silent) {
-            silenceEndMillis = Math.min(silenceEndMillis, lifeMillis + options.silenceMillis());
-        } else if (now < lifeMillis + silenceMillis()) {
-            silenceEndMillis = lifeMillis + silenceMillis();
+        if (hasMember() && silence.sharedSilence(silent, now)) {
             memberRecovered(now);
         }
     }
 
-    private int silenceMillis() {
-        return options.silenceMillis() + memberSlackMillis;
-    }
-
     private long silenceDeadline() {
-        return hasMember() && !readPaused ? silenceEndMillis : MemberSearch.NEVER;
+        return hasMember() ? silence.deadlineMillis() : MemberSearch.NEVER;
     }
 
     /** Returns when {@link #tick} has work, or {@link Long#MAX_VALUE}. Any other call may change the result. */
