@@ -1,6 +1,7 @@
 package io.zookit.recipes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.SessionState;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.CreateMode;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BlockedCallbackTest {
     private static final int MEGABYTE = 1_000_000;
+
+    /** A backlog above the 8 MiB at which the client stops reading, unless a call or a recipe waits for input. */
+    private static final int LARGE_BACKLOG_MEGABYTES = 16;
+
+    /** A backlog above the 64 MiB at which the client stops reading in any case. */
+    private static final int FULL_BACKLOG_MEGABYTES = 80;
 
     private final Semaphore unblock = new Semaphore(0);
     private LocalServer server;
@@ -49,29 +56,34 @@ class BlockedCallbackTest {
 
     @Test
     void everyRecipeWorksBehindABacklogOfCallbacks() throws Exception {
-        blockCallbacks(client, 16);
+        blockCallbacks(client, LARGE_BACKLOG_MEGABYTES);
         assertTrue(useEveryRecipe());
         unblock.release();
     }
 
-    /** A thread parks about once for each response, and 20 times before it gives up on the callback thread. */
+    /** A recipe with a listener waits in {@link AwaitedCallback} for a second, and then continues. A balancer has no listener. */
     @Test
-    void aBalancerDoesNotWaitForTheCallbackThread() {
+    void aBalancerDoesNotWaitForTheCallbackThread() throws Exception {
         Group.join(client, "/group", "name", "address").orElseThrow();
         client.later(unblock::acquireUninterruptibly);
-        long before = waitedCount();
-        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), failure -> {})) {
-            long waits = waitedCount() - before;
-            unblock.release();
-            assertTrue(waits < 20, waits + " waits");
+
+        FutureTask<Balancer> creation =
+                new FutureTask<>(() -> Balancer.over(client, "/group", new Random(1), failure -> {}));
+        Thread creator = new Thread(creation);
+        creator.start();
+        while (!creation.isDone()) {
+            assertFalse(isWaitingForACallback(creator));
+        }
+
+        unblock.release();
+        try (Balancer balancer = creation.get()) {
             assertEquals(Optional.of("address"), balancer.next());
         }
     }
 
-    private static long waitedCount() {
-        return ManagementFactory.getThreadMXBean()
-                .getThreadInfo(Thread.currentThread().getId())
-                .getWaitedCount();
+    private static boolean isWaitingForACallback(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(AwaitedCallback.class.getName()));
     }
 
     @Test
@@ -85,7 +97,7 @@ class BlockedCallbackTest {
     void aCallFailsInsteadOfHangingIfTheCallbackQueueIsFull() {
         try (Client stuck =
                 Client.connect(ClientOptions.of(server.connectString()).withSessionTimeout(Duration.ofSeconds(3)))) {
-            blockCallbacks(stuck, 80);
+            blockCallbacks(stuck, FULL_BACKLOG_MEGABYTES);
             ClientException failure =
                     assertThrows(ClientException.class, () -> stuck.blocking().set("/large", null, Client.ANY_VERSION));
             unblock.release();
@@ -100,12 +112,13 @@ class BlockedCallbackTest {
                 Group group = Group.follow(slow, "/group", members -> {}, failure -> {})) {
             List<SessionState> states = new CopyOnWriteArrayList<>();
             slow.direct().addStateListener(states::add);
-            blockCallbacks(slow, 80);
+            blockCallbacks(slow, FULL_BACKLOG_MEGABYTES);
 
-            // A second client, which does wait in a recipe, shows when the timeouts have passed.
+            // Lets the timeouts pass without a sleep: a second client with the same backlog waits for a lock until it
+            // fails.
             try (Client stuck = Client.connect(options)) {
                 stuck.later(unblock::acquireUninterruptibly);
-                for (int i = 0; i < 80; i++) {
+                for (int i = 0; i < FULL_BACKLOG_MEGABYTES; i++) {
                     var unused = stuck.get("/large", null);
                 }
                 assertThrows(ClientException.class, () -> Lock.exclusive(stuck, "/lock"));

@@ -142,8 +142,7 @@ public final class SessionRelay<M> {
      * @return whether a renewal has started; the caller then keeps driving the relay until {@link RelayEffects#close}
      */
     public boolean clientClosed(long now) {
-        boolean isUnserved =
-                phase == Phase.DETACHED || (hasMember() && silence.isSilent(now));
+        boolean isUnserved = phase == Phase.DETACHED || (hasMember() && silence.isSilent(now));
         if (!isUnserved
                 || sessionId() == 0
                 || isClientSilent(now)
@@ -563,9 +562,8 @@ public final class SessionRelay<M> {
         expectsClose |= search.is(Step.HANDSHAKING)
                 && reason != MoveCause.REFUSED
                 && !stream.state().memberReplaysReads();
-        boolean recovered = usesMemberDuringMove()
-                && move().cause() == MoveCause.UNRESPONSIVE
-                && silence.wasAliveRecently(now);
+        boolean recovered =
+                usesMemberDuringMove() && move().cause() == MoveCause.UNRESPONSIVE && silence.wasAliveRecently(now);
         search.backOff(reason, now);
         if (recovered || (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED)) {
             stay();
@@ -611,9 +609,7 @@ public final class SessionRelay<M> {
         effects.memberUnresponsive(silence.isUnconfirmed());
         if (!search.isActive()) {
             if (!search.hasMove()) {
-                startMove(
-                        MoveCause.UNRESPONSIVE,
-                        silence.silenceStartMillis(now));
+                startMove(MoveCause.UNRESPONSIVE, silence.silenceStartMillis(now));
             }
             attempt(now);
         }

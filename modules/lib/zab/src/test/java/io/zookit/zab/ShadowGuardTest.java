@@ -8,56 +8,103 @@ import io.zookit.wire.QuorumMessage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a shadow protects the ensemble that it observes. */
+/**
+ * A shadow is an observer that is not a member, and must not burden the leader. Here server 9 shadows the ensemble of servers 1 to 3, which server 3
+ * leads. The constants and methods at the top translate events and effects into the notation of {@link Transcript}, where {@code 1/3} is a zxid.
+ */
 class ShadowGuardTest {
-    private final NodeHistory accepted = new NodeHistory("server 9 of 1 2 3 log 1/3 accepted 1 current 1 shadow yes")
-            .then("start", "up 3", "vote 3 LEADING 3 1/3 round 1 epoch 1", "vote 2 FOLLOWING 3 1/3 round 1 epoch 1")
-            .then("leader -1", "from -1 LEADERINFO 1");
-    private final NodeHistory serving = accepted.then("from -1 DIFF 1/3", "from -1 NEWLEADER 1", "from -1 UPTODATE");
+    private static final int TICK_MILLIS = 10;
+    private static final int INIT_LIMIT_MILLIS = 2_000;
+    private static final int SYNC_LIMIT_MILLIS = 1_000;
+    private static final int ELECTION_BACKOFF_MILLIS = 50;
+
+    // Events.
+    private static final String LEADER_VOTES = "vote 3 LEADING 3 1/3 round 1 epoch 1";
+    private static final String FOLLOWER_VOTES = "vote 2 FOLLOWING 3 1/3 round 1 epoch 1";
+    private static final String CONNECTED_TO_LEADER = "leader -1";
+    private static final String BYTES_FROM_LEADER = "bytes -1";
+    private static final String CONNECTION_LOST = "cut -1";
+
+    // Effects.
+    private static final String LOOKS_FOR_LEADER = "vote to 3: LOOKING - - round 2 epoch -";
+    private static final String FORWARDS_REQUEST = "to -1: REQUEST";
+    private static final String DISCONNECTS_BECAUSE = "close -1: ";
+
+    private static String elapse(int millis) {
+        return "time " + millis;
+    }
+
+    private static String leaderSends(String message) {
+        return "from -1 " + message;
+    }
+
+    private static String leaderSendsTransaction(String zxid, long timestampMillis) {
+        return leaderSends("INFORM " + zxid + " time " + timestampMillis);
+    }
+
+    /** A shadow that has connected to the leader, and waits to be synchronized. */
+    private final NodeHistory connected = new NodeHistory("server 9 of 1 2 3 log 1/3 accepted 1 current 1 shadow yes")
+            .then("start", "up 3", LEADER_VOTES, FOLLOWER_VOTES, CONNECTED_TO_LEADER, leaderSends("LEADERINFO 1"));
+
+    private final NodeHistory serving =
+            connected.then(leaderSends("DIFF 1/3"), leaderSends("NEWLEADER 1"), leaderSends("UPTODATE"));
 
     @Test
-    void aTruncationMustEndWithinTheInitLimit() {
-        NodeHistory truncating = accepted.then("from -1 TRUNC 1/2");
-        truncating.assertIgnores("time 1990");
-        truncating.assertEffect("time 2000", "close -1: this shadow has not synchronized within initLimit");
+    void disconnectsIfATruncationDoesNotEndWithinTheInitLimit() {
+        NodeHistory truncating = connected.then(leaderSends("TRUNC 1/2"));
+
+        truncating.assertIgnores(elapse(INIT_LIMIT_MILLIS - TICK_MILLIS));
+        truncating.assertEffect(
+                elapse(INIT_LIMIT_MILLIS), DISCONNECTS_BECAUSE + "this shadow has not synchronized within initLimit");
     }
 
     @Test
-    void pausesAfterALostConnectionOnlyIfASynchronizationWasInterrupted() {
-        String votes = "vote to 3: LOOKING - - round 2 epoch -";
-        accepted.then("cut -1").assertEffect("time 50", votes);
-        serving.assertEffect("cut -1", votes);
-
-        NodeHistory interrupted = accepted.then("from -1 DIFF 1/3", "cut -1");
-        assertFalse(interrupted.effectsOf("time 990").contains(votes));
-        interrupted.assertEffect("time 1000", votes);
+    void looksForTheLeaderWithoutAPauseIfNoSynchronizationWasInterrupted() {
+        connected.then(CONNECTION_LOST).assertEffect(elapse(ELECTION_BACKOFF_MILLIS), LOOKS_FOR_LEADER);
+        serving.assertEffect(CONNECTION_LOST, LOOKS_FOR_LEADER);
     }
 
     @Test
-    void measuresNoLagFromATransactionThatIsTooShortForATime() {
-        NodeHistory later = serving.then("from -1 INFORM 1/4 time 70000", "time 900", "bytes -1", "time 900");
-        assertEquals(List.of("append 1/5", "commit 1/5"), later.effectsOf("from -1 INFORM 1/5"));
-        later.assertEffect("from -1 INFORM 1/5 time 70000", "close -1: this shadow lags");
+    void pausesForTheSyncLimitAfterAnInterruptedSynchronization() {
+        NodeHistory interrupted = connected.then(leaderSends("DIFF 1/3"), CONNECTION_LOST);
+
+        assertFalse(
+                interrupted.effectsOf(elapse(SYNC_LIMIT_MILLIS - TICK_MILLIS)).contains(LOOKS_FOR_LEADER));
+        interrupted.assertEffect(elapse(SYNC_LIMIT_MILLIS), LOOKS_FOR_LEADER);
+    }
+
+    @Test
+    void measuresLagOnlyFromTransactionsWithATimestamp() {
+        long timestampMillis = 70_000;
+        // More than syncLimit passes. The bytes in between keep the connection from timing out.
+        NodeHistory later = serving.then(leaderSendsTransaction("1/4", timestampMillis))
+                .then(elapse(SYNC_LIMIT_MILLIS - 100), BYTES_FROM_LEADER, elapse(SYNC_LIMIT_MILLIS - 100));
+
+        String withoutTimestamp = leaderSends("INFORM 1/5");
+        assertEquals(List.of("append 1/5", "commit 1/5"), later.effectsOf(withoutTimestamp));
+        later.assertEffect(leaderSendsTransaction("1/5", timestampMillis), DISCONNECTS_BECAUSE + "this shadow lags");
     }
 
     @Test
     void forwardsOnlyItsOwnSync() {
-        assertEquals(List.of("to -1: REQUEST"), request(0, OpCode.SYNC));
-        assertEquals(List.of(), request(7, OpCode.SYNC));
-        assertEquals(List.of(), request(0, OpCode.DELETE));
+        long noSession = 0;
+        long clientSession = 7;
+
+        assertEquals(List.of(FORWARDS_REQUEST), effectsOfRequest(noSession, OpCode.SYNC));
+        assertEquals(List.of(), effectsOfRequest(clientSession, OpCode.SYNC));
+        assertEquals(List.of(), effectsOfRequest(noSession, OpCode.DELETE));
     }
 
-    private List<String> request(long sessionId, OpCode opCode) {
+    private List<String> effectsOfRequest(long sessionId, OpCode opCode) {
         return serving.effectsOf(
                 node -> node.request(new QuorumMessage.Request(sessionId, 0, opCode.code(), new byte[0], null)));
     }
 
     @Test
-    void waitsBeforeItReturnsToTheSameLeader() {
-        NodeHistory lost = serving.then("cut -1", "vote 2 FOLLOWING 3 1/3 round 1 epoch 1");
-        String leading = "vote 3 LEADING 3 1/3 round 1 epoch 1";
+    void ignoresTheSameLeaderForTheSyncLimitAfterALostConnection() {
+        NodeHistory lost = serving.then(CONNECTION_LOST, FOLLOWER_VOTES);
 
-        assertEquals(List.of(), lost.then("time 990").effectsOf(leading));
-        assertFalse(lost.then("time 1000").effectsOf(leading).isEmpty());
+        lost.then(elapse(SYNC_LIMIT_MILLIS - TICK_MILLIS)).assertIgnores(LEADER_VOTES);
+        assertFalse(lost.then(elapse(SYNC_LIMIT_MILLIS)).effectsOf(LEADER_VOTES).isEmpty());
     }
 }

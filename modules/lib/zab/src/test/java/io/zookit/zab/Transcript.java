@@ -44,27 +44,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node, played by hand. A transcript is text: a line at the margin is an event (or a comment, or empty), the indented lines after
- * it are the effects it had, in order. Zxids are written {@code epoch/counter}.
+ * Drives one {@link ZabNode} from a script, and records its effects. In a transcript, an unindented line is an event, a comment or empty. The indented
+ * lines after an event are its effects, in order.
+ *
+ * <p>A zxid is written {@code epoch/counter}, and {@code -} means none. Links from learners have positive ids, and links to a leader negative ones.
+ * The node has a tick of 200 ms, an {@code initLimit} of 10 and a {@code syncLimit} of 5. The first event creates the node:
  *
  * <pre>
- *   server 1 of 1 2 3 +4 log 1/5 accepted 1 current 1     the node; +4 is an observer
- *   start · time 50 · up 2 · down 2 · vote 2 LOOKING 3 1/5 round 1 epoch 1
- *   learner 7 · leader -1 · cut 7 · from 7 ACK 1/0
- *   server 1 of 1 2 3 empty AMONG_EMPTY unsynced YES forked CONFLICT · marked PART · unmarked · diverged · allow-repair
- *   server 1 of 1 2 3 log 1/9 committed 1/7 origin 5      both are shown when they are saved; committed - for data without a mark
- *   appended 1/6 · saved 2 1 · truncated 1/4 · reloaded · installed 2/8 · abandoned
- *   server 1 of 1 2 3 log 1/2 write -                     the first client write; - for none
- *   server 1 of 1 2 3 fencing on · renew 5 · confirm · confirm-for 7      learners support session fencing, and it is shown
- *   server 1 of 1 2 3 link 4000 free 6000      the lag that the leader always queues, and the free memory for more
- *   server 1 of 1 2 3 +4 masters on · transfer 2 · keeps · empty-snapshot      followers serve observers; calls of the driver
- *   server 1 of 1 2 3 4 groups 1:2,3:4 weights 1=3,3=0      a hierarchical quorum
- *   propose 2/1 5000 · bytes 7      a proposal of that size; part of a message arrives
- *   propose 2/1 · reconfigure 2/2 1 2 +3 · sync · look
- *   server 1 of 1 2 3 version 1/2 reconfig on · recovered 2/2 1 2 3 4     memberships are adopted, and shown
- *   vote 2 LOOKING 3 1/5 round 1 epoch 1 members 2/2 1 2 3 · from -1 NEWLEADER 3 members 2/2 1 2 3
- *   vote 2 LOOKING 3 1/5 round 1 epoch 1 format 0      an old format; or needs-abstainers in place of format 0
- *   server 4 of 1 2 3 +4 delay 500 · from -1 LEADERINFO 2 supervised      observer.reconnectDelayMs; a Zookit leader
+ *   server 1 of 1 2 3 +4            server 1, with voters 1 to 3 and observer 4; options may follow:
+ *     log 1/5 accepted 1 current 1    the last zxid, and the stored epochs
+ *     committed 1/7 origin 5          the stored commit floor and origin; saving them is then recorded
+ *     write 1/2                       the first client write
+ *     empty AMONG_EMPTY               an EmptyVote; likewise "unsynced YES" and "forked CONFLICT"
+ *     fencing on                      learners support session fencing, and its announcement is recorded
+ *     link 4000 free 6000             the bytes that a leader always queues for a learner, and the free memory for more
+ *     masters on                      followers serve observers
+ *     groups 1:2,3:4 weights 1=3,3=0  a hierarchical quorum
+ *     version 1/2 reconfig on         reconfiguration is enabled, and memberships in messages are recorded
+ *     delay 500                       observer.reconnectDelayMs
+ *     shadow yes                      the node is a shadow
+ * </pre>
+ *
+ * <p>These are the common events; {@link #event} defines all of them.
+ *
+ * <pre>
+ *   start, time 50                            starts the node; 50 ms pass
+ *   up 2, down 2                              the election link to server 2 opens or closes
+ *   vote 2 LOOKING 3 1/5 round 1 epoch 1      server 2 votes for server 3; see {@link #config(String[])} for what may follow
+ *   learner 7, leader -1, cut 7               a link from a learner or to the leader opens; a link closes
+ *   from 7 ACK 1/0, bytes 7                   a message, or part of one, arrives on link 7
+ *   from -1 NEWLEADER 3 members 2/2 1 2 3     with the membership of version 2/2
+ *   from -1 LEADERINFO 2 supervised           from a Zookit leader
+ *   appended 1/6, saved 2 1, truncated 1/4    the storage completes an append, saves the epochs or truncates
+ *   propose 2/1 5000, reconfigure 2/2 1 2 +3  proposes a transaction, with an optional size, or a membership
+ *   recovered 2/2 1 2 3 4                     recreates the node with this uncommitted reconfiguration in its log
+ *   look                                      records the node's state
  * </pre>
  */
 final class Transcript implements ZabEffects, StorageEffects {
@@ -82,7 +96,7 @@ final class Transcript implements ZabEffects, StorageEffects {
     private String[] server = {};
     private @Nullable Membership proposed;
 
-    /** Plays a transcript; the same text with the effects that there really were. */
+    /** Runs the events of a transcript, and returns it with the actual effects. */
     String play(String text) {
         StringBuilder played = new StringBuilder();
         for (String line : text.split("\n", -1)) {
@@ -118,80 +132,82 @@ final class Transcript implements ZabEffects, StorageEffects {
 
     // ---- events
 
-    private void event(String[] words) {
-        switch (words[0]) {
+    private void event(String[] tokens) {
+        switch (tokens[0]) {
             case "server" -> {
                 proposed = null;
-                begin(words);
+                createNode(tokens);
             }
             case "recovered" -> {
-                proposed = named(words, 1);
-                begin(server);
+                proposed = membershipAt(tokens, 1);
+                createNode(server);
             }
             case "start" -> node.start(now);
-            case "time" -> time(Long.parseLong(words[1]));
-            case "up" -> node.electionLinkUp(number(words[1]));
-            case "down" -> node.electionLinkDown(number(words[1]));
-            case "vote" -> node.voteReceived(number(words[1]), vote(words));
-            case "learner" -> node.learnerLinkUp(number(words[1]));
-            case "leader" -> node.leaderLinkUp(number(words[1]));
-            case "cut" -> node.linkDown(number(words[1]));
-            case "from" -> node.received(number(words[1]), message(words));
-            case "free" -> freeBytes = number(words[1]);
-            case "bytes" -> node.receiving(number(words[1]));
+            case "time" -> time(Long.parseLong(tokens[1]));
+            case "up" -> node.electionLinkUp(number(tokens[1]));
+            case "down" -> node.electionLinkDown(number(tokens[1]));
+            case "vote" -> node.voteReceived(number(tokens[1]), vote(tokens));
+            case "learner" -> node.learnerLinkUp(number(tokens[1]));
+            case "leader" -> node.leaderLinkUp(number(tokens[1]));
+            case "cut" -> node.linkDown(number(tokens[1]));
+            case "from" -> node.received(number(tokens[1]), message(tokens));
+            case "free" -> freeBytes = number(tokens[1]);
+            case "bytes" -> node.receiving(number(tokens[1]));
 
-            case "appended" -> node.appended(zxid(words[1]));
-            case "saved" -> node.epochsSaved(number(words[1]), number(words[2]));
-            case "marked" -> node.unsyncedSaved(Unsynced.valueOf(words.length > 1 ? words[1] : "YES"));
+            case "appended" -> node.appended(zxid(tokens[1]));
+            case "saved" -> node.epochsSaved(number(tokens[1]), number(tokens[2]));
+            case "marked" -> node.unsyncedSaved(Unsynced.valueOf(tokens.length > 1 ? tokens[1] : "YES"));
             case "unmarked" -> node.unsyncedSaved(Unsynced.NO);
             case "diverged" -> node.dataDiverged();
             case "allow-repair" -> repairAllowed = true;
-            case "truncated" -> node.truncated(zxid(words[1]));
+            case "truncated" -> node.truncated(zxid(tokens[1]));
             case "reloaded" -> node.stateReloaded();
-            case "snapshot-members" -> node.snapshotMembers(named(words, 1));
-            case "installed" -> node.snapshotInstalled(zxid(words[1]), true);
+            case "snapshot-members" -> node.snapshotMembers(membershipAt(tokens, 1));
+            case "installed" -> node.snapshotInstalled(zxid(tokens[1]), true);
             case "empty-snapshot" -> node.snapshotWithoutData();
             case "keeps" -> effects.add(node.keepsReceived() ? "keeps what it receives" : "keeps nothing");
-            case "transfer" -> node.transferLeadership(number(words[1]), outcome -> effects.add("transfer " + outcome));
+            case "transfer" ->
+                node.transferLeadership(number(tokens[1]), outcome -> effects.add("transfer " + outcome));
             case "abandoned" -> node.snapshotAbandoned();
-            case "snapshot-sent" -> node.snapshotSent(number(words[1]), zxid(words[2]));
-            case "log-sent" -> node.logSent(number(words[1]));
-            case "log-unreadable" -> node.logIsUnreadable(number(words[1]));
-            case "log-long" -> node.logIsLong(number(words[1]), zxid(words[2]));
-            case "purged" -> node.purged(zxid(words[1]));
+            case "snapshot-sent" -> node.snapshotSent(number(tokens[1]), zxid(tokens[2]));
+            case "log-sent" -> node.logSent(number(tokens[1]));
+            case "log-unreadable" -> node.logIsUnreadable(number(tokens[1]));
+            case "log-long" -> node.logIsLong(number(tokens[1]), zxid(tokens[2]));
+            case "purged" -> node.purged(zxid(tokens[1]));
             case "failed" -> node.storageFailed("disk full");
-            case "propose" -> propose(zxid(words[1]), words.length > 2 ? Integer.parseInt(words[2]) : 1);
+            case "propose" -> propose(zxid(tokens[1]), tokens.length > 2 ? Integer.parseInt(tokens[2]) : 1);
             case "reconfigure" -> {
-                if (!node.propose(zxid(words[1]), reconfiguration(words, 1, 2))) {
+                if (!node.propose(zxid(tokens[1]), reconfiguration(tokens, 1, 2))) {
                     effects.add("refused");
                 }
             }
             case "sync" -> node.respond(ZabEffects.LOCAL, new QuorumMessage.Sync());
-            case "sync-for" -> node.respond(number(words[1]), new QuorumMessage.Sync());
+            case "sync-for" -> node.respond(number(tokens[1]), new QuorumMessage.Sync());
             case "forward" -> node.request(new QuorumMessage.Request(1, 1, 1, new byte[0], null));
-            case "revalidate" -> node.request(new QuorumMessage.Revalidate(number(words[1]), 4000));
-            case "revalidated" -> node.respond(number(words[1]), new QuorumMessage.Revalidated(number(words[2]), true));
-            case "touched" -> node.touched(number(words[1]), 4000);
+            case "revalidate" -> node.request(new QuorumMessage.Revalidate(number(tokens[1]), 4000));
+            case "revalidated" ->
+                node.respond(number(tokens[1]), new QuorumMessage.Revalidated(number(tokens[2]), true));
+            case "touched" -> node.touched(number(tokens[1]), 4000);
             case "renew" -> node.request(RENEW_LEASES);
             case "confirm" -> node.respond(LOCAL, LEASES_RENEWED);
-            case "confirm-for" -> node.respond(number(words[1]), LEASES_RENEWED);
+            case "confirm-for" -> node.respond(number(tokens[1]), LEASES_RENEWED);
             case "look" ->
                 effects.add(node.state() + " " + node.phase() + ", last " + text(node.lastZxid()) + ", committed "
                         + text(node.committedZxid()) + ", accepted " + node.acceptedEpoch() + ", current "
                         + node.currentEpoch());
-            default -> throw new IllegalArgumentException("no event is called " + words[0]);
+            default -> throw new IllegalArgumentException("unknown event " + tokens[0]);
         }
     }
 
-    private void begin(String[] words) {
-        server = words;
+    private void createNode(String[] tokens) {
+        server = tokens;
         int i = 3;
-        while (i < words.length && isMember(words[i])) {
+        while (i < tokens.length && isMember(tokens[i])) {
             i++;
         }
         Map<String, String> options = new TreeMap<>();
-        for (; i + 1 < words.length; i += 2) {
-            options.put(words[i], words[i + 1]);
+        for (; i + 1 < tokens.length; i += 2) {
+            options.put(tokens[i], tokens[i + 1]);
         }
         freeBytes = Long.parseLong(options.getOrDefault("free", "0"));
         long after = zxid(options.getOrDefault("after", "0/0"));
@@ -202,9 +218,9 @@ final class Transcript implements ZabEffects, StorageEffects {
             }
         }
         long last = ends.isEmpty() ? after : ends.get(ends.size() - 1);
-        membership = Membership.parse(members(words, 3) + hierarchy(options))
+        membership = Membership.parse(members(tokens, 3) + hierarchy(options))
                 .withVersion(zxid(options.getOrDefault("version", "0/0")));
-        ZabSettings settings = ZabSettings.of(number(words[1]), 200, 10, 5)
+        ZabSettings settings = ZabSettings.of(number(tokens[1]), 200, 10, 5)
                 .withHeartbeatTimeout(Integer.parseInt(options.getOrDefault("heartbeat", "-1")))
                 .withHistory(
                         4,
@@ -254,16 +270,16 @@ final class Transcript implements ZabEffects, StorageEffects {
         return text.equals("-") ? StoredState.UNMARKED : zxid(text);
     }
 
-    private static boolean isMember(String word) {
-        return word.matches("\\+?[0-9]+");
+    private static boolean isMember(String token) {
+        return token.matches("\\+?[0-9]+");
     }
 
-    /** The members from a word on: ids of voters, and of observers after a plus. */
-    private static String members(String[] words, int from) {
+    /** Returns the server lines for the ids that start at an index. An observer's id has a plus sign. */
+    private static String members(String[] tokens, int from) {
         StringBuilder members = new StringBuilder();
-        for (int i = from; i < words.length && isMember(words[i]); i++) {
-            boolean observer = words[i].startsWith("+");
-            String id = observer ? words[i].substring(1) : words[i];
+        for (int i = from; i < tokens.length && isMember(tokens[i]); i++) {
+            boolean observer = tokens[i].startsWith("+");
+            String id = observer ? tokens[i].substring(1) : tokens[i];
             members.append("server.").append(id).append("=h").append(id).append(":1:2");
             members.append(observer ? ":observer" : "").append('\n');
         }
@@ -286,15 +302,15 @@ final class Transcript implements ZabEffects, StorageEffects {
         return lines.toString();
     }
 
-    private static byte[] reconfiguration(String[] words, int zxid, int members) {
-        byte[] text = members(words, members).getBytes(StandardCharsets.UTF_8);
+    private static byte[] reconfiguration(String[] tokens, int zxid, int members) {
+        byte[] text = members(tokens, members).getBytes(StandardCharsets.UTF_8);
         JuteWriter writer = new JuteWriter(256);
         Txn txn = new Txn.SetData(OpCode.RECONFIG, "/zookeeper/config", text, -1);
-        TxnCodec.write(writer, new TxnHeader(1, 1, zxid(words[zxid]), 0), txn, null);
+        TxnCodec.write(writer, new TxnHeader(1, 1, zxid(tokens[zxid]), 0), txn, null);
         return writer.toByteArray();
     }
 
-    /** In steps of ten milliseconds, as a driver would with its deadlines. */
+    /** Advances the clock in steps of 10 ms, and calls the node's tick after each. */
     private void time(long millis) {
         for (long end = now + millis; now < end; ) {
             now += 10;
@@ -308,112 +324,116 @@ final class Transcript implements ZabEffects, StorageEffects {
         }
     }
 
-    private ElectionNotification vote(String[] words) {
-        boolean old = words.length > 9 && words[9].equals("format");
+    private ElectionNotification vote(String[] tokens) {
+        boolean old = tokens.length > 9 && tokens[9].equals("format");
         return new ElectionNotification(
-                PeerState.valueOf(words[2]),
-                words[3].equals("-") ? Membership.NO_SERVER : number(words[3]),
-                words[4].equals("-") ? Membership.NO_SERVER : zxid(words[4]),
-                number(words[6]),
-                words[8].equals("-") ? Membership.NO_SERVER : number(words[8]),
-                old ? Integer.parseInt(words[10]) : ElectionNotification.CURRENT_VERSION,
-                old ? null : config(words));
+                PeerState.valueOf(tokens[2]),
+                tokens[3].equals("-") ? Membership.NO_SERVER : number(tokens[3]),
+                tokens[4].equals("-") ? Membership.NO_SERVER : zxid(tokens[4]),
+                number(tokens[6]),
+                tokens[8].equals("-") ? Membership.NO_SERVER : number(tokens[8]),
+                old ? Integer.parseInt(tokens[10]) : ElectionNotification.CURRENT_VERSION,
+                old ? null : config(tokens));
     }
 
-    /** Words from 9 on: nothing, members 2/2 1 2 3, or origin 5, then perhaps write 1/2 (- for none), then perhaps committed. */
-    private byte[] config(String[] words) {
-        if (words.length > 9 && words[9].equals("branches")) {
+    /**
+     * Encodes the optional end of a vote: {@code members 2/2 1 2 3}, {@code branches a:1/5-1/9}, {@code needs-abstainers}, or
+     * {@code origin 5 [write 1/2 [committed]]}. A vote that ends with {@code format 0} has that old format, and no such data.
+     */
+    private byte[] config(String[] tokens) {
+        if (tokens.length > 9 && tokens[9].equals("branches")) {
             return new VoteText(
                             Set.of(),
-                            branches(words[10]),
+                            branches(tokens[10]),
                             new VotedMembership(membership, KnownMemberships.NONE),
                             null,
                             0)
                     .encode();
         }
-        if (words.length > 9 && words[9].equals("origin")) {
+        if (tokens.length > 9 && tokens[9].equals("origin")) {
             FirstWrite write = new FirstWrite(
-                    words.length > 12 ? firstWrite(words[12]) : FirstWrite.UNKNOWN_ZXID, words.length > 13);
+                    tokens.length > 12 ? firstWrite(tokens[12]) : FirstWrite.UNKNOWN_ZXID, tokens.length > 13);
             return new VoteText(
                             Set.of(),
                             Branches.NONE,
                             new VotedMembership(membership, KnownMemberships.NONE),
                             write,
-                            number(words[10]))
+                            number(tokens[10]))
                     .encode();
         }
-        if (words.length > 9 && words[9].equals("needs-abstainers")) {
+        if (tokens.length > 9 && tokens[9].equals("needs-abstainers")) {
             return (NEEDS_ABSTAINERS + membership.text()).getBytes(StandardCharsets.UTF_8);
         }
-        return bytes(words.length > 9 ? named(words, 10) : membership);
+        return bytes(tokens.length > 9 ? membershipAt(tokens, 10) : membership);
     }
 
-    /** Words: 10/1 1 2 3. */
-    private static Membership named(String[] words, int from) {
-        return Membership.parse(members(words, from + 1)).withVersion(zxid(words[from]));
+    /** Parses a version and its members, such as {@code 10/1 1 2 3}. */
+    private static Membership membershipAt(String[] tokens, int from) {
+        return Membership.parse(members(tokens, from + 1)).withVersion(zxid(tokens[from]));
     }
 
     private static byte[] bytes(Membership membership) {
         return membership.text().getBytes(StandardCharsets.UTF_8);
     }
 
-    private QuorumMessage message(String[] words) {
-        return switch (words[2]) {
-            case "FOLLOWERINFO" -> new QuorumMessage.FollowerInfo(number(words[4]), info(words));
-            case "OBSERVERINFO" -> new QuorumMessage.ObserverInfo(number(words[4]), info(words));
+    private QuorumMessage message(String[] tokens) {
+        return switch (tokens[2]) {
+            case "FOLLOWERINFO" -> new QuorumMessage.FollowerInfo(number(tokens[4]), info(tokens));
+            case "OBSERVERINFO" -> new QuorumMessage.ObserverInfo(number(tokens[4]), info(tokens));
             case "LEADERINFO" ->
                 new QuorumMessage.LeaderInfo(
-                        number(words[3]),
-                        LearnerInfo.PROTOCOL_VERSION | (words.length > 4 ? LearnerInfo.SUPERVISION : 0));
-            case "ACKEPOCH" -> new QuorumMessage.AckEpoch(zxid(words[3]), (int) number(words[5]));
-            case "DIFF" -> new QuorumMessage.Diff(zxid(words[3]));
-            case "TRUNC" -> new QuorumMessage.Trunc(zxid(words[3]));
-            case "SNAP" -> new QuorumMessage.Snap(zxid(words[3]));
+                        number(tokens[3]),
+                        LearnerInfo.PROTOCOL_VERSION | (tokens.length > 4 ? LearnerInfo.SUPERVISION : 0));
+            case "ACKEPOCH" -> new QuorumMessage.AckEpoch(zxid(tokens[3]), (int) number(tokens[5]));
+            case "DIFF" -> new QuorumMessage.Diff(zxid(tokens[3]));
+            case "TRUNC" -> new QuorumMessage.Trunc(zxid(tokens[3]));
+            case "SNAP" -> new QuorumMessage.Snap(zxid(tokens[3]));
             case "NEWLEADER" ->
-                new QuorumMessage.NewLeader(number(words[3]), words.length > 4 ? bytes(named(words, 5)) : null);
+                new QuorumMessage.NewLeader(
+                        number(tokens[3]), tokens.length > 4 ? bytes(membershipAt(tokens, 5)) : null);
             case "UPTODATE" -> new QuorumMessage.UpToDate();
-            case "PROPOSAL" -> new QuorumMessage.Proposal(zxid(words[3]), new byte[] {1});
-            case "RECONFIGURATION" -> new QuorumMessage.Proposal(zxid(words[3]), reconfiguration(words, 3, 4));
-            case "ACTIVATE" -> new QuorumMessage.CommitAndActivate(zxid(words[3]), number(words[5]));
+            case "PROPOSAL" -> new QuorumMessage.Proposal(zxid(tokens[3]), new byte[] {1});
+            case "RECONFIGURATION" -> new QuorumMessage.Proposal(zxid(tokens[3]), reconfiguration(tokens, 3, 4));
+            case "ACTIVATE" -> new QuorumMessage.CommitAndActivate(zxid(tokens[3]), number(tokens[5]));
             case "INFORMANDACTIVATE" ->
-                new QuorumMessage.InformAndActivate(zxid(words[3]), number(words[5]), reconfiguration(words, 3, 6));
+                new QuorumMessage.InformAndActivate(zxid(tokens[3]), number(tokens[5]), reconfiguration(tokens, 3, 6));
             case "INFORM" ->
                 new QuorumMessage.Inform(
-                        zxid(words[3]),
-                        words.length > 5
+                        zxid(tokens[3]),
+                        tokens.length > 5
                                 ? ByteBuffer.allocate(32)
-                                        .putLong(20, number(words[5]))
+                                        .putLong(20, number(tokens[5]))
                                         .array()
                                 : new byte[] {1});
-            case "COMMIT" -> new QuorumMessage.Commit(zxid(words[3]));
-            case "ACK" -> new QuorumMessage.Ack(zxid(words[3]));
-            case "PING" -> new QuorumMessage.Ping(zxid(words[3]));
-            case "PONG" -> new QuorumMessage.Pong(zxid(words[3]), List.of());
+            case "COMMIT" -> new QuorumMessage.Commit(zxid(tokens[3]));
+            case "ACK" -> new QuorumMessage.Ack(zxid(tokens[3]));
+            case "PING" -> new QuorumMessage.Ping(zxid(tokens[3]));
+            case "PONG" -> new QuorumMessage.Pong(zxid(tokens[3]), List.of());
             case "SYNC" -> new QuorumMessage.Sync();
-            case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(words[3]), List.of());
+            case "SESSIONFENCING" -> new QuorumMessage.SessionFencing(number(tokens[3]), List.of());
             case "RENEWLEASES" -> RENEW_LEASES;
             case "LEASESRENEWED" -> LEASES_RENEWED;
             case "HEARTBEAT" -> new QuorumMessage.Heartbeat(100);
             case "MEMBERUPDATE" -> new QuorumMessage.MemberUpdate(MemberInfo.unknown(1));
             case "MEMBERSTATES" -> new QuorumMessage.MemberStates(List.of());
-            case "LEADERTRANSFER" -> new QuorumMessage.LeaderTransfer(number(words[3]));
-            case "RELAYCHANNEL" -> new QuorumMessage.RelayChannel((int) number(words[3]));
+            case "LEADERTRANSFER" -> new QuorumMessage.LeaderTransfer(number(tokens[3]));
+            case "RELAYCHANNEL" -> new QuorumMessage.RelayChannel((int) number(tokens[3]));
             case "UNKNOWN" -> new QuorumMessage.Unknown(777);
-            case "REQUEST" -> new QuorumMessage.Request(5, 1, (int) number(words[3]), new byte[0], null);
-            case "REVALIDATE" -> new QuorumMessage.Revalidate(number(words[3]), 4000);
-            case "REVALIDATED" -> new QuorumMessage.Revalidated(number(words[3]), true);
-            default -> throw new IllegalArgumentException("no message is called " + words[2]);
+            case "REQUEST" -> new QuorumMessage.Request(5, 1, (int) number(tokens[3]), new byte[0], null);
+            case "REVALIDATE" -> new QuorumMessage.Revalidate(number(tokens[3]), 4000);
+            case "REVALIDATED" -> new QuorumMessage.Revalidated(number(tokens[3]), true);
+            default -> throw new IllegalArgumentException("unknown message " + tokens[2]);
         };
     }
 
-    /** Words: from 7 FOLLOWERINFO accepted 0 server 2, and perhaps version 1/1, or protocol and a hexadecimal version. */
-    private LearnerInfo info(String[] words) {
-        if (words.length > 8 && words[7].equals("protocol")) {
-            return new LearnerInfo(number(words[6]), Integer.parseInt(words[8], 16), 0);
+    /** Parses {@code from 7 FOLLOWERINFO accepted 0 server 2 [version 1/1 | protocol HEX]}. */
+    private LearnerInfo info(String[] tokens) {
+        if (tokens.length > 8 && tokens[7].equals("protocol")) {
+            return new LearnerInfo(number(tokens[6]), Integer.parseInt(tokens[8], 16), 0);
         }
-        long version = words.length > 8 ? zxid(words[8]) : 0;
+        long version = tokens.length > 8 ? zxid(tokens[8]) : 0;
         int flags = fencing ? LearnerInfo.SESSION_FENCING : 0;
-        return new LearnerInfo(number(words[6]), LearnerInfo.PROTOCOL_VERSION | flags, version);
+        return new LearnerInfo(number(tokens[6]), LearnerInfo.PROTOCOL_VERSION | flags, version);
     }
 
     // ---- effects
@@ -443,7 +463,7 @@ final class Transcript implements ZabEffects, StorageEffects {
         effects.add("to " + link + ": " + text(message) + config(config));
     }
 
-    /** The membership in a message, where such things are looked at. */
+    /** Formats the membership in a message if reconfiguration is enabled. */
     private String config(byte @Nullable [] config) {
         if (!reconfig || config == null) {
             return "";

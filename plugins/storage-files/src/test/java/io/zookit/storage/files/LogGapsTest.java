@@ -23,7 +23,11 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The files of a server that has received snapshots from its leader, was killed, or has lost files. */
+/**
+ * Detection of missing transactions in the log. A gap arises when a server receives a snapshot from its leader, or loses a file. Within an epoch, the
+ * zxids reveal it. Between epochs they cannot, so this storage records the last zxid before an epoch change in {@link LogLinks}; Apache ZooKeeper does
+ * not.
+ */
 class LogGapsTest {
     private static final int RECORD_BYTES = 40;
 
@@ -34,15 +38,15 @@ class LogGapsTest {
     }
 
     /** Writes a log file in Apache ZooKeeper's format. */
-    private void apacheLog(long... zxids) throws IOException {
+    private void writeApacheLog(long... zxids) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(4096).put(LogFormat.header(0));
         for (long zxid : zxids) {
             Storages.putEntry(content, record(zxid));
         }
-        put(Storages.logFile(zxids[0]), content.array());
+        writeFile(Storages.logFile(zxids[0]), content.array());
     }
 
-    private void put(Path file, byte[] content) throws IOException {
+    private void writeFile(Path file, byte[] content) throws IOException {
         disk.createDirectories(file.getParent());
         try (DiskFile created = disk.open(file, DiskCalls.Access.CREATE)) {
             created.write(ByteBuffer.wrap(content), 0);
@@ -51,132 +55,136 @@ class LogGapsTest {
         disk.forceDirectory(file.getParent());
     }
 
-    private static void write(FilesStorage storage, long... zxids) {
+    private static void append(FilesStorage storage, long... zxids) {
         for (long zxid : zxids) {
             storage.log().append(zxid, record(zxid));
             storage.log().sync();
         }
     }
 
+    /** Restarts the storage for each transaction, which therefore gets its own log file. */
+    private void appendOneFileEach(long... zxids) {
+        for (long zxid : zxids) {
+            try (FilesStorage storage = Storages.openOn(disk)) {
+                append(storage, zxid);
+            }
+        }
+    }
+
+    private static void writeSnapshot(FilesStorage storage, long zxid) {
+        try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
+            writer.end(null);
+        }
+    }
+
+    /** Opens the storage, and returns the first zxid after the log's last gap. */
     private long unbrokenFrom() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             return storage.log().unbrokenFrom();
         }
     }
 
-    private static long at(long epoch, long counter) {
+    private static long zxid(long epoch, long counter) {
         return Zxid.of(epoch, counter);
     }
 
     @Test
-    void consecutiveFilesFormOneHistory() throws IOException {
-        apacheLog(at(1, 4), at(1, 5));
-        apacheLog(at(1, 6), at(1, 7));
-        assertEquals(at(1, 4), unbrokenFrom());
+    void consecutiveFilesHaveNoGap() throws IOException {
+        writeApacheLog(zxid(1, 4), zxid(1, 5));
+        writeApacheLog(zxid(1, 6), zxid(1, 7));
+        assertEquals(zxid(1, 4), unbrokenFrom());
     }
 
     @Test
     void aSnapshotFromALeaderLeavesAGapBetweenFiles() throws IOException {
-        apacheLog(at(1, 1), at(1, 2));
-        apacheLog(at(1, 300), at(1, 301));
-        assertEquals(at(1, 300), unbrokenFrom());
+        writeApacheLog(zxid(1, 1), zxid(1, 2));
+        writeApacheLog(zxid(1, 300), zxid(1, 301));
+        assertEquals(zxid(1, 300), unbrokenFrom());
     }
 
     @Test
     void aSnapshotFromALeaderLeavesAGapWithinAFile() throws IOException {
-        apacheLog(at(1, 1), at(1, 2), at(1, 300), at(1, 301));
-        apacheLog(at(1, 302));
-        assertEquals(at(1, 300), unbrokenFrom());
+        writeApacheLog(zxid(1, 1), zxid(1, 2), zxid(1, 300), zxid(1, 301));
+        writeApacheLog(zxid(1, 302));
+        assertEquals(zxid(1, 300), unbrokenFrom());
     }
 
-    /** The earlier epoch may have had further transactions, which the server received in a snapshot. */
+    /** Apache's files do not show whether the earlier epoch had more transactions, so a gap must be assumed. */
     @Test
-    void epochChangeBreaksTheHistoryInApacheFiles() throws IOException {
-        apacheLog(at(1, 1), at(1, 2), at(2, 1));
-        apacheLog(at(2, 2));
-        assertEquals(at(2, 1), unbrokenFrom());
-        apacheLog(at(3, 1), at(3, 2));
-        assertEquals(at(3, 1), unbrokenFrom());
+    void everyEpochChangeInApacheFilesIsAGap() throws IOException {
+        writeApacheLog(zxid(1, 1), zxid(1, 2), zxid(2, 1));
+        writeApacheLog(zxid(2, 2));
+        assertEquals(zxid(2, 1), unbrokenFrom());
+        writeApacheLog(zxid(3, 1), zxid(3, 2));
+        assertEquals(zxid(3, 1), unbrokenFrom());
     }
 
     @Test
     void anEpochWithoutItsFirstTransactionsIsAGap() throws IOException {
-        apacheLog(at(1, 1), at(1, 2));
-        apacheLog(at(2, 65), at(2, 66));
-        assertEquals(at(2, 65), unbrokenFrom());
+        writeApacheLog(zxid(1, 1), zxid(1, 2));
+        writeApacheLog(zxid(2, 65), zxid(2, 66));
+        assertEquals(zxid(2, 65), unbrokenFrom());
     }
 
     @Test
-    void logContinuedByThisStorageIsKnownToBeContiguous() throws IOException {
-        apacheLog(at(2, 1), at(2, 2));
+    void anEpochChangeThatThisStorageWroteIsNoGap() throws IOException {
+        writeApacheLog(zxid(2, 1), zxid(2, 2));
         try (FilesStorage storage = Storages.openOn(disk)) {
-            write(storage, at(2, 3), at(2, 4), at(3, 1));
-            assertEquals(at(2, 1), storage.log().unbrokenFrom());
+            append(storage, zxid(2, 3), zxid(2, 4), zxid(3, 1));
+            assertEquals(zxid(2, 1), storage.log().unbrokenFrom());
         }
         try (FilesStorage storage = Storages.openOn(disk)) {
-            write(storage, at(4, 1));
+            append(storage, zxid(4, 1));
         }
-        assertEquals(at(2, 1), unbrokenFrom(), "also where an epoch ends with a file");
+        assertEquals(zxid(2, 1), unbrokenFrom(), "no gap where the epoch changes between two files");
     }
 
     @Test
     void aMissingFileAtTheEndOfAnEpochIsAGap() throws IOException {
-        for (long zxid : new long[] {at(1, 1), at(1, 2), at(2, 1), at(2, 2)}) {
-            try (FilesStorage storage = Storages.openOn(disk)) {
-                write(storage, zxid);
-            }
-        }
-        assertEquals(at(1, 1), unbrokenFrom());
-        disk.delete(Storages.logFile(at(1, 2)));
-        assertEquals(at(2, 1), unbrokenFrom());
+        appendOneFileEach(zxid(1, 1), zxid(1, 2), zxid(2, 1), zxid(2, 2));
+        assertEquals(zxid(1, 1), unbrokenFrom());
+        disk.delete(Storages.logFile(zxid(1, 2)));
+        assertEquals(zxid(2, 1), unbrokenFrom());
     }
 
     @Test
-    void nextTransactionFollowsASnapshotNewerThanTheLog() throws IOException {
-        apacheLog(at(1, 1), at(1, 2));
+    void aSnapshotNewerThanTheLogLeavesAGap() throws IOException {
+        writeApacheLog(zxid(1, 1), zxid(1, 2));
         try (FilesStorage storage = Storages.openOn(disk)) {
-            try (SnapshotWriter writer = storage.snapshots().write(at(2, 0))) {
-                writer.end(null);
-            }
+            writeSnapshot(storage, zxid(2, 0));
         }
         try (FilesStorage storage = Storages.openOn(disk)) {
-            write(storage, at(2, 1), at(2, 2));
-            assertEquals(at(2, 1), storage.log().unbrokenFrom());
+            append(storage, zxid(2, 1), zxid(2, 2));
+            assertEquals(zxid(2, 1), storage.log().unbrokenFrom());
         }
-        assertEquals(at(2, 1), unbrokenFrom());
+        assertEquals(zxid(2, 1), unbrokenFrom());
     }
 
     @Test
     void snapshotInstalledWhileTheLogIsOpenAlsoLeavesAGap() {
         try (FilesStorage storage = Storages.openOn(disk)) {
-            write(storage, at(1, 1), at(1, 2));
-            try (SnapshotWriter writer = storage.snapshots().write(at(2, 5))) {
-                writer.end(null);
-            }
-            write(storage, at(3, 1), at(3, 2), at(4, 1));
-            assertEquals(at(3, 1), storage.log().unbrokenFrom());
+            append(storage, zxid(1, 1), zxid(1, 2));
+            writeSnapshot(storage, zxid(2, 5));
+            append(storage, zxid(3, 1), zxid(3, 2), zxid(4, 1));
+            assertEquals(zxid(3, 1), storage.log().unbrokenFrom());
         }
-        assertEquals(at(3, 1), unbrokenFrom());
+        assertEquals(zxid(3, 1), unbrokenFrom());
     }
 
     /** The server was killed during a write, and restarted so far behind that its leader sent a snapshot. */
     @Test
     void tornTailIsToleratedWhenASnapshotCoversIt() throws IOException {
-        for (long next : new long[] {at(1, 300), at(2, 1), at(2, 65)}) {
-            apacheLog(at(1, 1), at(1, 2), at(1, 3));
-            byte[] torn = disk.content(Storages.logFile(at(1, 1)));
-            int end = LogFormat.HEADER_BYTES + 3 * LogFormat.entryBytes(RECORD_BYTES);
-            Arrays.fill(torn, end - 20, end, (byte) 0);
-            disk.content(Storages.logFile(at(1, 1)), torn);
-            apacheLog(next, next + 1);
+        long startOfNextEpoch = zxid(2, 1);
+        for (long next : new long[] {zxid(1, 300), startOfNextEpoch, zxid(2, 65)}) {
+            writeApacheLogWithTornLastEntry(zxid(1, 1), zxid(1, 2), zxid(1, 3));
+            writeApacheLog(next, next + 1);
             try (FilesStorage storage = Storages.openOn(disk)) {
-                if (next != at(2, 1)) {
+                // Without a snapshot, transactions are evidently missing, unless the next file starts an epoch.
+                if (next != startOfNextEpoch) {
                     assertThrows(CorruptStorageException.class, () -> zxids(storage));
                 }
-                try (SnapshotWriter writer = storage.snapshots().write(next - 1)) {
-                    writer.end(null);
-                }
-                assertEquals(List.of(at(1, 1), at(1, 2), next, next + 1), zxids(storage));
+                writeSnapshot(storage, next - 1);
+                assertEquals(List.of(zxid(1, 1), zxid(1, 2), next, next + 1), zxids(storage));
                 assertEquals(List.of(next, next + 1), zxidsAfter(storage, next - 1));
             }
             disk.delete(Storages.logFile(next));
@@ -184,68 +192,69 @@ class LogGapsTest {
         }
     }
 
-    /** The zxids alone cannot show that the end of the previous epoch is missing. */
+    private void writeApacheLogWithTornLastEntry(long... zxids) throws IOException {
+        writeApacheLog(zxids);
+        Path file = Storages.logFile(zxids[0]);
+        byte[] content = disk.content(file);
+        int end = LogFormat.HEADER_BYTES + zxids.length * LogFormat.entryBytes(RECORD_BYTES);
+        Arrays.fill(content, end - RECORD_BYTES / 2, end, (byte) 0);
+        disk.content(file, content);
+    }
+
     @Test
-    void aMissingFileIsDetectedAtTheEndOfAnEpoch() throws IOException {
-        for (long zxid : new long[] {at(1, 1), at(1, 2), at(2, 1)}) {
-            try (FilesStorage storage = Storages.openOn(disk)) {
-                write(storage, zxid);
-            }
-        }
-        disk.delete(Storages.logFile(at(1, 2)));
+    void readingAcrossAMissingFileAtTheEndOfAnEpochFails() throws IOException {
+        appendOneFileEach(zxid(1, 1), zxid(1, 2), zxid(2, 1));
+        disk.delete(Storages.logFile(zxid(1, 2)));
         try (FilesStorage storage = Storages.openOn(disk)) {
             CorruptStorageException refused = assertThrows(CorruptStorageException.class, () -> zxids(storage));
             String message = String.valueOf(refused.getMessage());
             assertTrue(message.contains("missing between 0x100000001 and 0x200000001"), message);
-            assertEquals(List.of(at(2, 1)), zxidsAfter(storage, at(1, 2)));
-            try (SnapshotWriter writer = storage.snapshots().write(at(1, 2))) {
-                writer.end(null);
-            }
-            assertThrows(CorruptStorageException.class, () -> zxids(storage), "this reader does not have the snapshot");
+            assertEquals(List.of(zxid(2, 1)), zxidsAfter(storage, zxid(1, 2)));
+            writeSnapshot(storage, zxid(1, 2));
+            assertThrows(
+                    CorruptStorageException.class,
+                    () -> zxids(storage),
+                    "a read from before the gap still fails, because a snapshot does not replace the missing records for it");
         }
     }
 
     @Test
-    void damagedLinksOnlyMakeTheHistoryShorter() throws IOException {
-        for (long zxid : new long[] {at(1, 1), at(2, 1)}) {
-            try (FilesStorage storage = Storages.openOn(disk)) {
-                write(storage, zxid);
-            }
-        }
+    void corruptLinksMakeAnEpochChangeAGap() throws IOException {
+        appendOneFileEach(zxid(1, 1), zxid(2, 1));
         disk.flip(Storages.DATA.resolve(FilesStorage.DIRECTORY).resolve("value." + LogLinks.NAME), 20);
-        assertEquals(at(2, 1), unbrokenFrom());
+        assertEquals(zxid(2, 1), unbrokenFrom());
     }
 
     @Test
-    void aLinkThatCannotBeSavedAppliesAndIsSavedLater() {
+    void aLinkThatCannotBeSavedIsKeptInMemoryAndSavedLater() {
         ValueStore values = new ValueFiles(disk, Storages.DATA.resolve(FilesStorage.DIRECTORY), Set.of());
         Storages.openOn(disk).close();
         LogLinks links = new LogLinks(values, new ArrayList<>());
         disk.failFrom(1);
 
-        links.add(at(2, 1), at(1, 5));
+        links.add(zxid(2, 1), zxid(1, 5));
         links.trySave();
 
-        assertTrue(links.has(at(2, 1), at(1, 5)));
-        assertThrows(StorageException.class, () -> links.dropStale(at(2, 1), at(1, 6), at(1, 6)));
+        assertTrue(links.has(zxid(2, 1), zxid(1, 5)));
+        assertThrows(StorageException.class, () -> links.dropStale(zxid(2, 1), zxid(1, 6), zxid(1, 6)));
         disk.stopFailing();
         links.trySave();
-        assertTrue(new LogLinks(values, new ArrayList<>()).has(at(2, 1), at(1, 5)));
+        assertTrue(new LogLinks(values, new ArrayList<>()).has(zxid(2, 1), zxid(1, 5)));
     }
 
     @Test
-    void leftoversOfServersEditorsAndBackupToolsAreIgnored() throws IOException {
-        apacheLog(1, 2, 3);
+    void temporaryAndBackupFilesAreIgnored() throws IOException {
+        writeApacheLog(1, 2, 3);
         byte[] other = {1, 2, 3};
         Path snapshot = Storages.snapshotFile(2);
         Path log = Storages.logFile(1);
         for (String ending : List.of(".tmp", "~", ".bak", ".orig", ".part", ".2026", ".gz.tmp")) {
-            put(snapshot.resolveSibling("snapshot.2" + ending), other);
-            put(log.resolveSibling("log.2" + ending), other);
+            writeFile(snapshot.resolveSibling("snapshot.2" + ending), other);
+            writeFile(log.resolveSibling("log.2" + ending), other);
         }
-        put(log.resolveSibling("log.2.gz"), other);
-        put(snapshot.resolveSibling("currentEpoch.tmp"), other);
-        put(snapshot.resolveSibling(".snapshot.2.swp"), other);
+        writeFile(log.resolveSibling("log.2.gz"), other);
+        writeFile(snapshot.resolveSibling("currentEpoch.tmp"), other);
+        writeFile(snapshot.resolveSibling(".snapshot.2.swp"), other);
         List<Path> before = List.copyOf(disk.files());
         try (FilesStorage storage = Storages.openOn(disk)) {
             assertEquals(List.of(), storage.repairs());
@@ -253,18 +262,18 @@ class LogGapsTest {
             assertEquals(List.of(1L, 2L, 3L), zxids(storage));
             storage.log().purgeBefore(3);
         }
-        assertTrue(disk.files().containsAll(before), "none of them is ours to delete");
+        assertTrue(disk.files().containsAll(before), "a purge must not delete unrelated files");
     }
 
-    /** The server was killed just after it created the file, and continued in a later epoch. */
+    /** The server was killed between creating a log file and writing its header, and restarted in a later epoch. */
     @Test
     void olderFileWithoutAHeaderIsIgnored() throws IOException {
-        apacheLog(at(1, 1), at(1, 2));
-        put(Storages.logFile(at(1, 3)), new byte[0]);
-        apacheLog(at(2, 1));
+        writeApacheLog(zxid(1, 1), zxid(1, 2));
+        writeFile(Storages.logFile(zxid(1, 3)), new byte[0]);
+        writeApacheLog(zxid(2, 1));
         try (FilesStorage storage = Storages.openOn(disk)) {
             assertEquals(1, storage.repairs().size());
-            assertEquals(List.of(at(1, 1), at(1, 2), at(2, 1)), zxids(storage));
+            assertEquals(List.of(zxid(1, 1), zxid(1, 2), zxid(2, 1)), zxids(storage));
         }
     }
 
