@@ -93,7 +93,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         this.proposals = proposals;
         this.memory = memory;
         this.snapshots = snapshots;
-        // No snapshot has been written since the startup.
+        // No snapshot has been written since startup, so the newest one is the recovered one.
         this.recoveredSnapshotZxid = snapshots.statistics().newest().zxid();
         this.port = port;
         this.preloader = preloader;
