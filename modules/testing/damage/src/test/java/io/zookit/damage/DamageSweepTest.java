@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Crosses every kind of file with every kind of damage. No client may miss an acknowledged znode. */
+/**
+ * Crosses every kind of file with every kind of corruption. No client may miss an acknowledged znode. {@code -Dzookit.sweep.all=true} or
+ * {@code -Psoak} adds block snapshots and encryption. Bind mounts and another user's files need processes, so {@code MountsAndOwnersIT} covers them.
+ */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tag("full")
 class DamageSweepTest {
