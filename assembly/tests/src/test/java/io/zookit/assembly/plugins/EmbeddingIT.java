@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(Lifecycle.PER_CLASS)
 class EmbeddingIT {
     private static final Page PAGE = Page.of("docs/develop/embedding.md");
-    private static final Page TEST_GUIDE = Page.of("docs/develop/test-servers.md");
+    private static final Path TESTS = Maven.source().resolve("docs/examples/tests");
     private static final String SHADED = "target/registry-1.0.0.jar";
     private static final Path MODULAR = Path.of("src/test/embedding");
 
@@ -50,7 +50,7 @@ class EmbeddingIT {
     @Test
     void aPomAndATestInAnEmptyFolderSucceedBesideApachesClient() throws Exception {
         Path project = project("extensions");
-        TEST_GUIDE.write("src/test/java/HelloTest.java", project);
+        Distribution.copy(TESTS.resolve("HelloTest.java"), project.resolve("src/test/java/HelloTest.java"));
 
         String output = maven.run(0, project, "test");
 
@@ -75,7 +75,8 @@ class EmbeddingIT {
     @Test
     void aSpringBootJarEmbedsAServer() throws Exception {
         Path project = project("boot");
-        TEST_GUIDE.write("src/test/java/com/example/shop/ShopTest.java", project);
+        Distribution.copy(
+                TESTS.resolve("ShopTest.java"), project.resolve("src/test/java/com/example/shop/ShopTest.java"));
 
         String output = maven.run(0, project, "package");
 
