@@ -11,6 +11,7 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.OrderedWriter;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Znodes;
 import java.nio.file.Files;
@@ -72,11 +73,11 @@ class BackupIT {
         try (Client client = Client.connect(servers);
                 Client other = Client.connect(servers)) {
             fill(client.zk());
-            OrderedWriter writer = OrderedWriter.start(other.zk());
+            OrderedWriter writer = BackupTransactions.start(other.zk());
             for (int i = 0; i < BACKUPS; i++) {
-                long before = writer.acknowledged();
+                long before = writer.lastAcknowledged();
                 tool(0, "backup", servers, "backup-" + i);
-                assertTrue(writer.acknowledged() > before, "clients wrote meanwhile");
+                assertTrue(writer.lastAcknowledged() > before, "clients wrote meanwhile");
             }
             writer.stop();
         }
@@ -86,7 +87,7 @@ class BackupIT {
                 tool(0, "restore", "backup-" + i, target.connectString() + "/copy-" + i);
                 Map<String, String> copy = new TreeMap<>();
                 read(client.zk(), "/copy-" + i, "/copy-" + i, copy, false);
-                moments.add(OrderedWriter.check(copy));
+                moments.add(BackupTransactions.check(copy));
                 assertTrue(copy.size() > FILLING, "all else is there, too");
             }
         }

@@ -3,39 +3,30 @@ package io.zookit.assembly.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.assembly.fixture.Client;
+import io.zookit.assembly.fixture.OrderedWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.zookeeper.AsyncCallback.MultiCallback;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Writes a sequence of numbered transactions, each of which changes znodes in several parts of the tree. Exactly one
+ * A sequence of numbered transactions, each of which changes znodes in several parts of the tree. Exactly one
  * tree is valid after each, so a copy reveals a partial or missing transaction.
  */
-final class OrderedWriter {
+final class BackupTransactions {
     private static final int WINDOW = 32;
     /** The number of znode pairs that are written in rotation. */
     private static final int PAIRS = 200;
     /** How many of the created znodes exist at a time. */
     private static final int KEPT = 500;
 
-    private final ZooKeeper client;
-    private final AtomicLong acknowledged = new AtomicLong();
-    private long sent;
-    private boolean stopped;
+    private BackupTransactions() {}
 
-    private OrderedWriter(ZooKeeper client) {
-        this.client = client;
-    }
-
-    /** Creates the znodes and starts to write. Each response triggers the next transaction. */
+    /** Creates the znodes and starts to write. */
     static OrderedWriter start(ZooKeeper client) throws Exception {
         for (String parent : List.of("/a-left", "/m-log", "/z-right")) {
             create(client, parent);
@@ -45,22 +36,18 @@ final class OrderedWriter {
             create(client, "/a-left/" + i);
             create(client, "/z-right/" + i);
         }
-        OrderedWriter writer = new OrderedWriter(client);
-        for (int i = 0; i < WINDOW; i++) {
-            writer.next();
-        }
-        return writer;
+        return OrderedWriter.start(
+                (number, callback) ->
+                        client.multi(changes(number), (code, path, context, results) -> callback.accept(code), null),
+                0,
+                WINDOW);
     }
 
     private static void create(ZooKeeper client, String path) throws Exception {
         client.create(path, Client.bytes("0"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    private synchronized void next() {
-        if (stopped) {
-            return;
-        }
-        long number = ++sent;
+    private static List<Op> changes(long number) {
         byte[] text = Client.bytes(Long.toString(number));
         List<Op> changes = new ArrayList<>(List.of(
                 Op.setData("/z-right/" + number % PAIRS, text, -1),
@@ -70,21 +57,7 @@ final class OrderedWriter {
         if (number > KEPT) {
             changes.add(Op.delete("/m-log/" + (number - KEPT), -1));
         }
-        MultiCallback answered = (code, path, context, results) -> {
-            if (code == Code.OK.intValue()) {
-                acknowledged.incrementAndGet();
-                next();
-            }
-        };
-        client.multi(changes, answered, null);
-    }
-
-    synchronized void stop() {
-        stopped = true;
-    }
-
-    long acknowledged() {
-        return acknowledged.get();
+        return changes;
     }
 
     /** Checks a copy, given as data by path, and returns the last transaction that it contains. */
