@@ -85,16 +85,18 @@
         <!-- The snapshot format "table" depends on internals of this version. Check repeatsSecondPage and the reused arrays in storage-mapdb before an upgrade. -->
         <mapdb.version>3.1.0</mapdb.version>
         <mapdb.kotlin.version>1.9.25</mapdb.kotlin.version>
-        <mapdb.lz4.version>1.16.0</mapdb.lz4.version>
+        <mapdb.lz4.version>1.17.1</mapdb.lz4.version>
         <mapdb.elsa.version>3.0.0-M5</mapdb.elsa.version>
         <aircompressor.version>2.0.3</aircompressor.version>
         <netty.version>4.2.22.Final</netty.version>
+        <!-- Overrides the older version in Netty's BOM. -->
+        <tcnative.version>2.0.87.Final</tcnative.version>
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
         <jline.version>4.7.0</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
-        <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+        <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
 
         <!-- Tests only. -->
         <junit.version>5.14.3</junit.version>
@@ -139,6 +141,23 @@
                 <version>${netty.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-tcnative-classes</artifactId>
+                <version>${tcnative.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-tcnative-boringssl-static</artifactId>
+                <version>${tcnative.version}</version>
+                <classifier>linux-x86_64</classifier>
+            </dependency>
+            <dependency>
+                <groupId>io.netty</groupId>
+                <artifactId>netty-tcnative-boringssl-static</artifactId>
+                <version>${tcnative.version}</version>
+                <classifier>linux-aarch_64</classifier>
             </dependency>
             <dependency>
                 <groupId>org.jspecify</groupId>

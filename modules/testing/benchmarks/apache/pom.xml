@@ -47,7 +47,7 @@
         <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-tcnative-boringssl-static</artifactId>
-            <version>2.0.86.Final</version>
+            <version>2.0.87.Final</version>
         </dependency>
         <dependency>
             <groupId>org.eclipse.jetty.ee10</groupId>
