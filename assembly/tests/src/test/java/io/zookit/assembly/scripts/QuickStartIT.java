@@ -76,13 +76,16 @@ class QuickStartIT {
         String ports = " --client-port %d --quorum-port %d --election-port %d --admin-port %d"
                 .formatted(port, port + 3, port + 6, port + 9);
         List<Page.Step> steps = Page.of("README.md").allSteps().stream()
-                .filter(step -> !step.command().matches("mvn verify.*|zkShadow\\.sh .*|.* /etc/zookeeper .*"))
+                .filter(step -> !step.command().startsWith("mvn verify"))
                 .toList();
         Transcript readme = new Transcript(steps, line -> run(line.replaceFirst("zkCluster.sh start$", "$0" + ports)));
 
         readme.runThrough("quickstart.sh").expect(0, "Zookit assembly", "port " + port, (port + 9) + "/console");
         readme.runThrough("zkCluster.sh stop");
         readme.assertComplete();
+        run("zkTool.sh plugin new authorization teams && (cd authorization-teams && mvn verify && zkTool.sh plugin install .)")
+                .expect(0);
+        run("zkAssemble.sh lists/standard.list my-zookit").expect(0);
         run("ls repository/io/zookit/zookit-{spi,client,recipes,embedded}/*/*-sources.jar")
                 .expect(0);
         assertFalse(run(QUICK_START).expect(0).text().contains("Building"));
