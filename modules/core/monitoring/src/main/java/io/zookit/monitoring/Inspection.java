@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,12 +43,24 @@ public final class Inspection {
     private static final long TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    /** Runs tasks on the state thread. */
+    public interface StateThread {
+        /** Runs a task between two requests. It receives the ensemble status, which is {@code null} on a standalone server. */
+        void execute(Consumer<@Nullable EnsembleFacts> task);
+    }
+
+    /** Reports the observers that are connected to this server. */
+    public interface Observers {
+        /** Passes the observers to a callback, and resets their statistics if requested. */
+        void report(boolean reset, Consumer<List<ObserverFacts>> callback);
+    }
+
     private final ServerFacts facts;
     private final Metrics metrics;
     private final RuntimeInfo runtime;
     private final TraceMask traces;
-    private final Consumer<Consumer<@Nullable EnsembleFacts>> owner;
-    private final BiConsumer<Boolean, Consumer<List<ObserverFacts>>> observers;
+    private final StateThread stateThread;
+    private final Observers observers;
     private final Supplier<InetSocketAddress> clients;
     private final Supplier<Optional<InetSocketAddress>> secureClients;
     /** Created on first use, to keep startup short. */
@@ -59,9 +70,6 @@ public final class Inspection {
      * Creates the inspection service of a server.
      *
      * @param traces the trace mask that the trace mask commands read and set
-     * @param owner runs a task on the state thread between two requests; the task receives the ensemble status, which
-     *     is {@code null} on a standalone server
-     * @param observers passes the connected observers to a callback and, if the flag is set, resets their statistics
      * @param clients supplies the address of the client port
      * @param secureClients supplies the address of the TLS-only client port, if there is one
      */
@@ -70,15 +78,15 @@ public final class Inspection {
             Metrics metrics,
             RuntimeInfo runtime,
             TraceMask traces,
-            Consumer<Consumer<@Nullable EnsembleFacts>> owner,
-            BiConsumer<Boolean, Consumer<List<ObserverFacts>>> observers,
+            StateThread stateThread,
+            Observers observers,
             Supplier<InetSocketAddress> clients,
             Supplier<Optional<InetSocketAddress>> secureClients) {
         this.facts = facts;
         this.metrics = metrics;
         this.runtime = runtime;
         this.traces = traces;
-        this.owner = owner;
+        this.stateThread = stateThread;
         this.observers = observers;
         this.clients = clients;
         this.secureClients = secureClients;
@@ -114,15 +122,9 @@ public final class Inspection {
 
     private static Health readiness(ServerFacts facts) {
         if (!facts.serves()) {
-            Optional<Wait> wait = facts.currentWait();
-            String state =
-                    facts.readsOnly() ? "there is no leader; only clients that read are served" : "there is no leader";
-            return new Health(
-                    false,
-                    state
-                            + wait.filter(each -> !each.equals(Wait.ELECTING))
-                                    .map(each -> ". " + each.text())
-                                    .orElse(""));
+            String reads = facts.readsOnly() ? "; only clients that read are served" : "";
+            Optional<Wait> obstacle = facts.currentWait().filter(wait -> !wait.equals(Wait.ELECTING));
+            return new Health(false, "there is no leader" + reads + obstacle.map(wait -> ". " + wait.text()).orElse(""));
         }
         if (facts.isDraining()) {
             return new Health(false, "the server is drained and accepts no clients");
@@ -175,24 +177,29 @@ public final class Inspection {
         if (command == null) {
             return CommandAnswer.failed("Unknown command: " + name);
         }
-        InetSocketAddress address = clients.get();
-        int securePort = secureClients.get().map(InetSocketAddress::getPort).orElse(-1);
-        ProcessFacts process = new ProcessFacts(
-                command.needsSettings() ? runtime.startConfiguration() : "",
-                command.needsSettings() ? runtime.properties() : Map.of(),
-                address.getHostString() + ":" + address.getPort(),
-                securePort);
+        // Collect the slow inputs on the calling thread, so that the state thread only builds the response.
+        ProcessFacts process = processFacts(command);
         RuntimeFacts found =
                 command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
         List<ObserverFacts> observing = command.needsObservers() ? observing(command.resetsObservers()) : List.of();
         CommandAnswer begun = callWithEnsembleFacts(ensembleFacts ->
                 command.answer(new CommandContext(facts, found.with(ensembleFacts), process, observing, parameters)));
+        // A long result is completed in steps, between which the state thread serves requests.
         return ChunkedResult.completed(begun, step -> callOnStateThread(step::getAsBoolean));
+    }
+
+    private ProcessFacts processFacts(AdminCommand command) {
+        InetSocketAddress address = clients.get();
+        return new ProcessFacts(
+                command.needsSettings() ? runtime.startConfiguration() : "",
+                command.needsSettings() ? runtime.properties() : Map.of(),
+                address.getHostString() + ":" + address.getPort(),
+                secureClients.get().map(InetSocketAddress::getPort).orElse(-1));
     }
 
     private List<ObserverFacts> observing(boolean reset) {
         CompletableFuture<List<ObserverFacts>> result = new CompletableFuture<>();
-        observers.accept(reset, result::complete);
+        observers.report(reset, result::complete);
         return await(result);
     }
 
@@ -208,11 +215,11 @@ public final class Inspection {
 
     private <T> T callWithEnsembleFacts(Function<@Nullable EnsembleFacts, T> query) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        owner.accept(ensembleFacts -> {
+        stateThread.execute(ensembleFacts -> {
             try {
                 answer.complete(query.apply(ensembleFacts));
             } catch (RuntimeException failure) {
-                // A failed query must not stop the server.
+                // Pass the failure to the caller, because it would stop the server on this thread.
                 answer.completeExceptionally(failure);
             }
         });

@@ -10,28 +10,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Detects whether another storage plugin has newer data in the server's directories than the selected storage plugin.
- * The conversions of earlier releases have left both copies on disk, and only one receives further writes. The result means
- * nothing for unrelated histories; see {@link StorageOwnership#exclusiveOwner}.
+ * The conversions of earlier releases have left both copies on disk, and only one receives further writes.
+ *
+ * <p>The candidates are the storages that have files in those directories, and the recorded owner of the directories, whose files may be elsewhere.
+ * Each is opened and compared by its {@link StoredExtent}. If that fails, the owner is always reported, and any other candidate is compared by the
+ * zxids in its file names. The result means nothing for unrelated histories; see {@link StorageOwnership#exclusiveOwner}.
  */
 public final class StorageComparison {
     private static final Logger LOG = LoggerFactory.getLogger(StorageComparison.class);
 
     private final Config config;
     private final Function<Config, Storage> loader;
-    private final Predicate<String> plugins;
+    private final Predicate<String> isPlugin;
 
     /**
      * @param config the server's configuration
      * @param loader creates the unopened storage that a configuration selects
-     * @param plugins whether an id is that of a plugin, whose directory may be older than the record of the owner
+     * @param isPlugin whether an id is that of a plugin, whose directory may be older than the record of the owner
      */
-    public StorageComparison(Config config, Function<Config, Storage> loader, Predicate<String> plugins) {
-        this.plugins = plugins;
+    public StorageComparison(Config config, Function<Config, Storage> loader, Predicate<String> isPlugin) {
+        this.isPlugin = isPlugin;
         this.config = config;
         this.loader = loader;
     }
@@ -42,15 +46,18 @@ public final class StorageComparison {
      * @throws IOException if a data directory cannot be read
      */
     public Map<String, List<StoredData>> others() throws IOException {
-        return DirectoryInventory.scan(config, plugins).others(StorageSelection.name(config));
+        return DirectoryInventory.scan(config, isPlugin).others(StorageSelection.name(config));
     }
 
     private StorageOwnership ownership() throws IOException {
         return StorageOwnership.read(config.dataDir(), config.dataLogDir());
     }
 
-    /** Returns the storage that presumably has the current data. A conversion by an earlier release marked only its source. */
-    private Optional<String> owner(Storage chosen) throws IOException {
+    /**
+     * Returns the recorded owner of the directories, unless it is the selected storage or a standard one. Without an ownership file, uses the mark that
+     * a conversion by an earlier release has left in its source.
+     */
+    private Optional<String> otherOwner(Storage chosen) throws IOException {
         StorageOwnership ownership = ownership();
         Optional<String> owner = ownership.exists()
                 ? ownership.owner()
@@ -66,7 +73,7 @@ public final class StorageComparison {
      * @throws IOException if a data directory cannot be read
      */
     public List<String> newerThan(Storage chosen) throws IOException {
-        return newerThan(StoredExtent.of(chosen), chosen.location(), owner(chosen));
+        return newerThan(StoredExtent.of(chosen), chosen.location(), otherOwner(chosen));
     }
 
     /** Like {@link #newerThan(Storage)}, for a storage that has no files yet. */
@@ -78,53 +85,58 @@ public final class StorageComparison {
         Map<String, List<StoredData>> others = others();
         owner.ifPresent(name -> others.putIfAbsent(name, List.of()));
         List<String> findings = new ArrayList<>();
-
         others.forEach((storage, folders) -> {
             StoredExtent other;
             try {
                 other = extentOf(storage);
             } catch (RuntimeException unreadable) {
                 if (owner.equals(Optional.of(storage))) {
-                    findings.add(unreadableOwner(storage, unreadable));
+                    findings.add(unreadableOwnerMessage(storage, unreadable));
                     return;
                 }
-                LOG.warn(
-                        "Cannot open the data in {} to check whether it is newer than the configured storage; comparing by file names instead: {}",
-                        folders.get(0).folder(),
-                        unreadable.getMessage());
-                other = new StoredExtent(
-                        folders.stream().mapToLong(StoredData::newestName).max().orElse(0), 0, 0, false);
+                other = extentByFileNames(folders, unreadable);
             }
             if (own.isOlderThan(other)) {
-                findings.add(finding(location, own, storage, folders, other));
+                findings.add(newerDataMessage(location, own, storage, folders, other));
             }
         });
         return findings;
     }
 
-    private String finding(
+    /** Estimates the extent of a storage that cannot be opened, and logs a warning. */
+    private static StoredExtent extentByFileNames(List<StoredData> folders, RuntimeException failure) {
+        LOG.warn(
+                "Cannot open the data in {} to check whether it is newer than the configured storage; comparing by file names instead: {}",
+                folders.get(0).folder(),
+                failure.getMessage());
+        long zxid = folders.stream().mapToLong(StoredData::newestName).max().orElse(0);
+        return new StoredExtent(zxid, 0, 0, false);
+    }
+
+    private String newerDataMessage(
             String location, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
-        List<String> paths = folders.isEmpty()
-                ? List.of("the data of the storage " + storage)
-                : folders.stream().map(each -> each.folder().toString()).toList();
-        return String.join(" and ", paths) + " (" + other + ") contains a newer version of the data in "
+        String paths = folders.isEmpty()
+                ? "the data of the storage " + storage
+                : folders.stream().map(each -> each.folder().toString()).collect(Collectors.joining(" and "));
+        return paths + " (" + other + ") contains a newer version of the data in "
                 + location + " (" + own
                 + "). To use the newer data: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
-                + place(storage) + " " + place(StorageSelection.name(config))
-                + ". To use the older data and lose the newer data, move " + String.join(" and ", paths)
+                + convertArgument(storage) + " " + convertArgument(StorageSelection.name(config))
+                + ". To use the older data and lose the newer data, move " + paths
                 + " to another directory";
     }
 
-    private String place(String storage) {
+    /** Returns how {@code zkTool.sh convert} names the data of a storage. */
+    private String convertArgument(String storage) {
         if (!StorageOwnership.isStandard(storage)) {
-            // It may need its settings, such as a key.
+            // Name a configuration file, because the storage may need its settings, such as a key.
             return storage + ":PATH/zoo.cfg";
         }
         return storage + ":" + config.dataDir()
                 + (config.dataLogDir().equals(config.dataDir()) ? "" : "," + config.dataLogDir());
     }
 
-    private String unreadableOwner(String owner, RuntimeException failure) {
+    private String unreadableOwnerMessage(String owner, RuntimeException failure) {
         return config.dataDir() + " belongs to the storage " + owner + ", which cannot be opened ("
                 + failure.getMessage() + "). To use its data: plugin.storage=" + owner
                 + ". To abandon its data, write owner=" + StorageSelection.name(config) + " into "

@@ -16,18 +16,31 @@ import java.util.Set;
  * <p>The connections themselves have a separate limit, at which only new ones are refused.
  */
 final class GatewayMemory {
-    /** Discarding a smaller copy would not free enough to be worth a later disconnect. */
+    /** The smallest copy of watches that is discarded. A smaller one would not free enough to be worth a later disconnect. */
     private static final int RELEASED_BYTES_MIN = 4 << 10;
 
     /** The heap of a gateway without clients, with room for garbage. */
     private static final int FIXED_BYTES = 16 << 20;
 
+    /** The greatest connection is closed first: a stalled one before any other, and then the one with the most memory. */
+    private static final Comparator<ClientHandler> EVICTION_PRIORITY = Comparator.comparing(ClientHandler::isStalled)
+            .thenComparingLong(each -> each.bufferedBytes() + each.retainedBytes());
+
     private final Collection<ClientHandler> clients;
+
+    /** The limit of the buffers and the copies of watches together: a quarter of the heap. */
     private final long bytesMax;
+
+    /** The limit of the copies alone: three quarters of {@link #bytesMax}. */
     private final long retainedBytesMax;
+
+    /** The limit of the connections themselves: half of the heap beyond {@link #FIXED_BYTES}, and at least an eighth of the heap. */
     private final long connectionBytesMax;
+
     private long connectionBytes;
     private long bufferedBytes;
+
+    /** The size of the copies of watches. */
     private long retainedBytes;
 
     /** The part of the buffers that is output for clients that read it. */
@@ -36,9 +49,11 @@ final class GatewayMemory {
     /** The links whose responses wait for that output, in order of arrival. */
     private final Set<MemberLink> waiting = new LinkedHashSet<>();
 
+    /** If the copies have stayed above their limit, the size beyond which discarding is tried again; otherwise 0. */
     private long nextReleaseBytes;
+
     private boolean enforcing;
-    private final FrameBudget frames = new FrameBudget(() -> bytesMax() - retainedBytes);
+    private final FrameBudget frames = new FrameBudget(this::bufferBytesMax);
 
     /** @param clients a view of all connections */
     GatewayMemory(Collection<ClientHandler> clients, long heapBytes) {
@@ -48,21 +63,27 @@ final class GatewayMemory {
         this.retainedBytesMax = bytesMax / 4 * 3;
     }
 
+    /** Adjusts the counters, and resumes the waiting links once enough output has been written. */
     void add(long buffered, long draining, long retained) {
         bufferedBytes += buffered;
         drainingBytes += draining;
         retainedBytes += retained;
-        // Until then, memory is low, so each client either reads its output or is found stalled.
-        if (!waiting.isEmpty() && drainingBytes <= frames.outputBytes() / 2) {
+        // The links cannot wait forever: memory is low meanwhile, so each client either reads its output or is found stalled.
+        long resumeBytes = frames.outputBytes() / 2;
+        if (!waiting.isEmpty() && drainingBytes <= resumeBytes) {
             List<MemberLink> resumed = List.copyOf(waiting);
             waiting.clear();
             resumed.forEach(MemberLink::resumeReading);
         }
     }
 
-    /** Returns whether responses must wait. Output is written only after all ready links have been read. */
+    /**
+     * Returns whether responses must wait. They do from the time that output fills two thirds of its memory, until it has fallen to half. Output is
+     * written only after all ready links have been read.
+     */
     boolean isOutputFull() {
-        return !waiting.isEmpty() || drainingBytes > frames.outputBytes() / 3 * 2;
+        long pauseBytes = frames.outputBytes() / 3 * 2;
+        return !waiting.isEmpty() || drainingBytes > pauseBytes;
     }
 
     /** Resumes a paused link when output has been written. */
@@ -97,52 +118,54 @@ final class GatewayMemory {
         return bytesMax;
     }
 
-    /** Returns whether connections should buffer as little as possible. */
+    /** Returns the memory that the copies of watches leave for buffers. */
+    private long bufferBytesMax() {
+        return bytesMax - retainedBytes;
+    }
+
+    /** Returns whether the buffers use more than half of their memory. Connections should then buffer as little as possible. */
     boolean isLow() {
-        return bufferedBytes > (bytesMax - retainedBytes) / 2;
+        return bufferedBytes > bufferBytesMax() / 2;
     }
 
-    /** Returns whether a connection may exceed its window, because memory is far from {@linkplain #isLow low}. */
+    /** Returns whether the buffers use less than three eighths of their memory. A connection may then exceed its window. */
     boolean isPlentiful() {
-        return bufferedBytes < (bytesMax - retainedBytes) / 8 * 3;
+        return bufferedBytes < bufferBytesMax() / 8 * 3;
     }
 
+    /** If a limit is exceeded, discards copies of watches, and then closes connections until the total fits. */
     void enforceLimits() {
-        if (enforcing || (bytes() <= bytesMax && retainedBytes <= Math.max(retainedBytesMax, nextReleaseBytes))) {
+        boolean fits = bytes() <= bytesMax && retainedBytes <= Math.max(retainedBytesMax, nextReleaseBytes);
+        if (enforcing || fits) {
             return;
         }
         enforcing = true;
         try {
-            // Output may have been written since it was charged.
+            // Update the counters first, because output may have been written since it was charged.
             clients.forEach(ClientHandler::charge);
             releaseCopies();
             while (bytes() > bytesMax) {
-                Collections.max(
-                                clients,
-                                Comparator.comparing(ClientHandler::isStalled)
-                                        .thenComparingLong(each -> each.bufferedBytes() + each.retainedBytes()))
-                        .evict();
+                Collections.max(clients, EVICTION_PRIORITY).evict();
             }
         } finally {
             enforcing = false;
         }
     }
 
+    /** Discards the largest copies of watches until the rest is below its limit by a margin. */
     private void releaseCopies() {
         // The margin keeps the next search, which sorts all connections, from following at once.
         long marginBytes = bytesMax / 32;
         long allowedBytes = Math.min(retainedBytesMax, bytesMax - bufferedBytes);
         if (retainedBytes > allowedBytes) {
-            clients.stream()
+            List<ClientHandler> largestFirst = clients.stream()
                     .filter(client -> client.retainedBytes() >= RELEASED_BYTES_MIN)
                     .sorted(Comparator.comparingLong(ClientHandler::retainedBytes)
                             .reversed())
-                    .toList()
-                    .forEach(client -> {
-                        if (retainedBytes > allowedBytes - marginBytes) {
-                            client.releaseRetained();
-                        }
-                    });
+                    .toList();
+            for (int i = 0; i < largestFirst.size() && retainedBytes > allowedBytes - marginBytes; i++) {
+                largestFirst.get(i).releaseRetained();
+            }
         }
         nextReleaseBytes = retainedBytes > retainedBytesMax ? retainedBytes + marginBytes : 0;
     }

@@ -58,39 +58,52 @@ final class LogRecovery {
         List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
         int old = OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
-            boolean isNewest = files.isEmpty();
-            if (i < old && !isNewest) {
-                files.add(LogFile.unopened(directory, names.get(i)));
-                continue;
-            }
-            Path path = directory.resolve(names.get(i).name());
-            LogFile log = LogFile.unread(path, names.get(i).zxid());
-            try (DiskFile file = disk.open(path, isNewest ? DiskCalls.Access.WRITE : DiskCalls.Access.READ)) {
-                if (!LogEnd.hasHeader(file) && LogEnd.isBlank(file) && mayBeApaches(names.subList(0, i))) {
-                    remove(path);
-                } else if (!isNewest) {
-                    files.add(log);
-                } else {
-                    LogCursor cursor = readToEnd(file, log);
-                    if (cursor.offset() == LogFormat.HEADER_BYTES) {
-                        remove(path);
-                    } else {
-                        log.endsAt(cursor.offset());
-                        files.add(log);
-                        lastZxid = cursor.zxid();
-                    }
-                }
-            } catch (IOException e) {
-                if (isNewest || !UnreadableStorageException.isDeviceError(e)) {
-                    throw DiskFailure.ofRead("read", path, e);
-                }
-                // Like a corrupt older file, it is reported when its records are needed.
-                log.markDamaged();
-                files.add(log);
+            FileNames.Numbered name = names.get(i);
+            if (files.isEmpty()) {
+                lastZxid = addNewest(name, names.subList(0, i), files);
+            } else if (i < old) {
+                files.add(LogFile.unopened(directory, name));
+            } else {
+                addOlder(name, names.subList(0, i), files);
             }
         }
         Collections.reverse(files);
         return new Found(List.copyOf(files), lastZxid);
+    }
+
+    /** Scans the newest file, adds it to the list and returns its last zxid. If it has no entries, deletes it and returns 0. */
+    private long addNewest(FileNames.Numbered name, List<FileNames.Numbered> older, List<LogFile> files) {
+        LogFile log = LogFile.unread(directory.resolve(name.name()), name.zxid());
+        try (DiskFile file = disk.open(log.path(), DiskCalls.Access.WRITE)) {
+            LogCursor end = isBlankFromApache(file, older) ? null : readToEnd(file, log);
+            if (end == null || end.offset() == LogFormat.HEADER_BYTES) {
+                remove(log.path());
+                return 0;
+            }
+            log.endsAt(end.offset());
+            files.add(log);
+            return end.zxid();
+        } catch (IOException e) {
+            throw DiskFailure.ofRead("read", log.path(), e);
+        }
+    }
+
+    /** Adds an older file to the list without reading its entries, or deletes it if Apache ZooKeeper has left it blank. */
+    private void addOlder(FileNames.Numbered name, List<FileNames.Numbered> older, List<LogFile> files) {
+        LogFile log = LogFile.unread(directory.resolve(name.name()), name.zxid());
+        try (DiskFile file = disk.open(log.path(), DiskCalls.Access.READ)) {
+            if (isBlankFromApache(file, older)) {
+                remove(log.path());
+                return;
+            }
+        } catch (IOException e) {
+            if (!UnreadableStorageException.isDeviceError(e)) {
+                throw DiskFailure.ofRead("read", log.path(), e);
+            }
+            // Like a corrupt older file, it is reported when its records are needed.
+            log.markDamaged();
+        }
+        files.add(log);
     }
 
     private void remove(Path path) {
@@ -104,10 +117,16 @@ final class LogRecovery {
     }
 
     /**
-     * Returns whether Apache ZooKeeper may have created a blank file, which it leaves if it crashes right afterwards. This
-     * storage never does, so a blank file is damage if it has written the preceding log file and the newest snapshot.
+     * Returns whether a file is blank, and Apache ZooKeeper may have created it. ZooKeeper leaves such a file if it crashes right afterwards. This
+     * storage never does, so its own blank file is damage.
+     *
+     * <p>A blank file does not show its writer. It is attributed to ZooKeeper if the preceding log file has no synced offset, which only this storage
+     * records, or if this storage has not written the newest snapshot.
      */
-    private boolean mayBeApaches(List<FileNames.Numbered> older) throws IOException {
+    private boolean isBlankFromApache(DiskFile candidate, List<FileNames.Numbered> older) throws IOException {
+        if (LogEnd.hasHeader(candidate) || !LogEnd.isBlank(candidate)) {
+            return false;
+        }
         if (!older.isEmpty()) {
             try (DiskFile file =
                     disk.open(directory.resolve(older.get(older.size() - 1).name()), DiskCalls.Access.READ)) {
@@ -136,6 +155,7 @@ final class LogRecovery {
             try {
                 return LogEnd.of(file, log.path(), cursor, cursor.problem());
             } catch (CorruptStorageException corrupt) {
+                // A read-only view may stop at an entry that a running server is writing. That is a clean end.
                 if (disk instanceof ReadOnlyDisk && hasGrown(file, log, cursor)) {
                     return new LogEnd(-1);
                 }
@@ -154,6 +174,10 @@ final class LogRecovery {
         return again.next(file.length()) == LogCursor.Step.ENTRY && again.zxid() >= stopped.zxid();
     }
 
+    /**
+     * Returns a cursor behind the last entry, after syncing the file and truncating a torn write. A file without a header is accepted only if the newest
+     * snapshot includes its first zxid, and it has entries and a clean end.
+     */
     private LogCursor readToEnd(DiskFile file, LogFile log) throws IOException {
         Path path = log.path();
         LogCursor cursor = new LogCursor(file, log);
@@ -166,6 +190,7 @@ final class LogRecovery {
         if (!hasHeader && (end.isTorn() || cursor.offset() == LogFormat.HEADER_BYTES)) {
             throw LogEnd.noHeader(path);
         }
+        // Only this storage records a synced offset. A file from Apache ZooKeeper keeps its trailing zeros.
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
         // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
         // records it as synced.

@@ -10,16 +10,24 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how a leader responds to voters whose disks have made no progress for {@code syncLimit}. Disconnecting a
- * voter or stepping down also disconnects clients, so the leader does either only if the remaining voters could then
- * commit. While the disks of a quorum are stalled, every member keeps serving reads and pings.
+ * Decides whether a leader disconnects a follower, or steps down itself, because a disk has stalled.
  *
- * <p>A voter is <em>slow</em> after half of {@code syncLimit} without progress. Slow voters are not counted on as
- * replacements, because disks that stall together do not reach the limit at the same instant.
+ * <p>A voter is <em>stalled</em> if its disk has made no progress for {@code syncLimit}, and <em>slow</em> after half of that time. Both responses
+ * also disconnect clients, so the leader chooses one only if the voters that are not slow could then commit. Slow voters do not count, because disks
+ * that stall together do not reach the limit at the same instant. While the disks of a quorum are stalled, the leader does nothing, and every member
+ * keeps serving reads and pings.
  *
- * <p>A member whose backlog of unlogged transactions is full cannot keep up with the quorum. A leader then slows down
- * to the speed of its disk, or steps down after half a tick if its followers are much faster. A learner stops reading:
- * its reads become stale, requests may wait for their leases, and it may leave the quorum after {@code syncLimit}.
+ * <ul>
+ *   <li>{@link #dropFollowers} disconnects a follower that has owed an acknowledgement for {@code syncLimit}, or for {@link #LOG_ROLL_FSYNCS} times
+ *       as long if it runs Zookit. That time starts again whenever the voters that are not slow form no quorum.
+ *   <li>{@link #leaderMustStepDown} is true if the leader is stalled before its broadcast phase, or if its stall blocks writes that the other voters
+ *       could commit.
+ * </ul>
+ *
+ * <p>A stalled leader can still commit with the acknowledgements of its followers, until its <em>backlog</em> of unlogged transactions is full.
+ * Writes then slow down to the speed of its disk. If a quorum of followers is much faster, the leader counts as stalled after half a tick. A learner
+ * with a full backlog stops reading from the leader: its reads become stale, requests may wait for their leases, and it may leave the quorum after
+ * {@code syncLimit}.
  */
 final class StalledVoters {
     /**
@@ -73,7 +81,7 @@ final class StalledVoters {
     /** Returns whether the leader's own stalled disk blocks writes that another leader could commit. */
     boolean leaderMustStepDown() {
         if (isOutrun()) {
-            // This also keeps the server from being elected again.
+            // Declare the stall early. That also keeps the server from being elected again.
             storage.stalls().declareStalled();
         }
         if (!storage.stalls().isStalled()) {

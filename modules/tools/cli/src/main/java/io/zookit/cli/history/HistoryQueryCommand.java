@@ -27,8 +27,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Base class of the commands that read past transactions and states, either through a running ensemble or from local files. They take no lock on
- * the files, so a server may be running.
+ * Base class of the commands that read past transactions and states. A command reads them through a running ensemble if the user names servers and no
+ * files, and otherwise from local files. It takes no lock on the files, so a server may be running.
  */
 abstract class HistoryQueryCommand extends ToolCommand {
     @Mixin
@@ -56,8 +56,8 @@ abstract class HistoryQueryCommand extends ToolCommand {
     public final Integer call() throws IOException {
         PrintWriter out = out();
         try {
-            EnsembleHistory remote = remoteHistory();
-            return remote == null ? run(out) : runRemotely(remote, out);
+            boolean namesServers = credentials.named(context().properties()).isPresent();
+            return (namesServers && !source.isSpecified(context())) ? runRemotely(out) : runLocally(out);
         } catch (HistoryException failure) {
             throw new ToolException(
                     Escapes.controls(String.valueOf(failure.getMessage())),
@@ -72,15 +72,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
         }
     }
 
-    private @Nullable EnsembleHistory remoteHistory() {
-        if (credentials.named(context().properties()).isPresent() && !source.isSpecified(context())) {
-            try {
-                EnsembleAccess access = new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO);
-                return new EnsembleHistory(access, member, err());
-            } catch (IllegalArgumentException invalid) {
-                throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
-            }
-        }
+    private int runLocally(PrintWriter out) throws IOException {
         if (member != null) {
             throw new ToolException(
                     "--member requires --server, and excludes the options for local files.", ExitCodes.INVALID);
@@ -89,7 +81,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
             throw new ToolException(
                     "--server excludes local files, such as those of --data or of a shadow.", ExitCodes.INVALID);
         }
-        return null;
+        return run(out);
     }
 
     /** Returns whether the command also writes to the servers. It may then take the history from local files. */
@@ -106,9 +98,9 @@ abstract class HistoryQueryCommand extends ToolCommand {
         return ensemble != null ? ensemble.query(query) : source.query(context(), err(), query);
     }
 
-    /** Runs the command with the ensemble's history. If that is unavailable, starts again with the files of a member on this machine. */
-    private int runRemotely(EnsembleHistory remote, PrintWriter out) throws IOException {
-        try (remote) {
+    /** Runs the command with the ensemble's history, or again with local files if that is unavailable. */
+    private int runRemotely(PrintWriter out) throws IOException {
+        try (EnsembleHistory remote = openEnsemble()) {
             ensemble = remote;
             int exitCode = run(out);
             if (remote.lags() && !checksLag()) {
@@ -117,17 +109,32 @@ abstract class HistoryQueryCommand extends ToolCommand {
             }
             return exitCode;
         } catch (EnsembleHistory.UnavailableException failure) {
-            DataLocation local = source.localData(context())
-                    .filter(place -> writes()
-                            && member == null
-                            && LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
-                    .orElseThrow(() -> new ToolException(failure.getMessage()
-                            + (writes() ? " To read the history from a member's files instead, add --data." : "")));
-            err().println(failure.getMessage() + " Reading the history in " + local.text() + " instead.");
+            err().println(failure.getMessage() + " Reading the history in " + localFallback(failure).text() + " instead.");
             err().flush();
+            ensemble = null;
+            return run(out);
         }
-        ensemble = null;
-        return run(out);
+    }
+
+    private EnsembleHistory openEnsemble() {
+        try {
+            return new EnsembleHistory(new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO), member, err());
+        } catch (IllegalArgumentException invalid) {
+            throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
+        }
+    }
+
+    /**
+     * Returns the files of the member on this machine. Only a command that writes falls back to them, and only without {@code --member}.
+     *
+     * @throws ToolException if there is no fallback
+     */
+    private DataLocation localFallback(EnsembleHistory.UnavailableException failure) {
+        String hint = writes() ? " To read the history from a member's files instead, add --data." : "";
+        return source.localData(context())
+                .filter(place -> writes() && member == null)
+                .filter(place -> LocalAddress.belongTo(place.config(), Endpoint.parseAll(servers())))
+                .orElseThrow(() -> new ToolException(failure.getMessage() + hint));
     }
 
     /** Parses the value of an option that limits a query. */
@@ -160,7 +167,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
 
     final Connection connection() {
         if (connection == null) {
-            // The history of one ensemble must not be written to another because of an inherited variable.
+            // If the user names a configuration, ignore the servers of the environment. They may belong to another ensemble than the history.
             Optional<String> named = source.namesConfiguration(context())
                     ? credentials.option()
                     : credentials.named(context().properties());

@@ -396,7 +396,10 @@ public final class DecodeStage {
         return true;
     }
 
-    /** A pause would block the pings again. Apache's client sends credentials twice if it gets them before it has connected. */
+    /**
+     * Passes credentials to the state thread without pausing the connection, and returns whether the ring had capacity. This follows a slow login,
+     * where another pause would block the pings again. Apache's client sends credentials twice if it gets them before it has connected.
+     */
     private boolean publishLogin(ClientConnection connection, AuthenticateStage.Packet packet, long heapBytes) {
         return publish(event -> {
             memory.chargeRequest(connection.memory(), heapBytes);
