@@ -124,7 +124,10 @@ public final class Inspection {
         if (!facts.serves()) {
             String reads = facts.readsOnly() ? "; only clients that read are served" : "";
             Optional<Wait> obstacle = facts.currentWait().filter(wait -> !wait.equals(Wait.ELECTING));
-            return new Health(false, "there is no leader" + reads + obstacle.map(wait -> ". " + wait.text()).orElse(""));
+            return new Health(
+                    false,
+                    "there is no leader" + reads
+                            + obstacle.map(wait -> ". " + wait.text()).orElse(""));
         }
         if (facts.isDraining()) {
             return new Health(false, "the server is drained and accepts no clients");

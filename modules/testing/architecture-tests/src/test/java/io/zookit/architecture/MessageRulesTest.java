@@ -33,7 +33,7 @@ class MessageRulesTest {
             "status.JoinFailure",
             "status.QueryException",
             "status.SrvrResponse",
-            "takeover.DerivedCheck",
+            "takeover.CheckResult",
             // The text is the content of a stored file, and so part of a released format.
             "storage.RollbackMarker",
             // The released types Problem, Setting and SettingException have no component for the value.

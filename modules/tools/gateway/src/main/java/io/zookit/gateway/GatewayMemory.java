@@ -68,7 +68,8 @@ final class GatewayMemory {
         bufferedBytes += buffered;
         drainingBytes += draining;
         retainedBytes += retained;
-        // The links cannot wait forever: memory is low meanwhile, so each client either reads its output or is found stalled.
+        // The links cannot wait forever: memory is low meanwhile, so each client either reads its output or is found
+        // stalled.
         long resumeBytes = frames.outputBytes() / 2;
         if (!waiting.isEmpty() && drainingBytes <= resumeBytes) {
             List<MemberLink> resumed = List.copyOf(waiting);

@@ -109,7 +109,8 @@ abstract class HistoryQueryCommand extends ToolCommand {
             }
             return exitCode;
         } catch (EnsembleHistory.UnavailableException failure) {
-            err().println(failure.getMessage() + " Reading the history in " + localFallback(failure).text() + " instead.");
+            err().println(failure.getMessage() + " Reading the history in "
+                    + localFallback(failure).text() + " instead.");
             err().flush();
             ensemble = null;
             return run(out);
@@ -118,7 +119,8 @@ abstract class HistoryQueryCommand extends ToolCommand {
 
     private EnsembleHistory openEnsemble() {
         try {
-            return new EnsembleHistory(new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO), member, err());
+            return new EnsembleHistory(
+                    new EnsembleAccess(connection(), EnsembleCommand.PROBE_MILLIS, Duration.ZERO), member, err());
         } catch (IllegalArgumentException invalid) {
             throw new ToolException(String.valueOf(invalid.getMessage()), ExitCodes.INVALID);
         }
@@ -167,7 +169,8 @@ abstract class HistoryQueryCommand extends ToolCommand {
 
     final Connection connection() {
         if (connection == null) {
-            // If the user names a configuration, ignore the servers of the environment. They may belong to another ensemble than the history.
+            // If the user names a configuration, ignore the servers of the environment. They may belong to another
+            // ensemble than the history.
             Optional<String> named = source.namesConfiguration(context())
                     ? credentials.option()
                     : credentials.named(context().properties());
