@@ -128,7 +128,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 2
-          # Reading a large log takes a while, which is no reason for a restart.
+          # Covers the time until the port opens. A server that is loading its data is already live.
           startupProbe:
             httpGet:
               path: /livez
