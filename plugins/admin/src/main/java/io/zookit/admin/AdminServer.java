@@ -68,7 +68,10 @@ final class AdminServer implements ManagementPlugin {
                 pages::isBulk);
     }
 
-    /** A proxy on the same host may connect from loopback, but then uses another address of the port. */
+    /**
+     * Returns whether both ends of a connection are loopback addresses. A proxy on the same host may connect from loopback, but then uses another
+     * address of the port.
+     */
     private static boolean isOnLoopback(PeerFacts client) {
         return client.remoteAddress().getAddress().isLoopbackAddress()
                 && client.localAddress().getAddress().isLoopbackAddress();

@@ -80,7 +80,7 @@ final class ServerDiagnostics implements Diagnostics {
         return answer.error() == null ? answer.facts() : MemberQueries.failure(answer.error());
     }
 
-    /** A session that is closed now expires although its client may still rely on its lease. */
+    /** Closes a session on an operator's request. A session that is closed now expires although its client may still rely on its lease. */
     private Map<String, ?> close(MemberQuery query, SessionRoute sessions) {
         long sessionId = query.argument();
         boolean now = query.kind() == MemberQuery.Kind.CLOSE_SESSION_NOW;

@@ -67,7 +67,9 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
         return rows;
     }
 
-    /** Text that ends with a line feed has an empty last line, so adding or removing the line feed is visible. */
+    /**
+     * Returns a range of the lines of a text. Text that ends with a line feed has an empty last line, so adding or removing the line feed is visible.
+     */
     private static List<String> lines(String text, int skipped, long count) {
         List<String> lines = new ArrayList<>();
         for (int start = 0, number = 0; !text.isEmpty() && start <= text.length() && lines.size() < count; number++) {

@@ -89,7 +89,7 @@ final class TimeText {
         return local.toInstant(offsets.get(0));
     }
 
-    /** A date without a year is the latest one that is not after tomorrow. */
+    /** Parses a date, which is today if the text is empty. A date without a year is the latest one that is not after tomorrow. */
     private static LocalDate date(String text, LocalDate today) {
         if (!text.matches("[A-Z][a-z]{2} \\d{1,2}")) {
             return text.isEmpty() ? today : LocalDate.parse(text, DATE);

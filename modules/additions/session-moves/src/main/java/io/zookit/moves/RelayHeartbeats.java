@@ -141,7 +141,10 @@ final class RelayHeartbeats implements TimedTask {
         relay.notice(Kind.HEARTBEAT, cursor(relay), new byte[0]);
     }
 
-    /** A transaction's events and its response are written when it is applied, unless the connection is replaying. */
+    /**
+     * Returns the zxid up to which a connection has been sent its events, or 0 if it does not own its session. A transaction's events and its
+     * response are written when it is applied, unless the connection is replaying.
+     */
     private long cursor(RelayConnection relay) {
         if (relay.isReplaying()) {
             return relay.state.replay().zxid();

@@ -134,7 +134,10 @@ final class RelayMoves {
         return contested ? MoveRefusal.temporary("another connection is resuming the session") : null;
     }
 
-    /** The margin covers the changes that are applied until the replay, after which the old connection is lost. */
+    /**
+     * Returns whether the recent changes reach back to the cursor of a move, with a margin if the move is optional. The margin covers the changes
+     * that are applied until the replay, after which the old connection is lost.
+     */
     private boolean hasEvents(Move move) {
         RecentChanges changes = state.tree().recentChanges();
         return move.has(Move.OPTIONAL)

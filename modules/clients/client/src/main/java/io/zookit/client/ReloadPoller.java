@@ -48,7 +48,10 @@ final class ReloadPoller {
                 this::pollFailed);
     }
 
-    /** The reload has started, so a session that has reached another member must not report that nothing happened. */
+    /**
+     * Fails the report, with a connection loss if the session has moved. The reload has started, so a session that has reached another member must
+     * not report that nothing happened.
+     */
     private void pollFailed(Throwable failure) {
         boolean moved = failure instanceof ClientException refusal && refusal.code() == ErrorCode.BAD_ARGUMENTS;
         report.completeExceptionally(

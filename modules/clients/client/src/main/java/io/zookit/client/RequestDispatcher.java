@@ -195,7 +195,10 @@ final class RequestDispatcher {
         }
     }
 
-    /** An unused recursive watch would keep sending the events of a whole subtree, so it does not wait for the path's other watchers. */
+    /**
+     * Removes the server's watch if no watcher needs it any more. An unused recursive watch would keep sending the events of a whole subtree, so it
+     * does not wait for the path's other watchers.
+     */
     private void removeWatch(Call.WatcherRemoval watcherRemoval, boolean wasRecursive, long now) {
         String path = watcherRemoval.path();
         WatchType type = wasRecursive && independentWatches && isWatched(watcherRemoval.type(), path)

@@ -104,7 +104,10 @@ final class Claim {
         }
     }
 
-    /** A release since the id was read could have passed the item to another consumer. A later one follows this request. */
+    /**
+     * Deletes the item, unless the claim has been released. A release since the id was read could have passed the item to another consumer. A later
+     * one follows this request.
+     */
     private synchronized CompletableFuture<Boolean> deleteUnlessReleased() {
         return released ? CompletableFuture.completedFuture(false) : delete(path, item);
     }
@@ -132,7 +135,7 @@ final class Claim {
                 .thenApply(parent -> isOwn(claim, parent) ? Optional.of(claim.czxid()) : Optional.empty()));
     }
 
-    /** The pzxid shows that the item's only child is still the znode that was read before. */
+    /** Returns whether a claim znode belongs to this claim. The pzxid shows that the item's only child is still the znode that was read before. */
     private boolean isOwn(Stat claim, Stat parent) {
         return claim.ephemeralOwner() == client.sessionId()
                 && parent.numChildren() == 1

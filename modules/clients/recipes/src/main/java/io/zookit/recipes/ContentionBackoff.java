@@ -43,7 +43,7 @@ final class ContentionBackoff {
         factor.updateAndGet(old -> Math.min(old * 4, FACTOR_MAX));
     }
 
-    /** Five calls reverse one {@link #lost}, so the pauses settle where most attempts succeed. */
+    /** Shortens the pauses after a success. Five calls reverse one {@link #lost}, so the pauses settle where most attempts succeed. */
     void won() {
         factor.updateAndGet(old -> Math.max(old * 3 / 4, 1));
     }

@@ -97,7 +97,10 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
         };
     }
 
-    /** Repeated connection losses count as missing support, because a server may disconnect on an unknown request. */
+    /**
+     * Sets the most capable watch that the server supports. Repeated connection losses count as missing support, because a server may disconnect on
+     * an unknown request.
+     */
     private CompletableFuture<Void> setBestWatch(Consumer<WatchEvent> watcher, RetryLimit limit) {
         return setPersistentWatches(watcher)
                 .thenRun(() -> watch = Watch.RECURSIVE)
@@ -124,7 +127,7 @@ final class GroupReader implements Subscription.Reader<SortedMap<String, String>
                 .thenCompose(set -> client.watch(path, WatchMode.PERSISTENT_RECURSIVE, watcher));
     }
 
-    /** The group's znode may be missing: servers delete it some time after the last member has left. */
+    /** Reads all members again. The group's znode may be missing: servers delete it some time after the last member has left. */
     private CompletableFuture<Void> readAll() {
         needsFullRead = false;
         changedNames.clear();

@@ -328,7 +328,7 @@ final class ConfigChecks {
         }
     }
 
-    /** A session id holds only the lowest byte of the server id. */
+    /** Warns about server ids with the same lowest byte. A session id holds only the lowest byte of the server id. */
     private void checkLowBytes(Ensemble ensemble) {
         Map<Long, Long> owners = new HashMap<>();
         for (Member member : ensemble.members().values()) {
@@ -354,7 +354,10 @@ final class ConfigChecks {
         return EnsembleKey.SHADOW_ENABLED.flag(config) && config.serverId().orElse(member.id()) == member.id();
     }
 
-    /** A shadow has no election port, and only the server with the higher id keeps a connection that it has opened. */
+    /**
+     * Requires that a shadow is the observer with the highest id. A shadow has no election port, and only the server with the higher id keeps a
+     * connection that it has opened.
+     */
     private void checkShadow() {
         ConfigEntry entry = written(EnsembleKey.SHADOW_ENABLED);
         if (entry == null || !config.flag(entry.key())) {

@@ -103,7 +103,10 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
                         new Endpoint(host, plainPort), members(config, id, false, plainPort), properties));
     }
 
-    /** A server line without a port of the wanted kind implies the same port on every member, apart from {@link #portOffset}. */
+    /**
+     * Returns the client addresses of the members. A server line without a port of the wanted kind implies the same port on every member, apart from
+     * {@link #portOffset}.
+     */
     private static List<Endpoint> members(Config config, long id, boolean secure, int ownPort) {
         boolean linesNameTlsPorts = secure && config.clientPort().isEmpty();
         return config.ensemble().members().values().stream()

@@ -66,7 +66,10 @@ final class CachedValues implements ValueStore {
         return value == null ? null : value.clone();
     }
 
-    /** A copy of such a value would become outdated, and would then be written back as a repair. */
+    /**
+     * Returns whether the storage plugin itself writes a value, which is then not cached. A copy of such a value would become outdated, and would
+     * then be written back as a repair.
+     */
     private static boolean isWrittenByThePlugin(String name) {
         return name.equals(StoredValue.SNAPSHOT_FORMAT_KEY);
     }

@@ -43,7 +43,10 @@ final class LogStart {
         return hasEpoch(storage);
     }
 
-    /** A member stores its epoch beside the snapshots before it logs anything, so without it that directory is lost. */
+    /**
+     * Returns whether the storage has an intact accepted epoch. A member stores its epoch beside the snapshots before it logs anything, so without it
+     * that directory is lost.
+     */
     private static boolean hasEpoch(Storage storage) {
         return StoredValues.ifIntact(storage.values(), StoredValue.ACCEPTED_EPOCH.key()) != null;
     }
@@ -69,7 +72,10 @@ final class LogStart {
                 && (byServer || create.parentCversion() <= 1));
     }
 
-    /** The restore of an empty tree raises the root's counter with a temporary child. Later counters then show nothing. */
+    /**
+     * Returns whether a multi creates and deletes a child of the root with a raised counter. The restore of an empty tree raises the root's counter
+     * with a temporary child. Later counters then show nothing.
+     */
     private static boolean raisesCounter(Txn.Multi multi) {
         return multi.parts().size() > 1
                 && multi.parts().get(0) instanceof Txn.Create create

@@ -156,7 +156,9 @@ final class TrackedLog implements TransactionLog {
         return leaveCurrentFile(snapshotZxid);
     }
 
-    /** A leader may have replaced the history since the snapshot was verified. */
+    /**
+     * Returns whether a snapshot still exists, and includes the whole log. A leader may have replaced the history since the snapshot was verified.
+     */
     private boolean isCoveredBy(long snapshotZxid) {
         return Math.max(log().lastZxid(), appendedZxid) <= snapshotZxid
                 && data.get().storage().snapshots().zxids().contains(snapshotZxid);

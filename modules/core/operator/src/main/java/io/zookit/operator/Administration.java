@@ -96,7 +96,10 @@ public final class Administration implements StateAccess, AutoCloseable {
         return access.allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
     }
 
-    /** The operator of a shadow cannot protect the root, and the members may not expose their admin ports at all. */
+    /**
+     * Returns an ACL without its {@code world} entries, or a read-only one if it has no others. The operator of a shadow cannot protect the root, and
+     * the members may not expose their admin ports at all.
+     */
     private static List<Acl> withoutWorld(List<Acl> acl) {
         List<Acl> named = acl.stream()
                 .filter(entry -> !entry.id().scheme().equals("world"))

@@ -81,7 +81,10 @@ record MemberStatusReport(
         return status.conditions(details.build()).build();
     }
 
-    /** No session can read the membership without a leader, so the ids that a plan needs are open to anyone. */
+    /**
+     * Adds the reason why this member waits, and the ids of the members. No session can read the membership without a leader, so the ids that a plan
+     * needs are open to anyone.
+     */
     private void addWait(Wait wait, EnsembleMemberFacts ensemble, MemberStatus.Builder status) {
         status.set(Field.WAIT_REASON, wait.reason().code())
                 .set(Field.WAIT_DIAGNOSIS, wait.diagnosis())

@@ -39,7 +39,10 @@ final class ConvertedSource {
         }
     }
 
-    /** The time of a file changes when it is copied, and that of a transaction comes from another clock, so both must agree. */
+    /**
+     * Returns whether a set-aside copy was written after it was set aside. The time of a file changes when it is copied, and that of a transaction
+     * comes from another clock, so both must agree.
+     */
     private static boolean wasWrittenLater(Config config, String name, Function<Config, Storage> loader) {
         Path log = config.dataLogDir().resolve(name);
         try {

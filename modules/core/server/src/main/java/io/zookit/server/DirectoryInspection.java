@@ -76,7 +76,10 @@ final class DirectoryInspection {
         return Plugins.loadStorage(other, source, Surroundings.ofMachine("inspection"));
     }
 
-    /** The warnings advise removing other data, so there are none unless the selected data is known to be current. */
+    /**
+     * Validates the data directories, and returns warnings. The warnings advise removing other data, so there are none unless the selected data is
+     * known to be current.
+     */
     private List<String> inspect(boolean isCheck) throws IOException {
         DirectoryState state = DirectoryState.read(config, inventory);
         if (state instanceof DirectoryState.InterruptedSwap) {

@@ -61,7 +61,10 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
                         : " Keep one, and move the directories of the other out of dataDir and dataLogDir.");
     }
 
-    /** With the old files, a member would vote as if it had never acknowledged the later writes. */
+    /**
+     * Returns the refusal to start without the converted data. With the old files, a member would vote as if it had never acknowledged the later
+     * writes.
+     */
     private String missingConversion() throws IOException {
         List<Path> copies = new SetAsideDirectories(config).apacheCopies();
         return "the data that was converted from " + copies.get(copies.size() - 1)

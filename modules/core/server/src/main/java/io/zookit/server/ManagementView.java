@@ -61,7 +61,7 @@ final class ManagementView implements WatchedServer {
         return end == null ? Optional.ofNullable(serving) : Optional.empty();
     }
 
-    /** The ACLs that protect the access to the data are part of that data. */
+    /** Returns the serving server, if its data is trusted. The ACLs that protect the access to the data are part of that data. */
     private Optional<Serving> trusted() {
         return active().filter(current -> current.node().dataState().isTrusted());
     }

@@ -113,7 +113,10 @@ public record DirectoryInventory(
         return others;
     }
 
-    /** A plugin may delegate to a standard storage. Two standard storages can share {@code version-2}, but no file. */
+    /**
+     * Returns whether two storage names refer to the same data. A plugin may delegate to a standard storage. Two standard storages can share {@code
+     * version-2}, but no file.
+     */
     private boolean isSameData(String storage, String other, List<Path> otherPaths) {
         boolean areStandard = StorageOwnership.isStandard(storage) && StorageOwnership.isStandard(other);
         return other.equals(storage) || (!areStandard && !Collections.disjoint(pathsOf(storage), otherPaths));

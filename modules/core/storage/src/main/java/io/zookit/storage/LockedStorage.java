@@ -119,7 +119,10 @@ final class LockedStorage implements ForwardingStorage {
         return engineFiles.stream().allMatch(EngineFiles::isOnSameVolume);
     }
 
-    /** Without the record, the engine would start empty. If the data was only unmounted, the next mount hides the record. */
+    /**
+     * Records that the data has disappeared. Without the record, the engine would start empty. If the data was only unmounted, the next mount hides
+     * the record.
+     */
     private void recordLoss(String found) {
         loss = found;
         if (isOnSameVolumes() || Files.notExists(data)) {
@@ -128,7 +131,7 @@ final class LockedStorage implements ForwardingStorage {
         }
     }
 
-    /** Closing the engine would destroy what may be the only copy of the data. */
+    /** Copies the data of the open engine to a new directory. Closing the engine would destroy what may be the only copy of the data. */
     private void rescue() {
         // A recursive deletion may have removed the first record too.
         recordLoss(Objects.requireNonNull(loss));

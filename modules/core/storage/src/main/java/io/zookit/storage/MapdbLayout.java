@@ -43,7 +43,10 @@ public final class MapdbLayout {
         return Files.exists(root.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS) || wasBeside || isBlocked;
     }
 
-    /** A tool that looks for the wrong storage must create nothing among the files of a running ZooKeeper. */
+    /**
+     * Returns whether a directory has data in ZooKeeper's format. A tool that looks for the wrong storage must create nothing among the files of a
+     * running ZooKeeper.
+     */
     private static boolean hasApacheData(Path root) {
         try {
             return FolderContent.of(root.resolve(StoredData.APACHE_FOLDER)).hasData();

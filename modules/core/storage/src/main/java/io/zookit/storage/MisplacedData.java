@@ -58,7 +58,10 @@ public record MisplacedData(String storage, boolean isEncoded) {
         return found;
     }
 
-    /** The data of another standard storage is in its place too. Other checks report it. */
+    /**
+     * Returns whether a standard storage has data where it is expected. The data of another standard storage is in its place too. Other checks report
+     * it.
+     */
     private boolean hasDataInPlace(Config config) throws IOException {
         for (Path root : Directories.of(config)) {
             for (Path parent : List.of(root, root.resolve(storage))) {

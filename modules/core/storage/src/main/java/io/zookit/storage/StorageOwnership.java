@@ -83,7 +83,10 @@ public final class StorageOwnership {
         return read(directories.get(0), directories.get(directories.size() - 1));
     }
 
-    /** The data of a standard storage needs no record, so a damaged one must not stop its server. The next startup rewrites it. */
+    /**
+     * Returns whether the record is damaged, and only one storage has data. The data of a standard storage needs no record, so a damaged one must not
+     * stop its server. The next startup rewrites it.
+     */
     private boolean isDamagedButRedundant() throws IOException {
         String owner = entries.getOrDefault(OWNER, "");
         // The server records any other owner together with its paths.

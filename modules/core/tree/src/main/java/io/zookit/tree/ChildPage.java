@@ -150,7 +150,7 @@ final class ChildPage {
         return size < capacity(slots());
     }
 
-    /** The maximum load factor is three quarters. */
+    /** Returns the number of children that a table holds. The maximum load factor is three quarters. */
     private static int capacity(int slotCount) {
         return (slotCount >>> 1) + (slotCount >>> 2);
     }

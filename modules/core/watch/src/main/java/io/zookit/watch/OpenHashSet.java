@@ -110,7 +110,10 @@ final class OpenHashSet<E extends Hashed> {
         }
     }
 
-    /** The element that causes the resize makes the seeds of different sets differ, without a source of randomness. */
+    /**
+     * Moves the elements to a new table, with a new seed. The element that causes the resize makes the seeds of different sets differ, without a
+     * source of randomness.
+     */
     private void resize(int slotCount, Hashed cause) {
         seed = mix(cause.hash + slotCount);
         @Nullable Hashed[] old = slots;

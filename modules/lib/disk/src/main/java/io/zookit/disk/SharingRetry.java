@@ -35,7 +35,10 @@ record SharingRetry(LongConsumer pauseMillis) {
         }
     }
 
-    /** Java has no exception class for a sharing violation, and Windows reports an open target as denied access. */
+    /**
+     * Returns whether a failure may be a sharing violation. Java has no exception class for a sharing violation, and Windows reports an open target
+     * as denied access.
+     */
     private static boolean mayBeInUse(FileSystemException failure) {
         return failure instanceof AccessDeniedException || failure.getClass() == FileSystemException.class;
     }

@@ -125,7 +125,10 @@ final class RequestValidator {
         }
     }
 
-    /** Netty maps each byte to one character. Tools such as curl send credentials and paths in UTF-8, so that is tried first. */
+    /**
+     * Decodes a text as UTF-8 if it is valid, and otherwise returns it unchanged. Netty maps each byte to one character. Tools such as curl send
+     * credentials and paths in UTF-8, so that is tried first.
+     */
     private static String text(String latin1) {
         try {
             return StandardCharsets.UTF_8

@@ -430,7 +430,10 @@ public final class SessionRelay<M> {
                 : stream.obstacle(handshake().attempts());
     }
 
-    /** A move restarts the session timeout. A live client gives up after two thirds of it without a response. */
+    /**
+     * Returns whether the client has been silent for three quarters of its session timeout. A move restarts the session timeout. A live client gives
+     * up after two thirds of it without a response.
+     */
     private boolean isClientSilent(long now) {
         return now - lastClientMillis > handshake().timeoutMillis() * 3L / 4;
     }

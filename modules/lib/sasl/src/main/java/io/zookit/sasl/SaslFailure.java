@@ -30,7 +30,10 @@ public final class SaslFailure {
         return known.isEmpty() ? oneLine(last) : known + " (" + oneLine(last) + ")";
     }
 
-    /** The runtime's messages quote parts of the peer's token, such as the realm, which must not forge or flood log lines. */
+    /**
+     * Masks the control characters of a message, and limits its length. The runtime's messages quote parts of the peer's token, such as the realm,
+     * which must not forge or flood log lines.
+     */
     private static String oneLine(String message) {
         return Escapes.mask(message, MESSAGE_CHARS_MAX);
     }

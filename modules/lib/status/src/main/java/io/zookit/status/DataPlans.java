@@ -105,7 +105,10 @@ record DataPlans(RunningMembers members) {
                 .toList();
     }
 
-    /** The other running members then rejoin. If they kept their data, a majority of them would form a second ensemble. */
+    /**
+     * Returns the plan that forces a quorum from the data of one member. The other running members then rejoin. If they kept their data, a majority
+     * of them would form a second ensemble.
+     */
     private Plan force(PlanBuilder plan, long id) {
         List<Long> survivor = List.of(id);
         List<Long> removed = members.membership(id)

@@ -63,7 +63,10 @@ final class PlanBuilder {
         return this;
     }
 
-    /** A server that names itself by the wildcard address keeps its own line, because it may be unable to bind another address. */
+    /**
+     * Adds the steps that replace the server lines of some servers. A server that names itself by the wildcard address keeps its own line, because it
+     * may be unable to bind another address.
+     */
     PlanBuilder setLines(Collection<Long> servers, EnsembleConfig members, RunningMembers running) {
         List<Long> others = new ArrayList<>();
         for (long id : servers) {

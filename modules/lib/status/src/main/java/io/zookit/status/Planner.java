@@ -100,7 +100,10 @@ final class Planner {
         return servers.isEmpty() ? List.of() : List.of(PlanBuilder.of(remedy, purpose, Map.of(Servers.THIS, servers)));
     }
 
-    /** The side with the highest epoch comes first, because its clients refuse servers with a lower zxid. */
+    /**
+     * Returns the plan that resolves a split brain in favor of one leader. The side with the highest epoch comes first, because its clients refuse
+     * servers with a lower zxid.
+     */
     private Plan keepSide(Observation leader) {
         List<Long> losers = members.ids(seen -> seen.serves() ? !follows(seen, leader) : hasConflict(seen));
         return data.keepLeader(Objects.requireNonNull(leader.id()), losers);
@@ -151,7 +154,10 @@ final class Planner {
                         .toList();
     }
 
-    /** No plan for a lost quorum is offered, because it would start a second ensemble beside the leader's. */
+    /**
+     * Returns the plans for an ensemble that has a leader. No plan for a lost quorum is offered, because it would start a second ensemble beside the
+     * leader's.
+     */
     private List<List<Plan>> withLeader(long leader) {
         List<Long> unrepaired = members.waitingFor(REPAIR_NOT_AUTOMATIC);
         List<Long> removed = members.membership(leader)
@@ -216,7 +222,10 @@ final class Planner {
                 : "";
     }
 
-    /** The leader's data comes first, because its clients are served meanwhile, unless it looks like that of a rebuilt ensemble. */
+    /**
+     * Returns the alternative plans for members whose data conflicts with the leader's. The leader's data comes first, because its clients are served
+     * meanwhile, unless it looks like that of a rebuilt ensemble.
+     */
     private List<Plan> conflictsWith(long leader, List<Long> conflicting) {
         if (conflicting.isEmpty()) {
             return List.of();
@@ -235,7 +244,7 @@ final class Planner {
         return plans;
     }
 
-    /** The zxids of different histories cannot be compared. */
+    /** Sorts the members with data by their number of znodes, in descending order. The zxids of different histories cannot be compared. */
     private List<Long> largestFirst(Collection<Long> ids) {
         return members.withData().stream()
                 .filter(ids::contains)

@@ -34,7 +34,7 @@ final class RunningMembers {
         }
     }
 
-    /** Earlier releases do not report the setting. Their serving shadow is an observer that no voter lists. */
+    /** Returns whether a server is a shadow. Earlier releases do not report the setting. Their serving shadow is an observer that no voter lists. */
     private static boolean isShadow(Observation seen, List<Observation> all) {
         String reported = seen.report().text(Field.SHADOW);
         if (reported != null) {
@@ -148,7 +148,10 @@ final class RunningMembers {
         return isVoter(id) && membership(id).map(own -> own.weight(id) != 0).orElse(true);
     }
 
-    /** Earlier releases and Apache ZooKeeper do not report the setting, but only it gives a membership a version. */
+    /**
+     * Returns whether a member has {@code reconfigEnabled} set. Earlier releases and Apache ZooKeeper do not report the setting, but only it gives a
+     * membership a version.
+     */
     boolean reconfigEnabled(long id) {
         String reported = get(id).report().text(Field.RECONFIG_ENABLED);
         return reported == null

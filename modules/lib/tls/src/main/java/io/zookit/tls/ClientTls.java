@@ -202,7 +202,10 @@ public final class ClientTls {
             return digest.digest();
         }
 
-        /** With revocation checks, each connection gets its own context, because a resumed session would skip them. */
+        /**
+         * Returns a supplier of the context for each connection. With revocation checks, each connection gets its own context, because a resumed
+         * session would skip them.
+         */
         Supplier<SSLContext> contexts(Revocation revocation) throws StoreException {
             KeyManager[] own = keys.isPresent()
                     ? ServerContext.keyManagers(keys.get(), Stores.keys(keys.get()))

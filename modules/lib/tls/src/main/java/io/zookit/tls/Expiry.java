@@ -21,7 +21,7 @@ record Expiry(String name, Instant start, Instant end) {
                 certificate.getNotAfter().toInstant());
     }
 
-    /** Java never considers a list without {@code nextUpdate} current. */
+    /** Returns the validity period of a revocation list. Java never considers a list without {@code nextUpdate} current. */
     static Expiry of(X509CRL list) {
         Instant start = list.getThisUpdate().toInstant();
         return new Expiry(

@@ -11,7 +11,7 @@ final class RejectedCertificateException extends CertificateException {
         super(message);
     }
 
-    /** Its cause selects the TLS alert, and lets other modules recognize a revocation. */
+    /** Returns the rejection of a revoked certificate. Its cause selects the TLS alert, and lets other modules recognize a revocation. */
     static RejectedCertificateException revoked(String message) {
         RejectedCertificateException rejection = new RejectedCertificateException(message);
         rejection.initCause(new CertPathValidatorException(

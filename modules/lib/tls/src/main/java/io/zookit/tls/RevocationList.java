@@ -125,7 +125,7 @@ final class RevocationList {
         return ByteBuffer.wrap(digest.digest(serialNumber.toByteArray())).getLong();
     }
 
-    /** The final zero separates the name from the serial number. */
+    /** Encodes the name of an issuer. The final zero separates the name from the serial number. */
     private static byte[] canonical(X500Principal name) {
         return (name.getName(X500Principal.CANONICAL) + '\0').getBytes(StandardCharsets.UTF_8);
     }

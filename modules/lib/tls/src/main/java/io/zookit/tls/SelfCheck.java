@@ -118,7 +118,9 @@ record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameChec
         return faults;
     }
 
-    /** Java ignores the usage of a certificate that is itself in the trust store. */
+    /**
+     * Describes the extended key usage that a certificate lacks, if any. Java ignores the usage of a certificate that is itself in the trust store.
+     */
     private Optional<String> wrongUsage(CertificatePath path, boolean asServer) throws CertificateParsingException {
         List<String> usages =
                 path.presented().isEmpty() ? null : path.presented().get(0).getExtendedKeyUsage();

@@ -272,7 +272,10 @@ public final class ServerTls {
         health().warnIfExpiring();
     }
 
-    /** The clients' certificates are unknown. Until one shows otherwise, they are assumed to need the same lists as the server's own. */
+    /**
+     * Returns a revocation list that is needed to check clients, but is missing. The clients' certificates are unknown. Until one shows otherwise,
+     * they are assumed to need the same lists as the server's own.
+     */
     private Optional<MissingList> findMissingList() {
         Revocation revocation = certificates.revocation();
         if (rules.clientAuth() == ClientAuth.NONE || !revocation.needsLists() || hasDownloadedList) {

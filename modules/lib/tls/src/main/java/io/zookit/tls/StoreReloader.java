@@ -84,7 +84,7 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
         }
     }
 
-    /** An empty file is a failure only if the port keeps lists that a restart would discard. */
+    /** Reads the revocation lists again. An empty file is a failure only if the port keeps lists that a restart would discard. */
     private RevocationFile nextLists(Optional<StoreContent> trusted, RevocationFile inUse, List<String> warnings)
             throws StoreException {
         try {

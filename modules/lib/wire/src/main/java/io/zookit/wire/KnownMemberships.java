@@ -117,7 +117,10 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
                 before.undecided.stream().filter(each -> !replaces(next, each)).toList());
     }
 
-    /** Equal versions can differ, if a dynamic file was edited or empty servers have elected a leader of their own. */
+    /**
+     * Returns whether a membership supersedes an earlier one. Equal versions can differ, if a dynamic file was edited or empty servers have elected a
+     * leader of their own.
+     */
     static boolean replaces(MembershipText next, MembershipText earlier) {
         return next.version() > earlier.version()
                 || (next.version() == earlier.version() && next.hasSameQuorumAs(earlier));

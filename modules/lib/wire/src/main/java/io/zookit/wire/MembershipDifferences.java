@@ -58,7 +58,10 @@ public final class MembershipDifferences {
                 .allMatch(wanted -> one.addresses().stream().anyMatch(address -> agree(address, wanted)));
     }
 
-    /** A member may have a wildcard in its own line, in order to listen on all addresses. */
+    /**
+     * Returns whether two addresses are equal, or differ only in a wildcard host. A member may have a wildcard in its own line, in order to listen on
+     * all addresses.
+     */
     private static boolean agree(ServerLine.Address one, ServerLine.Address other) {
         return one.quorumPort() == other.quorumPort()
                 && one.electionPort() == other.electionPort()

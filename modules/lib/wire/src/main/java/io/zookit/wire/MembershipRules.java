@@ -123,7 +123,9 @@ public final class MembershipRules {
         return linesComment.contains(discardedComment(configured));
     }
 
-    /** Unlike {@link #linesComment}, this hash includes the version, even if it is 0. */
+    /**
+     * Returns the comment that identifies a discarded configuration. Unlike {@link #linesComment}, this hash includes the version, even if it is 0.
+     */
     private static String discardedComment(MembershipText configured) {
         return hashComment(configured.toString());
     }

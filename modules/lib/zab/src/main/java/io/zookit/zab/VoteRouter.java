@@ -80,8 +80,9 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
     }
 
     /**
-     * A server without data may have its membership from another history. A server with data takes it only if it already has those
-     * lines, or if it could otherwise never lead, because a leader admits no learner with a newer membership.
+     * Returns whether to accept a membership from a server without data. A server without data may have its membership from another history. A server
+     * with data takes it only if it already has those lines, or if it could otherwise never lead, because a leader admits no learner with a newer
+     * membership.
      */
     private boolean acceptsFromEmptyServer(Membership theirs) {
         return storage.log().lastZxid() == 0

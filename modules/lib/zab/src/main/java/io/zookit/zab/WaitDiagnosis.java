@@ -94,7 +94,7 @@ final class WaitDiagnosis {
         return Optional.of(diagnose(attemptFailed ? electionCause : ""));
     }
 
-    /** The first reason that applies is the one whose remedy must come first. */
+    /** Returns why this server is not serving. The first reason that applies is the one whose remedy must come first. */
     private Wait diagnose(String failure) {
         if (storage.stalls().isStalled()) {
             return WaitReason.STORAGE_STALLED.with("");
@@ -129,7 +129,10 @@ final class WaitDiagnosis {
         return missingVotes.orElse(WaitReason.CANNOT_JOIN.with(failure));
     }
 
-    /** After a failed attempt, the next one is expected to end in the same way, until one of its phases lasts. */
+    /**
+     * Returns whether to report this server as synchronizing. After a failed attempt, the next one is expected to end in the same way, until one of
+     * its phases lasts.
+     */
     private boolean isSynchronizing() {
         if (!attemptFailed) {
             return phase != Phase.ELECTION;

@@ -122,7 +122,7 @@ final class ClientSource implements BackupSource {
         }));
     }
 
-    /** NO_NODE is a valid result; any other failure ends the backup. */
+    /** Checks that a read has failed only because the znode is absent. NO_NODE is a valid result; any other failure ends the backup. */
     private static void checkAbsent(String what, Throwable failure) {
         Throwable cause = failure instanceof CompletionException wrapped ? wrapped.getCause() : failure;
         if (!(cause instanceof ClientException known)) {

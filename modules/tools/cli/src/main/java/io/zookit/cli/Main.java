@@ -228,7 +228,10 @@ public final class Main implements ToolContext {
         return line;
     }
 
-    /** Without the module, such a class and its annotation can be loaded, but picocli cannot inspect its members. */
+    /**
+     * Returns whether a command belongs to the module for history. Without the module, such a class and its annotation can be loaded, but picocli
+     * cannot inspect its members.
+     */
     private static boolean needsHistory(Class<?> command) {
         return command.getPackageName().equals(HistoryCommand.class.getPackageName());
     }

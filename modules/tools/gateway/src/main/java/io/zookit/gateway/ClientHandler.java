@@ -309,7 +309,10 @@ final class ClientHandler implements ByteReceiver {
         updateFlow();
     }
 
-    /** A client that does not read, but still sends pings, stays connected until others need the memory. */
+    /**
+     * Returns whether to disconnect a client that has not read its output for a timeout. A client that does not read, but still sends pings, stays
+     * connected until others need the memory.
+     */
     private boolean isStuck(int timeoutMillis, long now) {
         return output.isStalled()
                 && output.stuckMillis(now) > timeoutMillis

@@ -41,7 +41,7 @@ final class FrameBudget {
         this.freeBytes = freeBytes;
     }
 
-    /** A request may also have a copy in the output for its member. */
+    /** Returns the limit of all requests: a third of the buffer memory. A request may also have a copy in the output for its member. */
     private long limitBytes() {
         return freeBytes.getAsLong() / 3;
     }

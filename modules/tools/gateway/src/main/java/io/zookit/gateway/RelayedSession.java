@@ -330,7 +330,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
     }
 
-    /** A member that does not check the watches first may fence the working connection, and then fail to restore them. */
+    /**
+     * Returns whether the session can move to a member without risking its watches. A member that does not check the watches first may fence the
+     * working connection, and then fail to restore them.
+     */
     private boolean canTakeSession(Member target) {
         return target.report().checksWatches() || !relay.hasWatches();
     }
@@ -456,7 +459,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         return member;
     }
 
-    /** The requests that were in flight when a rebalancing began may have set watches. */
+    /**
+     * Returns whether the target of a rebalancing can still take the session. The requests that were in flight when a rebalancing began may have set
+     * watches.
+     */
     private boolean isStillSuitable(Member member) {
         return !relay.isMovingVoluntarily() || member != rebalanceTarget || canTakeSession(member);
     }

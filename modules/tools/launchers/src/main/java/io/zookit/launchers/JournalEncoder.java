@@ -47,7 +47,10 @@ final class JournalEncoder extends EncoderBase<ILoggingEvent> {
         });
     }
 
-    /** The variable is also inherited by processes whose output is redirected, so it holds the stream's device and inode. */
+    /**
+     * Returns whether an appender writes to the journal. The variable is also inherited by processes whose output is redirected, so it holds the
+     * stream's device and inode.
+     */
     private static boolean writesTo(ConsoleAppender<?> console, String journal) {
         try {
             Path stream = Path.of("/proc/self/fd", console.getTarget().equals("System.err") ? "2" : "1");

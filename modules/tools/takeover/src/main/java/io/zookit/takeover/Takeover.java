@@ -196,7 +196,10 @@ final class Takeover {
         return started;
     }
 
-    /** A mistyped address may belong to an unrelated server, so only the host of a missing member needs no confirmation. */
+    /**
+     * Returns whether to stop a standalone server that runs at a member's address. A mistyped address may belong to an unrelated server, so only the
+     * host of a missing member needs no confirmation.
+     */
     private boolean mayReplaceStandalone(Endpoint address) {
         Ensemble now = queryEnsemble();
         List<Endpoint> members = addresses.stream()
@@ -311,7 +314,10 @@ final class Takeover {
         await(address + " has stopped", now -> now.report(address).isEmpty());
     }
 
-    /** Apache ZooKeeper ignores the membership in Zookit's data. With outdated lines, a minority could form a quorum. */
+    /**
+     * Requires that a restarted member has the same voters as before. Apache ZooKeeper ignores the membership in Zookit's data. With outdated lines,
+     * a minority could form a quorum.
+     */
     private void requireSameVoters(Endpoint address, Optional<MemberIdentity> before) throws StepException {
         Optional<MemberIdentity> after = environment.members(address);
         if (before.isPresent()

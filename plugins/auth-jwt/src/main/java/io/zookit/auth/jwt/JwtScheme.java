@@ -192,7 +192,9 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
                 () -> keys.cache().isPublishedAgain(signer) && clock.wallMillis() < endMillis);
     }
 
-    /** A Kubernetes service account token lists no groups. Its groups follow from its namespace, as in the API server. */
+    /**
+     * Returns the groups of a token. A Kubernetes service account token lists no groups. Its groups follow from its namespace, as in the API server.
+     */
     private List<Object> groups(JWTClaimsSet claims, PeerFacts peer) {
         Object claim = ClaimPath.find(claims.getClaims(), rules.groupsClaim());
         List<Object> groups = new ArrayList<>(claim instanceof List<?> list ? list : Collections.singletonList(claim));

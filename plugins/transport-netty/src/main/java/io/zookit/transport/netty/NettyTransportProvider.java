@@ -57,7 +57,7 @@ public final class NettyTransportProvider implements TransportProvider {
         return transport;
     }
 
-    /** An embedding application may have selected an older Netty. */
+    /** Fails unless Netty 4.2 is available. An embedding application may have selected an older Netty. */
     private static void requireNetty() {
         try {
             Class.forName("io.netty.channel.IoHandlerFactory", false, NettyTransportProvider.class.getClassLoader());

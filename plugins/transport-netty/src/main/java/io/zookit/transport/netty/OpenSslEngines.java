@@ -116,7 +116,7 @@ final class OpenSslEngines {
         return built;
     }
 
-    /** Each open engine keeps its own reference to the context. */
+    /** Releases the context. Each open engine keeps its own reference to the context. */
     private void release() {
         ReferenceCountUtil.release(context);
         context = null;

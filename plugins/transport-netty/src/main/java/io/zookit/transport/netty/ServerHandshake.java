@@ -73,7 +73,10 @@ final class ServerHandshake {
         }
     }
 
-    /** A rejected client does not get the last records, which contain a new session ticket. */
+    /**
+     * Verifies the client of an established session, and discards the pending output if it is rejected. A rejected client does not get the last
+     * records, which contain a new session ticket.
+     */
     private void verify(SSLEngine established, ByteArrayOutputStream output) throws SSLException {
         try {
             tls.verify(established.getSession());

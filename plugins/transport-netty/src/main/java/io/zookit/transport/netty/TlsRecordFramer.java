@@ -233,7 +233,10 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         return !busy;
     }
 
-    /** At a client's {@code close_notify}, Netty's native engine closes both directions, and so does the JDK's before TLS 1.3. No record follows that alert. */
+    /**
+     * Returns whether a record may be an alert that closes the engine's output. At a client's {@code close_notify}, Netty's native engine closes both
+     * directions, and so does the JDK's before TLS 1.3. No record follows that alert.
+     */
     private boolean mayCloseOutput(int kind, int length) {
         return kind == ALERT
                 || (isNative

@@ -108,7 +108,10 @@ record BlobValue(BlobStore blobs, String name) {
         return prefix() + generation;
     }
 
-    /** The names of values are case-sensitive, whereas those of blobs have no uppercase letters. */
+    /**
+     * Returns the prefix of this value's blobs, which has the name in hexadecimal. The names of values are case-sensitive, whereas those of blobs
+     * have no uppercase letters.
+     */
     private String prefix() {
         return "value." + HexFormat.of().formatHex(name.getBytes(StandardCharsets.US_ASCII)) + ".";
     }

@@ -41,7 +41,10 @@ public final class UnreadableStorageException extends StorageException {
         return text.contains("Input/output error") || text.contains("I/O error");
     }
 
-    /** The read of an open file has no cause of failure other than the device and the file system. */
+    /**
+     * Returns whether an error comes from a native method of the JDK's file classes. The read of an open file has no cause of failure other than the
+     * device and the file system.
+     */
     private static boolean isFailedRead(Throwable error) {
         if (error.getClass() != IOException.class) {
             return false;
@@ -52,7 +55,10 @@ public final class UnreadableStorageException extends StorageException {
                 && calls[0].getClassName().matches("(java\\.io|sun\\.nio\\.ch)\\.\\w*File\\w*");
     }
 
-    /** Opening a file can also fail for lack of descriptors, or on a read-only volume. Reading its attributes cannot. */
+    /**
+     * Returns whether the attributes of the file that an error names cannot be read either. Opening a file can also fail for lack of descriptors, or
+     * on a read-only volume. Reading its attributes cannot.
+     */
     private static boolean isFailedLookup(Throwable error) {
         if (!(error instanceof FileSystemException failed)
                 || failed.getClass() != FileSystemException.class

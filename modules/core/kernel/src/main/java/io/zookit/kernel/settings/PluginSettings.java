@@ -92,7 +92,10 @@ public final class PluginSettings implements Settings {
         return new PluginSettings(owner, settings, changed, new ArrayList<>(), paths);
     }
 
-    /** A path in a standard key is always relative to the working directory, as in ZooKeeper. */
+    /**
+     * Resolves a relative path to the installation's file if the working directory lacks it. A path in a standard key is always relative to the
+     * working directory, as in ZooKeeper.
+     */
     private ConfigEntry withResolvedPath(ConfigEntry entry) {
         String resolved = paths.resolve(entry.value());
         if (resolved.equals(entry.value()) || KeyCatalogue.find(entry.key()).isPresent()) {
@@ -104,7 +107,7 @@ public final class PluginSettings implements Settings {
         return new ConfigEntry(entry.key(), resolved, entry.origin());
     }
 
-    /** A setting with a standard key as an alias is as public as that key. */
+    /** Returns whether the value of a setting may be shown. A setting with a standard key as an alias is as public as that key. */
     private boolean isPublic(Setting setting) {
         for (String alias : setting.aliases()) {
             if (ConfigEntry.isPublicKey(alias)) {

@@ -156,7 +156,7 @@ public final class MemberSessions implements SessionRoute {
         }
     }
 
-    /** Only the newest connection waits. An earlier one is left to the handshake timeout. */
+    /** Lets a connection wait until its session is created. Only the newest connection waits. An earlier one is left to the handshake timeout. */
     private void awaitCreation(long sessionId, Connect connect) {
         awaitingCreation.poll(sessionId);
         awaitingCreation.add(sessionId, connect);
@@ -391,7 +391,10 @@ public final class MemberSessions implements SessionRoute {
 
     // ---- attaching and fencing
 
-    /** Without a move in the log, a barrier orders the new connection after the writes of the earlier ones. */
+    /**
+     * Attaches a connection to an existing session. Without a move in the log, a barrier orders the new connection after the writes of the earlier
+     * ones.
+     */
     private void attachWithoutMove(ClientConnection connection, Session<ClientConnection> session, int timeoutMillis) {
         session.timeoutMillis(timeoutMillis);
         attach(connection, session);

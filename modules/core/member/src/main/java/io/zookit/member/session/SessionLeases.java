@@ -147,7 +147,10 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
                 response -> renewed(batch, new HashSet<>(LeaseMessages.refused(response))));
     }
 
-    /** The leader refuses a session that is closing, or whose upgrade has not reached it yet. An open one is retried. */
+    /**
+     * Applies the leader's response to a batch of renewals. The leader refuses a session that is closing, or whose upgrade has not reached it yet. An
+     * open one is retried.
+     */
     private void renewed(List<Renewal> batch, Set<Long> refused) {
         batchesInFlight.poll();
         for (Renewal renewal : batch) {

@@ -121,7 +121,9 @@ public final class FourLetterCommands {
         });
     }
 
-    /** The message is identical to ZooKeeper's, because tools compare the whole response. */
+    /**
+     * Returns the refusal of a command that the whitelist lacks. The message is identical to ZooKeeper's, because tools compare the whole response.
+     */
     private static Row forbidden(String name) {
         return always(name, facts -> name + " is not executed because it is not in the whitelist.\n");
     }

@@ -19,7 +19,9 @@ final class ReceivedBytes implements MetricRegistry.Source {
         ofClosedConnections += bytes;
     }
 
-    /** Never decreases, although a closing connection is briefly counted as neither open nor closed. */
+    /**
+     * Returns the bytes received on all connections. Never decreases, although a closing connection is briefly counted as neither open nor closed.
+     */
     private long total() {
         total = Math.max(total, ofClosedConnections + ofOpenConnections.getAsLong());
         return total;

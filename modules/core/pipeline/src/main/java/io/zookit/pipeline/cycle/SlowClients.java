@@ -78,8 +78,8 @@ public final class SlowClients implements TimedTask {
     }
 
     /**
-     * The pings of a paused client are not read. Instead, its requests count as activity once more when they complete, which is
-     * when ZooKeeper would read further ones. Without that, only a reconnect can show that the client is alive.
+     * Checks the liveness of a client whose input is paused. The pings of a paused client are not read. Instead, its requests count as activity once
+     * more when they complete, which is when ZooKeeper would read further ones. Without that, only a reconnect can show that the client is alive.
      */
     private void checkPaused(ClientConnection connection, long nowMillis) {
         Session<ClientConnection> session = connection.session();

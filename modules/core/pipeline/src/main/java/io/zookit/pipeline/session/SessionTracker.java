@@ -239,7 +239,10 @@ public final class SessionTracker implements TimedTask {
         propose.propose(propose.nextHeader(sessionId, 0), CloseSessionOperation.end(state.pending(), sessionId));
     }
 
-    /** A znode with children was never ephemeral, so its owner is not a session. ZooKeeper 3.5.3 stored TTL znodes that way. */
+    /**
+     * Returns whether an unknown session owns znodes, none of which has children. A znode with children was never ephemeral, so its owner is not a
+     * session. ZooKeeper 3.5.3 stored TTL znodes that way.
+     */
     private boolean hasDeletableOrphans(long owner) {
         List<String> paths = state.pending().ephemerals(owner);
         for (String path : paths) {

@@ -166,7 +166,7 @@ public final class DataSwap {
         return path.resolveSibling(STAGING).resolve(path.getFileName());
     }
 
-    /** An entry may have disappeared when its storage was closed. */
+    /** Returns the old entries that still have to be moved. An entry may have disappeared when its storage was closed. */
     private static List<Path> remaining(Journal journal) {
         return journal.old().stream()
                 .filter(path -> Files.exists(path)

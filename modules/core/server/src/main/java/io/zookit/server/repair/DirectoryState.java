@@ -160,7 +160,10 @@ public sealed interface DirectoryState {
         return Optional.empty();
     }
 
-    /** A refused startup of an earlier release or of a delegating plugin can leave values beside an inner folder. Those do not count. */
+    /**
+     * Returns whether {@code mapdb} has data both in an inner folder and beside it. A refused startup of an earlier release or of a delegating plugin
+     * can leave values beside an inner folder. Those do not count.
+     */
     private static boolean hasTwoLayouts(DirectoryInventory found) {
         List<FolderContent> folders = found.foldersOf(StoredData.MAPDB);
         List<Path> withInner = folders.stream()

@@ -76,7 +76,10 @@ final class FolderMoves {
         return String.valueOf(path.getFileName());
     }
 
-    /** Only the standard storages, byte storages and the directory of a codec are known to tolerate a subdirectory. */
+    /**
+     * Returns whether the old data can be set aside within a directory. Only the standard storages, byte storages and the directory of a codec are
+     * known to tolerate a subdirectory.
+     */
     private static boolean canKeepOldData(Path path) {
         return Files.isDirectory(path)
                 && (StoredData.isStandardFolder(path)
@@ -109,7 +112,10 @@ final class FolderMoves {
         return bytes;
     }
 
-    /** A symbolic link stays too, because the new data would otherwise be on another volume. */
+    /**
+     * Returns whether a directory must stay, so that only its content is moved. A symbolic link stays too, because the new data would otherwise be on
+     * another volume.
+     */
     static boolean staysInPlace(Path path) throws IOException {
         return Files.isSymbolicLink(path)
                 || !Files.isWritable(path.resolveSibling(""))
@@ -176,7 +182,9 @@ final class FolderMoves {
         }
     }
 
-    /** The snapshots go first, because a snapshot without its log would look like complete, older data. */
+    /**
+     * Moves the content of a folder to another one. The snapshots go first, because a snapshot without its log would look like complete, older data.
+     */
     private static void moveContent(Path folder, Path to) throws IOException {
         if (Files.notExists(to)) {
             // This keeps the mode, which may be all that protects the files.

@@ -118,7 +118,10 @@ public final class UnencodedData {
         }
     }
 
-    /** A directory with subdirectories is not reported as a whole, because they may hold encoded data. */
+    /**
+     * Returns whether none of the entries is a directory. A directory with subdirectories is not reported as a whole, because they may hold encoded
+     * data.
+     */
     private static boolean holdsOnlyFiles(List<Path> entries) {
         return entries.stream().noneMatch(Files::isDirectory);
     }

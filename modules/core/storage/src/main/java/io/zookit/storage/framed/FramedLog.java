@@ -257,7 +257,7 @@ final class FramedLog implements TransactionLog {
         }
     }
 
-    /** After a failure the content of the newest segment is unknown, so every later write is refused. */
+    /** Runs a write. After a failure the content of the newest segment is unknown, so every later write is refused. */
     private void write(Runnable work) {
         if (failed) {
             throw new StorageException(

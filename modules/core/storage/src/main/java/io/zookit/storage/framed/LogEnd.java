@@ -83,7 +83,7 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
         }
     }
 
-    /** Each frame is synced before the next one is appended, so only the last one can be incomplete. */
+    /** Verifies a segment, and finds its end. Each frame is synced before the next one is appended, so only the last one can be incomplete. */
     private static LogEnd scan(Blobs blobs, LogSegment segment, boolean mayBeIncomplete) {
         SegmentCursor cursor = new SegmentCursor(blobs, segment, 0);
         FrameReader frames = cursor.frames();

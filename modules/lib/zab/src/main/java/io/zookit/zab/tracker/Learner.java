@@ -325,7 +325,10 @@ public final class Learner {
         send(message);
     }
 
-    /** Half of the confirmed bytes reduce the allowance, so that the learner catches up while commits continue. */
+    /**
+     * Records how much the learner has confirmed. Half of the confirmed bytes reduce the allowance, so that the learner catches up while commits
+     * continue.
+     */
     private void confirm(long throughBytes, long throughHeapBytes) {
         long reduced = Math.max(0, allowanceBytes - (throughBytes - confirmedBytes) / 2);
         confirmedBytes = throughBytes;

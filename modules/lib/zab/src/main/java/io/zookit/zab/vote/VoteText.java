@@ -87,7 +87,7 @@ public record VoteText(
         }
     }
 
-    /** A sender that reports only an origin is assumed to have writes. */
+    /** Parses the first write of the sender's history. A sender that reports only an origin is assumed to have writes. */
     private static FirstWrite parseFirstWrite(String text) {
         Matcher line = FIRST_WRITE_LINE.matcher(text);
         return line.find()

@@ -175,7 +175,7 @@ public final class Main extends ToolCommand {
         }
     }
 
-    /** The files of {@code --config} stay unchanged. */
+    /** Returns whether the assembler may edit a configuration file. The files of {@code --config} stay unchanged. */
     private boolean isEditable(Path file) {
         return Files.exists(file) && (config == null || Files.notExists(config.resolve(file.getFileName())));
     }

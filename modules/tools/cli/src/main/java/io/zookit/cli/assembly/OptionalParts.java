@@ -76,7 +76,7 @@ final class OptionalParts {
         return kept;
     }
 
-    /** Only the last name of a pattern may have wildcards. */
+    /** Returns the files below a directory that match a pattern. Only the last name of a pattern may have wildcards. */
     private static List<Path> matches(Path root, String pattern) throws IOException {
         String path = pattern.replaceFirst("/$", "");
         int start = path.lastIndexOf('/') + 1;

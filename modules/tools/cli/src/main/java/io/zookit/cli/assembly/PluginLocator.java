@@ -44,7 +44,10 @@ record PluginLocator(List<Path> given, List<Path> roots) {
         return found;
     }
 
-    /** A list names a plugin by its directory, by its project, or as {@code plugin install} does. */
+    /**
+     * Returns the name by which a plugin list refers to a directory of jars. A list names a plugin by its directory, by its project, or as {@code
+     * plugin install} does.
+     */
     private static String nameOf(Path jars, PluginList list, Path temporary) throws IOException {
         Path directory = jars.toAbsolutePath().normalize();
         Path project =

@@ -33,7 +33,7 @@ public final class LocalAddress {
         return Stream.concat(member.clients().stream(), member.secureClients().stream());
     }
 
-    /** A server line without a client port implies the same port on every member. */
+    /** Returns the client ports of a member. A server line without a client port implies the same port on every member. */
     private static List<Integer> ports(Ensemble.Member member, List<Integer> ownPorts) {
         List<Integer> listed = clients(member).map(Ensemble.ClientAddress::port).toList();
         return listed.isEmpty() ? ownPorts : listed;

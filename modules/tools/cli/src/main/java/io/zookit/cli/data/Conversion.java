@@ -159,7 +159,7 @@ final class Conversion {
                 .toString();
     }
 
-    /** A source without local files cannot be set aside. */
+    /** Records in the source which storage now has its data. A source without local files cannot be set aside. */
     private void markConverted() {
         try (DataLocation.Opened source = origin.openForWriting(context)) {
             source.storage()
@@ -197,7 +197,10 @@ final class Conversion {
         out.flush();
     }
 
-    /** The data directory of Apache ZooKeeper does not show that its log is elsewhere. */
+    /**
+     * Refuses a source in ZooKeeper's format whose log directory may have been omitted. The data directory of Apache ZooKeeper does not show that its
+     * log is elsewhere.
+     */
     private void requireLog() {
         if (origin.storage().equals(DataLocation.APACHE_STORAGE) && origin.mayOmitLogDirectory()) {
             throw new ToolException(origin.text()

@@ -80,8 +80,8 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
     }
 
     /**
-     * Of unrelated histories, only the times can be compared. Otherwise the operator's choice of the source applies if each copy is
-     * newer in some respect.
+     * Returns whether the other copy of the data is newer. Of unrelated histories, only the times can be compared. Otherwise the operator's choice of
+     * the source applies if each copy is newer in some respect.
      */
     private boolean isNewer(StoredExtent other, StoredExtent own) throws IOException {
         if (target.ownership().exclusiveOwner().isPresent()) {

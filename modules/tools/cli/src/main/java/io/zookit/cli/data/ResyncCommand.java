@@ -104,7 +104,7 @@ public final class ResyncCommand extends EnsembleCommand {
         return ResyncTarget.of(status, config);
     }
 
-    /** A candidate counts this member's promise for at most {@code initLimit}. */
+    /** Waits until no election can rely on the accepted epoch. A candidate counts this member's promise for at most {@code initLimit}. */
     private void awaitEndOfElection(Config config, long acceptedEpoch) throws InterruptedException {
         long millis = (long) config.initLimitTicks() * config.tickTimeMillis();
         out().println("This server has accepted the epoch " + acceptedEpoch
@@ -114,7 +114,7 @@ public final class ResyncCommand extends EnsembleCommand {
         TimeUnit.MILLISECONDS.sleep(millis);
     }
 
-    /** The default is the ensemble of the member's own file. */
+    /** Returns the access to the ensemble. The default is the ensemble of the member's own file. */
     private EnsembleAccess ensemble(Config config) {
         if (servers != null || isEnsembleNamed()) {
             return access(servers);
@@ -128,7 +128,10 @@ public final class ResyncCommand extends EnsembleCommand {
         return serverOptions().named(context().properties()).isPresent();
     }
 
-    /** An inherited {@code ZK_SERVER} may name an unrelated ensemble, whose quorum says nothing about this member's data. */
+    /**
+     * Requires that the running ensemble shares a member with this server's membership. An inherited {@code ZK_SERVER} may name an unrelated
+     * ensemble, whose quorum says nothing about this member's data.
+     */
     private static void requireSameEnsemble(EnsembleStatus status, Config config, StoredValues values) {
         EnsembleConfig running = status.config();
         boolean sharesMember = running != null

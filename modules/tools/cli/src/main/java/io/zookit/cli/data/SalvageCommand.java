@@ -102,7 +102,10 @@ public final class SalvageCommand extends RebuildCommand {
         out().flush();
     }
 
-    /** A log that was copied during a write may have a hole. Only then are the files replaced. */
+    /**
+     * Makes the readable data of a copy the server's accepted state. A log that was copied during a write may have a hole. Only then are the files
+     * replaced.
+     */
     private void acceptCopy(DataLocation place, ReadableData data) throws IOException {
         long zxid = data.state().zxid();
         Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(place.config()));

@@ -116,7 +116,10 @@ final class QueryText {
         return row.has(field) ? Escapes.unprintable(row.text(field)) : "-";
     }
 
-    /** A restarted member does not know when a session was created, but the session is older than its connection. */
+    /**
+     * Formats the age of a session, or a lower bound for it. A restarted member does not know when a session was created, but the session is older
+     * than its connection.
+     */
     private static String sessionAge(Fields row) {
         return row.has("age_millis") || !row.has("connected_millis")
                 ? age(row, "age_millis")

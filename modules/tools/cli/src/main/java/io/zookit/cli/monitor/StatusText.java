@@ -89,7 +89,7 @@ final class StatusText {
         return lines;
     }
 
-    /** A rollback or a backup job that works for one member then fails for another. */
+    /** Returns a note if the members use different storages. A rollback or a backup job that works for one member then fails for another. */
     private static Optional<String> differingStorages(List<Member> members) {
         Map<String, List<String>> byStorage = new TreeMap<>();
         for (Member member : members) {

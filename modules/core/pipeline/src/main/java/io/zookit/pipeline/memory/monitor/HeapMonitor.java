@@ -103,7 +103,7 @@ public final class HeapMonitor implements TimedTask, MetricRegistry.Source {
         return memory.watchBytesMax() / watchPercent() * 100;
     }
 
-    /** The watch table assumes compressed references. */
+    /** Returns the real size of the watches as a percentage of their estimate. The watch table assumes compressed references. */
     private int watchPercent() {
         return heap.compressedReferences() ? 100 : 150;
     }

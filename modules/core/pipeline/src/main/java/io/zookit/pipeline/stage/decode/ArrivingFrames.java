@@ -130,7 +130,7 @@ final class ArrivingFrames {
         return length <= LARGE_FRAME_BYTES ? large : huge;
     }
 
-    /** A frame that exceeds the whole budget is admitted alone. */
+    /** Returns whether a frame fits into the budget of its size class. A frame that exceeds the whole budget is admitted alone. */
     private boolean fits(Frame frame) {
         long reserved = frame.sizeClass.reservedBytes;
         return reserved == 0 || reserved + frame.length <= memory.arrivingBytesMax() / frame.sizeClass.divisor;

@@ -112,7 +112,9 @@ public final class AdmissionControl {
                 : request;
     }
 
-    /** Only Zookit's client is known to support THROTTLED_OP; see {@link CapacityError}. */
+    /**
+     * Returns the refusal of a request that exceeds a rate limit. Only Zookit's client is known to support THROTTLED_OP; see {@link CapacityError}.
+     */
     private static Refusal rateExceeded(ClientConnection connection, Request request) {
         if (connection.isZookitClient()) {
             return new Refusal(request.code(), ErrorCode.THROTTLED_OP);

@@ -130,8 +130,9 @@ public final class StartConditions {
     }
 
     /**
-     * Delaying reads until their client takes the responses costs it nothing, unless writes wait behind them or the server has stopped reading. A
-     * client that does not read while it sends would then deadlock. In these cases, the window applies only if others need the memory.
+     * Returns whether a connection's unread responses may exceed its window. Delaying reads until their client takes the responses costs it nothing,
+     * unless writes wait behind them or the server has stopped reading. A client that does not read while it sends would then deadlock. In these
+     * cases, the window applies only if others need the memory.
      */
     private boolean mayExceedWindow(ClientConnection connection) {
         RequestQueue queue = connection.queue();
