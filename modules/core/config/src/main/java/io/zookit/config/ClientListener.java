@@ -2,6 +2,7 @@ package io.zookit.config;
 
 import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
+import io.zookit.config.keys.BasicKey;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,7 +40,7 @@ record ClientListener(
             Ensemble ensemble,
             OptionalLong serverId,
             boolean alone) {
-        Optional<String> host = Optional.ofNullable(entries.get("clientPortAddress"))
+        Optional<String> host = Optional.ofNullable(entries.get(BasicKey.CLIENT_PORT_ADDRESS.key()))
                 .flatMap(entry -> specific(entry.value().isEmpty() ? LOOPBACK : entry.value()));
         Optional<Member> own = ownLine(ensemble, serverId, alone);
         Optional<ClientAddress> line =
@@ -61,7 +62,8 @@ record ClientListener(
         if (samePort && sameHost) {
             return new ClientListener(lineHost.or(() -> host), ownPort, Optional.empty(), Optional.empty());
         }
-        Optional<ConfigEntry> key = Optional.ofNullable(entries.get(samePort ? "clientPortAddress" : "clientPort"));
+        Optional<ConfigEntry> key = Optional.ofNullable(
+                entries.get(samePort ? BasicKey.CLIENT_PORT_ADDRESS.key() : BasicKey.CLIENT_PORT.key()));
         return new ClientListener(host, ownPort, Optional.empty(), contradiction(key, own.get(), serverId.isPresent()));
     }
 

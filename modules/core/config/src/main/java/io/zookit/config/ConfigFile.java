@@ -1,5 +1,7 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -32,7 +34,7 @@ final class ConfigFile {
         List<ConfigEntry> entries = new ArrayList<>(PropertiesParser.read(nameOf(file), text.get(), problems));
         entries.replaceAll(entry -> withSampleDirectory(entry, file));
         Optional<ConfigEntry> dynamic = entries.stream()
-                .filter(entry -> entry.key().equals("dynamicConfigFile"))
+                .filter(entry -> EnsembleKey.DYNAMIC_CONFIG_FILE.matches(entry.key()))
                 .reduce((first, last) -> last);
         dynamic.ifPresent(entry -> addDynamic(entry, entries, problems));
         return Optional.of(entries);
@@ -40,7 +42,7 @@ final class ConfigFile {
 
     /** The sample's data directory is in the installation, unless the working directory has one. {@code zkEnv.sh} has the same rule. */
     private static ConfigEntry withSampleDirectory(ConfigEntry entry, Path file) {
-        if (!entry.key().equals("dataDir")
+        if (!BasicKey.DATA_DIR.matches(entry.key())
                 || !entry.value().equals("./run/data")
                 || Files.exists(Path.of(entry.value()))) {
             return entry;

@@ -1,5 +1,7 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.StorageKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,8 +14,8 @@ import java.util.Set;
  * Implements {@link Config#effectiveEntries}.
  */
 final class EffectiveEntries {
-    private static final Set<String> FROM_SERVER_LINE =
-            Set.of("clientPort", "clientPortAddress", "secureClientPortAddress");
+    private static final Set<String> FROM_SERVER_LINE = Set.of(
+            BasicKey.CLIENT_PORT.key(), BasicKey.CLIENT_PORT_ADDRESS.key(), BasicKey.SECURE_CLIENT_PORT_ADDRESS.key());
 
     private EffectiveEntries() {}
 
@@ -54,15 +56,18 @@ final class EffectiveEntries {
 
     private static Map<String, String> derived(Config config) {
         Map<String, String> derived = new HashMap<>();
-        derived.put("dataDir", config.dataDir().toAbsolutePath().toString());
-        derived.put("dataLogDir", config.dataLogDir().toAbsolutePath().toString());
-        derived.put("minSessionTimeout", Integer.toString(config.minSessionTimeoutMillis()));
-        derived.put("maxSessionTimeout", Integer.toString(config.maxSessionTimeoutMillis()));
-        derived.put("snapCount", Integer.toString(config.snapCount()));
-        derived.put("autopurge.snapRetainCount", Integer.toString(config.autopurgeSnapRetainCount()));
-        config.clientPort().ifPresent(port -> derived.put("clientPort", Integer.toString(port)));
-        config.clientPortAddress().ifPresent(host -> derived.put("clientPortAddress", host));
-        config.secureClientPortAddress().ifPresent(host -> derived.put("secureClientPortAddress", host));
+        derived.put(BasicKey.DATA_DIR.key(), config.dataDir().toAbsolutePath().toString());
+        derived.put(
+                BasicKey.DATA_LOG_DIR.key(),
+                config.dataLogDir().toAbsolutePath().toString());
+        derived.put(BasicKey.MIN_SESSION_TIMEOUT.key(), Integer.toString(config.minSessionTimeoutMillis()));
+        derived.put(BasicKey.MAX_SESSION_TIMEOUT.key(), Integer.toString(config.maxSessionTimeoutMillis()));
+        derived.put(StorageKey.SNAP_COUNT.key(), Integer.toString(config.snapCount()));
+        derived.put(BasicKey.AUTOPURGE_SNAP_RETAIN_COUNT.key(), Integer.toString(config.autopurgeSnapRetainCount()));
+        config.clientPort().ifPresent(port -> derived.put(BasicKey.CLIENT_PORT.key(), Integer.toString(port)));
+        config.clientPortAddress().ifPresent(host -> derived.put(BasicKey.CLIENT_PORT_ADDRESS.key(), host));
+        config.secureClientPortAddress()
+                .ifPresent(host -> derived.put(BasicKey.SECURE_CLIENT_PORT_ADDRESS.key(), host));
         return derived;
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.EnsembleKey;
 import java.util.List;
 import java.util.Map;
 
@@ -68,9 +69,9 @@ public record Ensemble(Map<Long, Member> members, Map<Long, List<Long>> groups, 
 
     /** Returns whether a key describes the membership: {@code server.N}, {@code group.N} or {@code weight.N}. */
     static boolean isMembership(String key) {
-        return (key.startsWith("server.")
+        return (EnsembleKey.SERVER.matches(key)
                         && KeyCatalogue.find(key).filter(Key::isPattern).isPresent())
-                || key.startsWith("group.")
-                || key.startsWith("weight.");
+                || EnsembleKey.GROUP.matches(key)
+                || EnsembleKey.WEIGHT.matches(key);
     }
 }

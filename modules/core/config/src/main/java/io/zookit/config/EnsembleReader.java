@@ -4,6 +4,7 @@ import io.zookit.config.Ensemble.Address;
 import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
 import io.zookit.config.Ensemble.Role;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;
@@ -54,9 +55,9 @@ final class EnsembleReader {
             if (id.isEmpty() || id.getAsLong() < 0) {
                 throw new MembershipFormatException("the part after the dot must be a whole number.");
             }
-            if (entry.key().startsWith("server.")) {
+            if (EnsembleKey.SERVER.matches(entry.key())) {
                 members.put(id.getAsLong(), member(id.getAsLong(), entry));
-            } else if (entry.key().startsWith("group.")) {
+            } else if (EnsembleKey.GROUP.matches(entry.key())) {
                 groups.put(id.getAsLong(), MembershipText.parseGroup(entry.value()));
             } else {
                 weights.put(id.getAsLong(), MembershipText.parseWeight(entry.value()));
@@ -140,7 +141,7 @@ final class EnsembleReader {
     private void checkGroups(Collection<ConfigEntry> entries) {
         if (groups.isEmpty()) {
             entries.stream()
-                    .filter(entry -> entry.key().startsWith("weight.") && !members.isEmpty())
+                    .filter(entry -> EnsembleKey.WEIGHT.matches(entry.key()) && !members.isEmpty())
                     .findFirst()
                     .ifPresent(entry -> problems.add(Problem.error(
                             entry,
@@ -150,7 +151,7 @@ final class EnsembleReader {
         }
         Set<Long> grouped = new HashSet<>();
         for (ConfigEntry entry : entries) {
-            OptionalLong id = entry.key().startsWith("group.")
+            OptionalLong id = EnsembleKey.GROUP.matches(entry.key())
                     ? ValueText.number(entry.key().substring(6))
                     : OptionalLong.empty();
             if (id.isPresent()) {

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.BasicKey;
 import io.zookit.model.Escapes;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -12,8 +13,6 @@ import java.util.function.Consumer;
 
 /** The only reader of the {@code myid} file, whose first line is this server's id in the ensemble. */
 final class MyidFile {
-    /** The configuration key under which the id is stored. */
-    static final String KEY = "config.serverId";
 
     private static final Origin ORIGIN = new Origin.FileLine("myid", 1);
     private static final String REMEDY = "; write this server's id to the file: the N of its server.N line.";
@@ -25,7 +24,8 @@ final class MyidFile {
      */
     static Optional<ConfigEntry> read(List<ConfigEntry> written) {
         return written.stream()
-                .filter(entry -> entry.key().equals("dataDir") && !entry.value().isEmpty())
+                .filter(entry ->
+                        BasicKey.DATA_DIR.matches(entry.key()) && !entry.value().isEmpty())
                 .reduce((first, last) -> last)
                 .flatMap(entry -> ConfigChecks.path(entry.value()))
                 .flatMap(directory -> read(directory.resolve("myid"), problem -> {}));
@@ -38,7 +38,8 @@ final class MyidFile {
             String line = TextFile.read(file).lines().findFirst().orElse("").strip();
             OptionalLong id = parse(line);
             if (id.isPresent()) {
-                return Optional.of(new ConfigEntry(KEY, Long.toString(id.getAsLong()), ORIGIN));
+                return Optional.of(
+                        new ConfigEntry(BasicKey.CONFIG_SERVER_ID.key(), Long.toString(id.getAsLong()), ORIGIN));
             }
             problem = "contains \"" + Escapes.controls(line) + "\", expected a number" + REMEDY;
         } catch (AccessDeniedException forbidden) {

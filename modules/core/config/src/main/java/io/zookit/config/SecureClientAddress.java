@@ -2,6 +2,8 @@ package io.zookit.config;
 
 import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.OptionalLong;
  * configured {@code secureClientPortAddress}.
  */
 final class SecureClientAddress {
-    private static final String PORT = "secureClientPort";
+    private static final String PORT = BasicKey.SECURE_CLIENT_PORT.key();
 
     private SecureClientAddress() {}
 
@@ -26,7 +28,7 @@ final class SecureClientAddress {
         }
         // Discard the problems of malformed lines: Config parses the same lines later and reports them then.
         Ensemble ensemble = EnsembleReader.read(entries.values(), true, new ArrayList<>());
-        ConfigEntry myid = entries.get(MyidFile.KEY);
+        ConfigEntry myid = entries.get(BasicKey.CONFIG_SERVER_ID.key());
         OptionalLong id = myid == null ? OptionalLong.empty() : ValueText.number(myid.value());
         Optional<Member> own =
                 ClientListener.ownLine(ensemble, id, ensemble.members().size() == 1);
@@ -38,12 +40,12 @@ final class SecureClientAddress {
             ConfigEntry line = own.orElseThrow().entry();
             put(entries, PORT, Integer.toString(secure.port()), line, problems);
             ClientListener.specific(secure.host())
-                    .ifPresent(host -> put(entries, "secureClientPortAddress", host, line, problems));
+                    .ifPresent(host -> put(entries, BasicKey.SECURE_CLIENT_PORT_ADDRESS.key(), host, line, problems));
         }
     }
 
     private static boolean hasThirdField(ConfigEntry entry) {
-        return entry.key().startsWith("server.")
+        return EnsembleKey.SERVER.matches(entry.key())
                 && entry.value().indexOf(';') != entry.value().lastIndexOf(';');
     }
 

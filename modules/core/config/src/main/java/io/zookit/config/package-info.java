@@ -2,8 +2,9 @@
  * Combines {@code zoo.cfg}, command-line arguments and system properties into one immutable
  * {@link io.zookit.config.Config}.
  *
- * <p>{@code PropertiesParser} parses the file, and {@code Entries} merges its entries with the other sources. The
- * configuration provides typed accessors and plugin settings, and reports all problems at once.
+ * <p>{@code ConfigSource} reads the input, {@code PropertiesParser} parses the file, and {@code Entries} merges its
+ * entries with the system properties. The configuration provides typed accessors and plugin settings, and reports all
+ * problems at once.
  *
  * <p>Start reading at {@link io.zookit.config.Config}. Every known key is listed in
  * {@link io.zookit.config.KeyCatalogue}.

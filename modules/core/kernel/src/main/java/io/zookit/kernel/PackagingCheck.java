@@ -2,6 +2,7 @@ package io.zookit.kernel;
 
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.diagnostics.PluginMetrics;
 import io.zookit.kernel.diagnostics.ReadinessChecks;
 import io.zookit.kernel.isolation.ContextLoader;
@@ -159,8 +160,8 @@ public final class PackagingCheck {
             // It needs a storage to wrap; StorageWrapperContract supplies one.
             return;
         }
-        Config config =
-                Config.of(Map.of("dataDir", workDirectory.toAbsolutePath().toString()));
+        Config config = Config.of(
+                Map.of(BasicKey.DATA_DIR.key(), workDirectory.toAbsolutePath().toString()));
         PluginSettings values = new PluginSettings(candidate, settings, config, new ArrayList<>());
         Surroundings machine = Surroundings.ofMachine("packaging-check");
         try {

@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
 import io.zookit.config.Config;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.spi.MemoryBudget;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class ServerMemory {
     /** Returns the budget for {@code limits.heapBytes}, with a proportional part of the JVM's direct memory. */
     public static MemoryBudget budget(Config config) {
         long jvmBytes = MemoryBudget.ofThisJvm().heapBytes();
-        long configured = config.number("limits.heapBytes");
+        long configured = NetworkKey.LIMITS_HEAP_BYTES.number(config);
         long heapBytes = configured == 0 ? jvmBytes : Math.min(jvmBytes, Math.max(configured, HEAP_BYTES_MIN));
         long directBytes = option("MaxDirectMemorySize").orElse(0);
         return new MemoryBudget(

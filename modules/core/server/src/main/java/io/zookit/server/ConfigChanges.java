@@ -3,13 +3,12 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Problem;
-import io.zookit.config.RateLine;
-import java.util.HashMap;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.KeyProperty;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -17,30 +16,7 @@ import java.util.regex.Pattern;
 
 /** The keys in which a configuration file differs from the configuration of a running server. */
 final class ConfigChanges {
-    private static final Set<String> LIMITS = Set.of(
-            "maxClientCnxns",
-            "maxCnxns",
-            "throttled_op_wait_time",
-            "enforceQuota",
-            "largeRequestMaxBytes",
-            "largeRequestThreshold",
-            "limits.unreadAnswerBytes",
-            "multiRead.maxOps",
-            "multiRead.maxResponseBytes",
-            "limits.dataBytes",
-            "limits.ignoreDisconnectedVoters",
-            "limits.freeSpaceFloorBytes",
-            "limits.refuseWithOperationTimeout",
-            "limits.watchesPerConnection",
-            "limits.watchBytes",
-            "limits.watchBytesPerConnection",
-            "limits.ephemeralsPerSession",
-            "limits.enforceRates");
-
-    private static final List<String> LIMIT_PREFIXES =
-            List.of("connection_throttle_", RateLine.PATHS, RateLine.USERS, TrustedGateways.PREFIX);
-
-    /** The keys that the server rewrites when the membership changes. They are in effect without a restart. */
+    /** The keys that the server itself rewrites when the membership changes. */
     private static final Pattern MEMBERSHIP =
             Pattern.compile("(server|group|weight)\\.[0-9]+|dynamicConfigFile|(consensus\\.zab\\.)?peerType");
 
@@ -48,31 +24,44 @@ final class ConfigChanges {
     private final Config read;
     private final SortedSet<String> keys = new TreeSet<>();
 
+    /** Compares the running configuration with the one that was read from the file. */
     ConfigChanges(Config running, Config read) {
         this.running = running;
         this.read = read;
         running.entries().forEach(entry -> keys.add(entry.key()));
         read.entries().forEach(entry -> keys.add(entry.key()));
-        Map<String, String> before = effective(running);
-        Map<String, String> after = effective(read);
-        boolean reconfigured = read.entry("dynamicConfigFile").isPresent() && running.reconfigEnabled();
-        keys.removeIf(key -> written(running, key).equals(written(read, key))
-                || (reconfigured && MEMBERSHIP.matcher(key).matches())
-                // A reconfiguration moves the client address into the server line.
-                || (key.startsWith("clientPort") && Objects.equals(before.get(key), after.get(key))));
+        keys.removeIf(key -> written(running, key).equals(written(read, key)));
+        keys.removeIf(this::isManagedByReconfiguration);
+        keys.removeIf(this::isUnchangedClientAddress);
+    }
+
+    /** With a dynamic file, the server writes the membership keys itself, so the file's values are already in effect. */
+    private boolean isManagedByReconfiguration(String key) {
+        return running.reconfigEnabled()
+                && EnsembleKey.DYNAMIC_CONFIG_FILE.isSet(read)
+                && MEMBERSHIP.matcher(key).matches();
+    }
+
+    /** A reconfiguration moves {@code clientPort} and {@code clientPortAddress} into the server line, with the same values. */
+    private boolean isUnchangedClientAddress(String key) {
+        return key.startsWith(BasicKey.CLIENT_PORT.key())
+                && effective(running, key).equals(effective(read, key));
     }
 
     /** Returns whether a key is a limit that the pipeline can change while it runs. */
     static boolean isReloadableLimit(String key) {
-        return LIMITS.contains(key) || LIMIT_PREFIXES.stream().anyMatch(key::startsWith);
+        return Declarations.has(key, KeyProperty.RELOADABLE);
     }
 
-    private static Map<String, String> effective(Config config) {
-        Map<String, String> values = new HashMap<>();
-        config.effectiveEntries().forEach(entry -> values.put(entry.key(), entry.value()));
-        return values;
+    /** Returns the value in effect, which may be a default or come from a server line. */
+    private static Optional<String> effective(Config config, String key) {
+        return config.effectiveEntries().stream()
+                .filter(entry -> entry.key().equals(key))
+                .map(ConfigEntry::value)
+                .findFirst();
     }
 
+    /** Returns the normalized value of a key that is explicitly set. */
     private static Optional<String> written(Config config, String key) {
         return config.entry(key).map(config::meaning);
     }
@@ -97,9 +86,9 @@ final class ConfigChanges {
      * ZooKeeper tolerates it, but a typing error must not remove a limit from a running server.
      */
     List<String> invalidLimits() {
-        return warningsAbout(
-                ConfigChanges::isReloadableLimit,
-                running.withKeysOf(read, ConfigChanges::isReloadableLimit).problems());
+        // The problems of this copy are only about values, and omit warnings such as that about a duplicate key.
+        Config withNewLimits = running.withKeysOf(read, ConfigChanges::isReloadableLimit);
+        return warningsAbout(ConfigChanges::isReloadableLimit, withNewLimits.problems());
     }
 
     /** Returns the warnings about the new values of some changed keys. */

@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.spi.storage.Storage;
@@ -183,7 +184,7 @@ final class DataDirectories {
     /** Updates the {@link RollbackMarker}. A full disk must not keep the server from starting. */
     static void updateRollbackMarker(Config config) {
         try {
-            if (keepsFiles(config) && !config.flag("shadow.enabled")) {
+            if (keepsFiles(config) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
                 RollbackMarker.update(config);
             }
         } catch (IOException unwritable) {

@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.PeerSecurityKey;
+import io.zookit.config.keys.SecurityKey;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,27 +35,17 @@ final class ExposureSummary {
         }
         if (reachable
                 && config.requiredAuthSchemes().isEmpty()
-                && !(byTlsAlone && showsCertificates(config, "ssl.clientAuth"))) {
+                && !(byTlsAlone && SecurityKey.SSL_CLIENT_AUTH.is(config, "need"))) {
             open.add("clients need not authenticate");
         }
         if (reachable && config.skipAcl()) {
             open.add("no ACL is checked");
         }
-        boolean member = config.mode() == Mode.QUORUM && !isOn(config, "quorum.auth.serverRequireSasl");
-        boolean byTls = isOn(config, "sslQuorum") && !isOn(config, "portUnification");
-        if (member && !(byTls && showsCertificates(config, "ssl.quorum.clientAuth"))) {
+        boolean member = config.mode() == Mode.QUORUM && !PeerSecurityKey.QUORUM_AUTH_SERVER_REQUIRE_SASL.flag(config);
+        boolean byTls = PeerSecurityKey.SSL_QUORUM.flag(config) && !PeerSecurityKey.PORT_UNIFICATION.flag(config);
+        if (member && !(byTls && PeerSecurityKey.SSL_QUORUM_CLIENT_AUTH.is(config, "need"))) {
             open.add("servers that are not members can join the ensemble");
         }
         return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + PAGE;
-    }
-
-    static boolean showsCertificates(Config config, String key) {
-        return config.text(key).map("need"::equalsIgnoreCase).orElse(true);
-    }
-
-    private static boolean isOn(Config config, String key) {
-        return config.entry(key)
-                .filter(entry -> config.meaning(entry).equals("true"))
-                .isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.PluginSource;
 import io.zookit.server.repair.DataReset;
 import io.zookit.server.repair.DataSwap;
@@ -34,7 +35,7 @@ final class FoldersMain {
     public static void main(String[] args) {
         Config config = args.length == 3
                 ? Config.read(List.of(args[2]), Config.processProperties())
-                : Config.of(Map.of("dataDir", args[2], "dataLogDir", args[3]));
+                : Config.of(Map.of(BasicKey.DATA_DIR.key(), args[2], BasicKey.DATA_LOG_DIR.key(), args[3]));
         try {
             new FoldersMain(config, PluginSource.directories(Path.of(args[0]))).run(args[1]);
         } catch (IOException | StorageException failure) {
@@ -45,8 +46,9 @@ final class FoldersMain {
 
     private void run(String command) throws IOException {
         // Config replaces a missing or invalid dataDir with its default.
-        if (config.text("dataDir").isEmpty()
-                || !config.dataDir().equals(Path.of(config.text("dataDir").orElseThrow()))) {
+        if (BasicKey.DATA_DIR.text(config).isEmpty()
+                || !config.dataDir()
+                        .equals(Path.of(BasicKey.DATA_DIR.text(config).orElseThrow()))) {
             throw new StorageException("Unable to determine dataDir", null);
         }
         switch (command) {
@@ -57,7 +59,8 @@ final class FoldersMain {
                 System.out.println(!inventory.withData().isEmpty()
                         || inventory.folders().stream().anyMatch(FolderContent::hasData));
             }
-            case "log-directory" -> System.out.println(hasLogInDataDir() ? "dataDir" : "dataLogDir");
+            case "log-directory" ->
+                System.out.println(hasLogInDataDir() ? BasicKey.DATA_DIR.key() : BasicKey.DATA_LOG_DIR.key());
             case "restore-log" -> {
                 Config selected = StorageResolver.resolveAnyOwner(config);
                 DirectoryState state = DirectoryState.read(selected);

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityOptions;
@@ -73,7 +74,7 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
     /** Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers. */
     private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
         Config config = server.config();
-        if (config.text(StorageSelection.WRAPPERS_KEY).isEmpty()
+        if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).isEmpty()
                 || !DirectoryState.read(config).hasData()) {
             return GuardedStorage.of(configured);
         }

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.kernel.StartException;
 import io.zookit.spi.auth.AuthScheme;
 import java.util.List;
@@ -17,7 +18,7 @@ final class RequiredSchemes {
     /** Returns the schemes of which a client needs one identity, or an empty set if authentication is optional. */
     static Set<String> accepted(Config config) {
         Set<String> schemes = new TreeSet<>(config.requiredAuthSchemes());
-        if (!schemes.isEmpty() && config.flag("enforce.auth.exemptSuperuser")) {
+        if (!schemes.isEmpty() && SecurityKey.ENFORCE_AUTH_EXEMPT_SUPERUSER.flag(config)) {
             schemes.add(SUPERUSER);
         }
         return schemes;

@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.zookit.config.Config;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.spi.MemoryBudget;
 import java.lang.management.ManagementFactory;
@@ -62,7 +63,7 @@ public record ServerHeap(long maxBytes, boolean compressedReferences, long regio
 
     /** Returns the value of {@code limits.dataBytes} for this heap, or 0 if the limit is disabled. */
     public long dataLimitBytes(Config config) {
-        long configured = config.number("limits.dataBytes");
+        long configured = NetworkKey.LIMITS_DATA_BYTES.number(config);
         return configured < 0 ? MemoryBudget.of(maxBytes).dataBytes() : configured;
     }
 }

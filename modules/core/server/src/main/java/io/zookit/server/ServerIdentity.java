@@ -3,6 +3,7 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.transport.TransportException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -44,8 +45,7 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
         boolean everywhere = clients.host().equals(Config.ALL_ADDRESSES);
         InetSocketAddress address =
                 address(everywhere ? Optional.empty() : Optional.of(clients.host()), clients.port());
-        boolean noPlaintextPort =
-                clients.port() == 0 && config.entry("clientPort").isEmpty();
+        boolean noPlaintextPort = clients.port() == 0 && !BasicKey.CLIENT_PORT.isSet(config);
 
         return new ServerIdentity(serverId, unless(noPlaintextPort && secure.isPresent(), address), secure);
     }

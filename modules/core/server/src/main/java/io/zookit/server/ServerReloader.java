@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.kernel.Plugins;
 import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.model.ReloadReport;
@@ -29,7 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerReloader implements ConfigReloader {
     private static final Logger LOG = LoggerFactory.getLogger(ServerReloader.class);
-    private static final String DATA_LIMIT_KEY = "limits.dataBytes";
 
     private final AtomicReference<Config> running;
     private final Plugins plugins;
@@ -67,7 +68,8 @@ final class ServerReloader implements ConfigReloader {
             return ReloadReport.failed("The server was not started with a configuration file.");
         }
         // A storage that the data has selected is no change of the file.
-        Config read = before.entry(StorageSelection.KEY)
+        Config read = BasicKey.PLUGIN_STORAGE
+                .entry(before)
                 .filter(entry -> !StorageSelection.isExplicit(before))
                 .map(selected -> file.get().withDefaultPlugin("storage", selected.value()))
                 .orElse(file.get());
@@ -126,8 +128,9 @@ final class ServerReloader implements ConfigReloader {
         // A connected voter may be the next to reload.
         if (lower.isPresent()
                 && !lower.get().connected()
-                && applied.removeAll(changes.withValues(DATA_LIMIT_KEY::equals))) {
-            needRestart.add(DATA_LIMIT_KEY + " on server " + lower.get().serverId());
+                && applied.removeAll(changes.withValues(NetworkKey.LIMITS_DATA_BYTES::matches))) {
+            needRestart.add(NetworkKey.LIMITS_DATA_BYTES.key() + " on server "
+                    + lower.get().serverId());
         }
         return new ReloadReport(List.of(), warnings, applied, needRestart);
     }

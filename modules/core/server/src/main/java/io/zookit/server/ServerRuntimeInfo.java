@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.StorageKey;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.ServerClock;
@@ -191,7 +192,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
 
     @Override
     public boolean createsDatabase() {
-        return config.flag("db.autocreate");
+        return StorageKey.DB_AUTOCREATE.flag(config);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.kernel.StartException;
 import io.zookit.session.SessionPasswords;
 import io.zookit.spi.storage.ValueStore;
@@ -28,8 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SessionSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SessionSecret.class);
-    private static final String KEY = "session.secretFile";
-    private static final String USE_KEY = "session.secretUse";
+
     private static final String NAME = StoredValue.SESSION_SECRET.key();
     private static final int BYTES = 32;
 
@@ -64,7 +65,7 @@ final class SessionSecret {
         if (configured.isPresent()) {
             return configured.get();
         }
-        return config.mode() == Mode.QUORUM && !config.flag("shadow.enabled")
+        return config.mode() == Mode.QUORUM && !EnsembleKey.SHADOW_ENABLED.flag(config)
                 ? compatible()
                 : SessionPasswords.keyed(drawn(values));
     }
@@ -75,20 +76,20 @@ final class SessionSecret {
      * @throws StartException if the file or {@code session.secretUse} is invalid
      */
     static Optional<SessionPasswords> configured(Config config) {
-        String file = config.text(KEY).orElse("");
+        String file = SecurityKey.SESSION_SECRET_FILE.text(config).orElse("");
         return file.isEmpty() ? Optional.empty() : Optional.of(fromFile(config, file));
     }
 
     private static SessionPasswords fromFile(Config config, String file) {
         SessionPasswords keyed = SessionPasswords.keyed(written(Path.of(file)));
-        String use = config.text(USE_KEY).orElse("");
+        String use = SecurityKey.SESSION_SECRET_USE.text(config).orElse("");
         return switch (use) {
             case "require" -> keyed;
             case "issue", "make" -> SessionPasswords.mixed(keyed, SessionPasswords.compatible());
             case "accept", "take" -> SessionPasswords.mixed(SessionPasswords.compatible(), keyed);
             default ->
-                throw new StartException(
-                        List.of(USE_KEY + ": \"" + use + "\" is not accept, issue or require; omit it for require"));
+                throw new StartException(List.of(SecurityKey.SESSION_SECRET_USE.key() + ": \"" + use
+                        + "\" is not accept, issue or require; omit it for require"));
         };
     }
 
@@ -96,7 +97,7 @@ final class SessionSecret {
         LOG.warn(
                 "Session passwords can be derived from session ids, for compatibility with Apache ZooKeeper"
                         + " servers in the ensemble. Once all members run Zookit and you need no rollback, set the same {} on every member",
-                KEY);
+                SecurityKey.SESSION_SECRET_FILE.key());
         return SessionPasswords.compatible();
     }
 
@@ -132,8 +133,8 @@ final class SessionSecret {
     }
 
     private static StartException wrong(Path file, String what) {
-        return new StartException(List.of(KEY + ": " + file.toAbsolutePath() + " " + what
-                + ". Generate a secret (head -c 32 /dev/urandom > FILE) and copy the file to every member."));
+        return new StartException(List.of(SecurityKey.SESSION_SECRET_FILE.key() + ": " + file.toAbsolutePath() + " "
+                + what + ". Generate a secret (head -c 32 /dev/urandom > FILE) and copy the file to every member."));
     }
 
     private static void warnWhenOthersMayRead(Path file) throws IOException {

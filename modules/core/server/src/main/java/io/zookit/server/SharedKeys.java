@@ -3,6 +3,12 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.Declaration;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.KeyProperty;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.kernel.Plugins;
 import io.zookit.session.SessionPasswords;
 import io.zookit.spi.PluginKind;
@@ -16,16 +22,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 
-/** The keys whose values must be equal on all members, because a client's result would otherwise depend on its member. */
+/** Computes the values of the {@linkplain KeyProperty#SHARED shared} keys, which members compare. */
 final class SharedKeys {
-    private static final List<String> SWITCHES = List.of(
-            "extendedTypesEnabled",
-            "localSessionsEnabled",
-            "localSessionsUpgradingEnabled",
-            "reconfigEnabled",
-            "skipACL");
-
-    private static final String DIGEST_ALGORITHM = "DigestAuthenticationProvider.digestAlg";
 
     /** The limit of a member attribute. */
     private static final int VALUE_CHARS_MAX = 256;
@@ -34,33 +32,34 @@ final class SharedKeys {
 
     /** Returns the values that this server uses and accepts. A secret appears only as a fingerprint. */
     static Map<String, List<String>> of(Config config, Plugins plugins, SessionPasswords passwords) {
-        if (config.mode() != Mode.QUORUM || config.flag("shadow.enabled")) {
+        if (config.mode() != Mode.QUORUM || EnsembleKey.SHADOW_ENABLED.flag(config)) {
             return Map.of();
         }
         Map<String, List<String>> values = new HashMap<>();
-        SWITCHES.forEach(key -> values.put(key, List.of(Boolean.toString(config.flag(key)))));
-        values.put("jute.maxbuffer", List.of(Integer.toString(config.juteMaxBufferBytes())));
-        String algorithm = config.text("auth.digest.algorithm")
-                .or(() -> config.text(DIGEST_ALGORITHM))
-                .orElse("");
-        values.put(DIGEST_ALGORITHM, List.of(algorithm.toUpperCase(Locale.ROOT).replace("-", "")));
-        values.put("enforce.auth.schemes", set(config.requiredAuthSchemes()));
+        values.put(BasicKey.JUTE_MAX_BUFFER.key(), List.of(Integer.toString(config.juteMaxBufferBytes())));
+        String algorithm = SecurityKey.DIGEST_AUTH_ALGORITHM.text(config).orElse("");
+        values.put(
+                SecurityKey.DIGEST_AUTH_ALGORITHM.key(),
+                List.of(algorithm.toUpperCase(Locale.ROOT).replace("-", "")));
+        values.put(SecurityKey.ENFORCE_AUTH_SCHEMES.key(), set(config.requiredAuthSchemes()));
         // ACLs and clients name a scheme, whichever plugin provides it.
         List<String> schemes =
                 plugins.authSchemes().stream().map(AuthScheme::scheme).toList();
-        values.put("plugin.auth", set(enabledSchemes(config, schemes)));
-        values.put("plugin.authorization", set(plugins.authorizers().keySet()));
-        values.put("plugin.protocol", set(enabledProtocols(config, plugins)));
-        values.put("session.secretFile", passwords.fingerprints());
+        values.put(BasicKey.PLUGIN_AUTH.key(), set(enabledSchemes(config, schemes)));
+        values.put(
+                BasicKey.PLUGIN_AUTHORIZATION.key(), set(plugins.authorizers().keySet()));
+        values.put(BasicKey.PLUGIN_PROTOCOL.key(), set(enabledProtocols(config, plugins)));
+        values.put(SecurityKey.SESSION_SECRET_FILE.key(), passwords.fingerprints());
+        // The remaining shared keys are booleans.
+        for (Declaration shared : Declarations.with(KeyProperty.SHARED)) {
+            values.computeIfAbsent(shared.key().name(), key -> List.of(Boolean.toString(config.flag(key))));
+        }
         return values;
     }
 
     /** The digest plugin also provides its scheme while it is disabled, and then denies every login. */
     static List<String> enabledSchemes(Config config, List<String> schemes) {
-        boolean hasDigest = config.text("auth.digest.enabled")
-                .or(() -> config.entry("DigestAuthenticationProvider.enabled").map(config::meaning))
-                .flatMap(ValueText::flag)
-                .orElse(true);
+        boolean hasDigest = SecurityKey.DIGEST_AUTH_ENABLED.flag(config);
         return schemes.stream()
                 .filter(scheme -> hasDigest || !scheme.equals("digest"))
                 .toList();

@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.kernel.StartException;
 import io.zookit.model.Id;
 import io.zookit.node.Additions;
@@ -14,7 +15,6 @@ import java.util.Set;
 
 /** Reads and validates the keys {@code gateway.trusted.N}. */
 final class TrustedGateways {
-    static final String PREFIX = "gateway.trusted.";
 
     /** The schemes that identify a peer before its first frame. */
     private static final Set<String> SCHEMES = Set.of("ip", "x509");
@@ -24,7 +24,7 @@ final class TrustedGateways {
     static GatewayTrust of(Config config) {
         return new GatewayTrust(
                 entries(config).stream().map(TrustedGateways::id).toList(),
-                ExposureSummary.showsCertificates(config, "ssl.clientAuth"));
+                SecurityKey.SSL_CLIENT_AUTH.is(config, "need"));
     }
 
     /**
@@ -59,7 +59,7 @@ final class TrustedGateways {
 
     private static List<ConfigEntry> entries(Config config) {
         return config.entries().stream()
-                .filter(entry -> entry.key().startsWith(PREFIX))
+                .filter(entry -> SecurityKey.GATEWAY_TRUSTED.matches(entry.key()))
                 .toList();
     }
 

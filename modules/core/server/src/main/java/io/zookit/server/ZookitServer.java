@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.MonitoringKey;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
@@ -106,9 +107,9 @@ public final class ZookitServer implements AutoCloseable {
     }
 
     private static AuditLog audit(Config config) {
-        return config.flag("audit.enable")
+        return MonitoringKey.AUDIT_ENABLE.flag(config)
                 ? AuditLog.to(
-                        config.text("audit.impl.class").orElse(AuditLog.LOGGER),
+                        MonitoringKey.AUDIT_IMPL_CLASS.text(config).orElse(AuditLog.LOGGER),
                         Config.processProperties().getOrDefault("user.name", ServerRuntimeInfo.UNKNOWN_VALUE))
                 : AuditLog.off();
     }

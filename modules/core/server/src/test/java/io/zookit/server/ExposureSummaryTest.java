@@ -49,4 +49,14 @@ class ExposureSummaryTest {
         assertEquals(strangers, open("0.0.0.0", clients + "sslQuorum=true\nssl.quorum.clientAuth=want\n"));
         assertEquals(CLOSED, open("0.0.0.0", clients + "quorum.auth.serverRequireSasl=true\n"));
     }
+
+    @Test
+    void aSettingOfTheConsensusPluginOverridesItsStandardKey() throws Exception {
+        String tls = "secureClientPort=2281\nsslQuorum=true\n" + MEMBERS;
+        String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;
+        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.sslQuorum=false\n"));
+        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.portUnification=true\n"));
+        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.ssl.clientAuth=want\n"));
+        assertEquals(CLOSED, open("0.0.0.0", tls + "portUnification=true\nconsensus.zab.saslServer=true\n"));
+    }
 }

@@ -1,6 +1,7 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.storage.ByteStorage;
 import io.zookit.spi.storage.ByteStorageProvider;
@@ -58,8 +59,10 @@ public final class StorageAdapters {
 
     /** Returns a configuration for a storage in the given directories, with the storage settings of a server. */
     public static Config configuration(Config server, String storage, Path data, Path log) {
-        Config.Builder builder =
-                Config.builder().set("plugin.storage", storage).dataDir(data).set("dataLogDir", log.toAbsolutePath());
+        Config.Builder builder = Config.builder()
+                .set(BasicKey.PLUGIN_STORAGE.key(), storage)
+                .dataDir(data)
+                .set(BasicKey.DATA_LOG_DIR.key(), log.toAbsolutePath());
         server.entries().stream()
                 .filter(entry -> entry.key().startsWith("storage."))
                 .forEach(entry -> builder.set(entry.key(), entry.value()));

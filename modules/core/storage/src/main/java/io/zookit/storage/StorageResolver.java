@@ -1,6 +1,7 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class StorageResolver {
 
     /** Like {@link #resolve(Config)}, and keeps the scan. See {@link DirectoryInventory#scan(Config, Predicate)} for the plugins. */
     public static Resolved resolve(Config config, Predicate<String> plugins) {
-        if (config.entry(StorageSelection.KEY).isPresent()) {
+        if (BasicKey.PLUGIN_STORAGE.isSet(config)) {
             return new Resolved(config, Optional.empty());
         }
         try {

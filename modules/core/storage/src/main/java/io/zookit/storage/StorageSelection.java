@@ -3,6 +3,7 @@ package io.zookit.storage;
 import io.zookit.config.Config;
 import io.zookit.config.Origin;
 import io.zookit.config.PluginDefaults;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,11 +12,6 @@ import java.util.Map;
 
 /** Reads which storage plugin, codecs and wrappers a configuration selects. */
 public final class StorageSelection {
-    /** The key that names the storage. Without it, {@link StorageResolver} decides. */
-    public static final String KEY = "plugin.storage";
-
-    /** The key that lists the wrappers. */
-    public static final String WRAPPERS_KEY = "plugin.storageWrappers";
 
     private StorageSelection() {}
 
@@ -39,7 +35,8 @@ public final class StorageSelection {
     /** Returns the ids of the storage plugin, its codecs and its wrappers, innermost first. */
     public static List<String> layers(Config config) {
         List<String> layers = format(config);
-        String wrappers = config.text(WRAPPERS_KEY).orElse("").replace(" ", "");
+        String wrappers =
+                BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).orElse("").replace(" ", "");
         if (!wrappers.isEmpty()) {
             layers.addAll(reversed(wrappers.split(",", -1)));
         }
@@ -54,15 +51,16 @@ public final class StorageSelection {
 
     /** Returns whether the operator has named the storage. */
     public static boolean isExplicit(Config config) {
-        return config.entry(KEY)
+        return BasicKey.PLUGIN_STORAGE
+                .entry(config)
                 .filter(entry -> !(entry.origin() instanceof Origin.Default))
                 .isPresent();
     }
 
     /** Returns a configuration for the same data without its wrappers, which can be opened only for writing. */
     public static Config withoutWrappers(Config config) {
-        return config.text(WRAPPERS_KEY).isEmpty()
+        return BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).isEmpty()
                 ? config
-                : config.withKeysOf(Config.of(Map.of()), WRAPPERS_KEY::equals);
+                : config.withKeysOf(Config.of(Map.of()), BasicKey.PLUGIN_STORAGE_WRAPPERS::matches);
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.storage.ForwardingStorage;
@@ -50,7 +51,7 @@ class StorageStackTest {
         return Config.builder()
                 .dataDir(directory)
                 .set("plugin.storage", storage)
-                .set(StorageSelection.WRAPPERS_KEY, wrappers)
+                .set(BasicKey.PLUGIN_STORAGE_WRAPPERS.key(), wrappers)
                 .build();
     }
 

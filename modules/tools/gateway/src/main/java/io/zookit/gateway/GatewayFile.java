@@ -7,6 +7,9 @@ import io.zookit.config.NearestName;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.config.PropertiesFile;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.SecurityKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +43,7 @@ final class GatewayFile {
             "zookeeper.fips-mode",
             "zookeeper.client.certReload",
             "zookeeper.authProvider.x509",
-            "java.security.auth.login.config",
+            SecurityKey.JAAS_LOGIN_CONFIG.key(),
             "sun.security.jgss.native");
 
     private final Map<String, ConfigEntry> entries;
@@ -115,7 +118,7 @@ final class GatewayFile {
                 (CLIENT_TLS_PREFIX + "context.supplier.class")::equals,
                 "a gateway cannot use this class. Set the key store and the trust store instead.",
                 problems);
-        if (!has("secureClientPort") && !has("client.portUnification")) {
+        if (!has(BasicKey.SECURE_CLIENT_PORT.key()) && !has(NetworkKey.CLIENT_PORT_UNIFICATION.key())) {
             reject(
                     key -> key.startsWith("ssl."),
                     "the ssl keys need secureClientPort. The keys for TLS to members start with zookeeper.ssl.",

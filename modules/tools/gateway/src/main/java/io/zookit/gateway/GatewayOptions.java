@@ -4,6 +4,9 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.SecureSockets;
 import io.zookit.client.TokenFile;
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.relay.RelayOptions;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.Endpoint;
@@ -109,7 +112,7 @@ record GatewayOptions(
                 parsed.matchedOptionValue("--address", "127.0.0.1"),
                 config(parsed, file),
                 file.memberTls(),
-                file.isTrue("client.portUnification"),
+                file.isTrue(NetworkKey.CLIENT_PORT_UNIFICATION.key()),
                 certificate && !shared,
                 tokenFile(parsed),
                 parsed.hasMatchedOption("--allow-plain-proxy"),
@@ -140,22 +143,23 @@ record GatewayOptions(
     private static Config config(ParseResult parsed, GatewayFile file) {
         // No storage is loaded, but any other choice would require a data directory.
         Config.Builder config = Config.builder()
-                .set("plugin.storage", "memory")
+                .set(BasicKey.PLUGIN_STORAGE.key(), "memory")
                 .set("transport.netty.threads", 1)
                 // Some clients read only after they have sent. FrameBudget limits their requests.
                 .set("transport.netty.writeHighBytes", 1 << 30)
                 .set("metrics.jmx.enabled", false);
         file.listenerEntries().forEach(config::set);
-        if (parsed.hasMatchedOption("--port") || !file.has("secureClientPort")) {
-            config.set("clientPort", number(parsed, "--port", 2181, 0, PORT_MAX));
+        if (parsed.hasMatchedOption("--port") || !file.has(BasicKey.SECURE_CLIENT_PORT.key())) {
+            config.set(BasicKey.CLIENT_PORT.key(), number(parsed, "--port", 2181, 0, PORT_MAX));
         }
         if (parsed.hasMatchedOption("--metrics-port")) {
-            config.set("metricsProvider.httpPort", number(parsed, "--metrics-port", 0, 1, PORT_MAX));
+            config.set(
+                    MonitoringKey.METRICS_PROVIDER_HTTP_PORT.key(), number(parsed, "--metrics-port", 0, 1, PORT_MAX));
         }
         if (parsed.hasMatchedOption("--metrics-port")
-                || file.has("metricsProvider.httpPort")
-                || file.has("metricsProvider.httpsPort")) {
-            config.set("plugin.metrics", "prometheus");
+                || file.has(MonitoringKey.METRICS_PROVIDER_HTTP_PORT.key())
+                || file.has(MonitoringKey.METRICS_PROVIDER_HTTPS_PORT.key())) {
+            config.set(BasicKey.PLUGIN_METRICS.key(), "prometheus");
         }
         return config.build();
     }

@@ -47,6 +47,11 @@ public interface DeclaredKey {
         return entry(config).flatMap(entry -> config.text(entry.key())).or(() -> config.text(key()));
     }
 
+    /** Returns whether a text key has a value, ignoring case. An empty value means the default. */
+    default boolean is(Config config, String value) {
+        return text(config).orElse(defaultValue()).equalsIgnoreCase(value);
+    }
+
     /** Returns the value of a boolean key. The default replaces an invalid value. */
     default boolean flag(Config config) {
         return entry(config)

@@ -3,6 +3,9 @@ package io.zookit.kernel.settings;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.SecurityKey;
 import java.util.List;
 import java.util.Set;
 
@@ -28,11 +31,12 @@ final class ClassNameKeys {
      */
     static void check(Config config, List<String> replaced, List<Problem> problems) {
         for (ConfigEntry entry : config.entries()) {
-            if (entry.key().startsWith("authProvider.") && !replaced.contains(entry.key())) {
+            if (SecurityKey.AUTH_PROVIDER.matches(entry.key()) && !replaced.contains(entry.key())) {
                 problems.add(unknownAuthClass(entry));
             }
         }
-        ConfigEntry metrics = config.entry("metricsProvider.className").orElse(null);
+        ConfigEntry metrics =
+                MonitoringKey.METRICS_PROVIDER_CLASS_NAME.entry(config).orElse(null);
         if (metrics != null
                 && !replaced.contains(metrics.key())
                 && !metrics.value().startsWith(METRICS_WITHOUT_EXPORT)) {
@@ -41,7 +45,7 @@ final class ClassNameKeys {
                             metrics,
                             "metrics are not exported by a class of this name. Install a plugin and add its id to plugin.metrics."));
         }
-        ConfigEntry factory = config.entry("serverCnxnFactory").orElse(null);
+        ConfigEntry factory = NetworkKey.SERVER_CNXN_FACTORY.entry(config).orElse(null);
         if (factory != null && !CONNECTION_FACTORIES.contains(factory.value())) {
             problems.add(
                     Problem.error(

@@ -1,6 +1,7 @@
 package io.zookit.kernel.settings;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
@@ -58,7 +59,8 @@ final class ConfPaths {
 
     /** Returns the installation that contains the configuration file, or else the one that is running. */
     private Optional<Path> installation() {
-        return config.text("config.file")
+        return BasicKey.CONFIG_FILE
+                .text(config)
                 .flatMap(file -> installationOf(Path.of(file)))
                 .or(() -> ownJar().flatMap(ConfPaths::installationOf));
     }

@@ -6,6 +6,10 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
 import io.zookit.config.ValueText;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.MonitoringKey;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
 import java.util.ArrayList;
@@ -73,12 +77,15 @@ public final class PortConflicts {
 
     private void addClientPorts() {
         listeners.add(new Listener(
-                source("the client port", config.entry("clientPort"), "this server's line"),
+                source("the client port", BasicKey.CLIENT_PORT.entry(config), "this server's line"),
                 config.clientPortAddress().orElse(ANY),
                 config.clientPort().orElse(0),
                 true));
         listeners.add(new Listener(
-                source("the secure client port", config.entry("secureClientPort"), "secureClientPort"),
+                source(
+                        "the secure client port",
+                        BasicKey.SECURE_CLIENT_PORT.entry(config),
+                        BasicKey.SECURE_CLIENT_PORT.key()),
                 config.secureClientPortAddress().orElse(ANY),
                 config.secureClientPort().orElse(0),
                 true));
@@ -89,9 +96,7 @@ public final class PortConflicts {
         if (config.mode() != Mode.QUORUM || own == null) {
             return;
         }
-        ConfigEntry allAddresses = config.entry("quorumListenOnAllIPs").orElse(null);
-        boolean everywhere =
-                allAddresses != null && config.meaning(allAddresses).equals("true");
+        boolean everywhere = EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config);
         // Several addresses of one server may have the same ports, so only the first one is compared.
         Ensemble.Address address = own.addresses().get(0);
         String host = everywhere ? ANY : address.host();
@@ -101,25 +106,18 @@ public final class PortConflicts {
     }
 
     private void addAdminPort() {
-        String portKey = adminKey("port");
-        Optional<ConfigEntry> entry = written(portKey, "admin.serverPort");
+        DeclaredKey port = MonitoringKey.ADMIN_SERVER_PORT;
         listeners.add(new Listener(
-                source("the admin port", entry, "the default of admin.serverPort"),
+                source("the admin port", port.entry(config), "the default of admin.serverPort"),
                 config.adminHost(),
-                number(value(portKey, "admin.serverPort")),
+                number(port.text(config).orElse("")),
                 false));
     }
 
-    private String adminKey(String setting) {
-        return config.entry(ADMIN.key(setting)).isPresent()
-                ? ADMIN.key(setting)
-                : ADMIN.alias().key(setting);
-    }
-
     private void addMetricsPorts() {
-        String host = value("metrics.prometheus.host", "metricsProvider.httpHost");
-        Optional<ConfigEntry> plain = written("metrics.prometheus.port", "metricsProvider.httpPort");
-        Optional<ConfigEntry> secure = written("metrics.prometheus.securePort", "metricsProvider.httpsPort");
+        String host = MonitoringKey.METRICS_PROVIDER_HTTP_HOST.text(config).orElse("");
+        Optional<ConfigEntry> plain = MonitoringKey.METRICS_PROVIDER_HTTP_PORT.entry(config);
+        Optional<ConfigEntry> secure = MonitoringKey.METRICS_PROVIDER_HTTPS_PORT.entry(config);
         long securePort = secure.map(entry -> number(entry.value())).orElse(0L);
         long plainPort = plain.map(entry -> number(entry.value())).orElse(secure.isEmpty() ? DEFAULT_METRICS_PORT : 0L);
         listeners.add(new Listener(
@@ -142,14 +140,6 @@ public final class PortConflicts {
                 }
             }
         }
-    }
-
-    private Optional<ConfigEntry> written(String pluginKey, String standardKey) {
-        return config.entry(config.entry(pluginKey).isPresent() ? pluginKey : standardKey);
-    }
-
-    private String value(String pluginKey, String standardKey) {
-        return config.text(pluginKey).orElse(config.text(standardKey).orElse(""));
     }
 
     private static long number(String text) {

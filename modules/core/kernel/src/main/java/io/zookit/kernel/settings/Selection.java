@@ -4,6 +4,7 @@ import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.PluginDefaults;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
 import io.zookit.storage.StorageSelection;
@@ -59,7 +60,7 @@ public final class Selection {
             String id = layers.get(i);
             ConfigEntry entry = i < StorageSelection.format(config).size()
                     ? storage
-                    : config.entry(StorageSelection.WRAPPERS_KEY).orElseThrow();
+                    : BasicKey.PLUGIN_STORAGE_WRAPPERS.entry(config).orElseThrow();
             if (id.isEmpty() || id.contains(",")) {
                 problems.add(Problem.error(entry, "expected the id of one plugin."));
             } else if (chosen.putIfAbsent(new PluginName(PluginKind.STORAGE, id), entry) != null) {

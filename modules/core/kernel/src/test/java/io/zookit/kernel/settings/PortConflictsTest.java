@@ -43,6 +43,8 @@ class PortConflictsTest {
         "clientPort=0 admin.serverPort=0, ''",
         "clientPort=2181 admin.serverPort=3888, ''",
         "clientPort=2181 admin.serverPort=3888 quorumListenOnAllIPs=true, ERROR",
+        "clientPort=2181 admin.serverPort=3888 consensus.zab.quorumListenOnAllIPs=true, ERROR",
+        "clientPort=2181 admin.serverPort=3888 quorumListenOnAllIPs=true consensus.zab.quorumListenOnAllIPs=no, ''",
         "clientPort=2181 metricsProvider.httpPort=8080, WARNING",
         "clientPort=2181 metricsProvider.httpsPort=2181, ERROR",
         "clientPort=7000 metricsProvider.httpsPort=7001, ''",

@@ -6,6 +6,7 @@ import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.KeyCatalogue;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.model.Escapes;
 import io.zookit.model.TextFiles;
 import java.io.File;
@@ -69,7 +70,7 @@ public record PluginConfig(Path source, Map<String, String> entries) {
     }
 
     private static boolean isShared(ConfigEntry entry) {
-        if (entry.key().equals("plugin.consensus")) {
+        if (BasicKey.PLUGIN_CONSENSUS.matches(entry.key())) {
             // The server lines choose between these. With single, each member of an ensemble would run on its own.
             return !List.of("single", "zab").contains(entry.value());
         }

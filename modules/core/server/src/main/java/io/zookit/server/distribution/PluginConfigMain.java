@@ -3,6 +3,8 @@ package io.zookit.server.distribution;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.KeyCatalogue;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.model.Escapes;
 import io.zookit.storage.StorageSelection;
 import java.io.File;
@@ -52,10 +54,10 @@ final class PluginConfigMain {
         PluginConfig plugins = PluginConfig.of(home, homeProperties).withAbsolutePaths(installation);
         Config own = PluginConfig.ownConfig(file, fileProperties);
         Map<String, String> added = new LinkedHashMap<>(plugins.missingIn(own).entries());
-        if (own.text("DigestAuthenticationProvider.superDigest").isPresent()) {
+        if (SecurityKey.DIGEST_AUTH_SUPER_DIGEST.text(own).isPresent()) {
             for (String id : List.of("digest", "super")) {
                 added.computeIfPresent(
-                        "plugin.auth",
+                        BasicKey.PLUGIN_AUTH.key(),
                         (key, ids) -> lacksSuperuser(home, plugins) && !lists(ids, id) ? ids + "," + id : ids);
             }
         }
@@ -99,7 +101,7 @@ final class PluginConfigMain {
 
     /** Returns whether the plugins for a superuser are installed, and the selection does not provide one. */
     private static boolean lacksSuperuser(Path home, PluginConfig plugins) {
-        return !lists(plugins.entries().getOrDefault("plugin.auth", ""), "super")
+        return !lists(plugins.entries().getOrDefault(BasicKey.PLUGIN_AUTH.key(), ""), "super")
                 && Files.isDirectory(home.resolve("plugins/auth-digest"))
                 && Files.isDirectory(home.resolve("plugins/auth-super"));
     }

@@ -1,6 +1,8 @@
 package io.zookit.server.repair;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.StorageKey;
 import io.zookit.integrity.StorageLocation;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.spi.ServerClock;
@@ -130,7 +132,8 @@ public final class DirectoryStorageLocation implements StorageLocation {
         long now = clock.wallMillis();
         try {
             // The upper bound allows for a clock that was set back.
-            return aside.countBetween(now - DAY_MILLIS, now + DAY_MILLIS) >= config.number("repair.maxPerDay");
+            return aside.countBetween(now - DAY_MILLIS, now + DAY_MILLIS)
+                    >= StorageKey.REPAIR_MAX_PER_DAY.number(config);
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot count the earlier repairs in {}: {}", config.dataDir(), failure.toString());
             return false;
@@ -167,9 +170,9 @@ public final class DirectoryStorageLocation implements StorageLocation {
         // A storage preallocates a log file only if twice its size is free.
         long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFile ? 0 : logFile;
         return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())
-                ? lackOfSpace("dataDir", config.dataDir(), copy + log + floor.bytes(copy))
-                : lackOfSpace("dataDir", config.dataDir(), copy + floor.bytes(0))
-                        .or(() -> lackOfSpace("dataLogDir", config.dataLogDir(), log + floor.bytes(0)));
+                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + log + floor.bytes(copy))
+                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + floor.bytes(0))
+                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
     }
 
     /** A volume that reports no size has an unknown amount of free space, which does not prevent a repair. */

@@ -4,9 +4,11 @@ import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.StorageKey;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
-import io.zookit.spi.Setting;
 import io.zookit.storage.StorageSelection;
 import java.util.Optional;
 
@@ -22,8 +24,8 @@ public final class IntegritySettings {
 
     /** Returns the free-space floor. A configured value is used exactly; the default scales with the data size. */
     public static FreeSpaceFloor freeSpaceFloor(Config config) {
-        long bytes = config.number("limits.freeSpaceFloorBytes");
-        return config.entry("limits.freeSpaceFloorBytes").isPresent()
+        long bytes = NetworkKey.LIMITS_FREE_SPACE_FLOOR_BYTES.number(config);
+        return NetworkKey.LIMITS_FREE_SPACE_FLOOR_BYTES.isSet(config)
                 ? FreeSpaceFloor.fixed(bytes)
                 : new FreeSpaceFloor(FREE_SPACE_BYTES_MIN, bytes);
     }
@@ -36,25 +38,25 @@ public final class IntegritySettings {
     /** @param repairable whether the server is an ensemble member whose consensus can repair it */
     public static IntegrityOptions of(Config config, boolean repairable) {
         // A plugin for SPI 1.1 or earlier has no Storage.syncsLog, and relies on this name.
-        boolean forceSync =
-                ofStorage(config, "forceSync").flatMap(ValueText::flag).orElse(true);
-        return new IntegrityOptions(repairable ? members(config) : 0, forceSync, config.flag("repair.auto"));
+        boolean forceSync = ofStorage(config, StorageKey.FORCE_SYNC)
+                .flatMap(ValueText::flag)
+                .orElse(true);
+        return new IntegrityOptions(repairable ? members(config) : 0, forceSync, StorageKey.REPAIR_AUTO.flag(config));
     }
 
     /** Returns the size to which the standard storages preallocate a log file. */
     static long logFileBytes(Config config) {
-        String standard =
-                String.valueOf(Setting.standard("preAllocSize", "preAllocSize").defaultValue());
-        return ValueText.number(ofStorage(config, "preAllocSize").orElse(standard))
+        String standard = StorageKey.PRE_ALLOC_SIZE.defaultValue();
+        return ValueText.number(ofStorage(config, StorageKey.PRE_ALLOC_SIZE).orElse(standard))
                         .orElse(0)
                 << 10;
     }
 
     /** Returns a key that the storage plugin's own setting of that name overrides. */
-    private static Optional<String> ofStorage(Config config, String key) {
+    private static Optional<String> ofStorage(Config config, DeclaredKey key) {
         String storage = StorageSelection.name(config);
-        return config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + "." + key)
-                .or(() -> config.entry(key))
+        return config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + "." + key.key())
+                .or(() -> key.entry(config))
                 .map(config::meaning);
     }
 

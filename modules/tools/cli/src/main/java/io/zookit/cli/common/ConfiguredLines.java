@@ -1,6 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.wire.MembershipText;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ public final class ConfiguredLines {
     /** Returns the version in the name of the dynamic file, or 0. */
     public static long version(Config config) {
         return config.entries().stream()
-                .filter(entry -> entry.key().equals("dynamicConfigFile"))
+                .filter(entry -> EnsembleKey.DYNAMIC_CONFIG_FILE.matches(entry.key()))
                 .mapToLong(entry -> MembershipText.versionOfFile(entry.value()))
                 .findFirst()
                 .orElse(0);

@@ -1,6 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityCheck;
@@ -86,10 +87,11 @@ public record DataLocation(String text, Config config, Config server) {
                     ? new DataLocation(text, configured.config().withDefaultPlugin("storage", form.group(1)))
                     : configured.withStorage(text, form.group(1));
         }
-        Config.Builder builder =
-                Config.builder().set("plugin.storage", form.group(1)).dataDir(Path.of(form.group(2)));
+        Config.Builder builder = Config.builder()
+                .set(BasicKey.PLUGIN_STORAGE.key(), form.group(1))
+                .dataDir(Path.of(form.group(2)));
         if (form.group(3) != null) {
-            builder.set("dataLogDir", Path.of(form.group(3)).toAbsolutePath());
+            builder.set(BasicKey.DATA_LOG_DIR.key(), Path.of(form.group(3)).toAbsolutePath());
         }
         return new DataLocation(text, builder.build());
     }
@@ -103,13 +105,13 @@ public record DataLocation(String text, Config config, Config server) {
     /** Returns the location of the same storage, without its wrappers, in a subdirectory of each data directory. */
     public DataLocation inSubdirectory(String name) {
         Map<String, String> directories = Map.of(
-                "dataDir", config.dataDir().resolve(name).toString(),
-                "dataLogDir", config.dataLogDir().resolve(name).toString());
+                BasicKey.DATA_DIR.key(), config.dataDir().resolve(name).toString(),
+                BasicKey.DATA_LOG_DIR.key(), config.dataLogDir().resolve(name).toString());
         return new DataLocation(
                 config.dataDir().resolve(name).toString(),
                 config.withKeysOf(
                         Config.of(directories),
-                        key -> directories.containsKey(key) || key.equals(StorageSelection.WRAPPERS_KEY)));
+                        key -> directories.containsKey(key) || BasicKey.PLUGIN_STORAGE_WRAPPERS.matches(key)));
     }
 
     /** Returns whether a text that looks like {@code STORAGE:DATADIR} starts with a Windows drive letter instead. */
@@ -132,7 +134,8 @@ public record DataLocation(String text, Config config, Config server) {
         if (!Stream.of(names).allMatch(DataLocation::isDirectory)) {
             return text;
         }
-        Config config = Config.of(Map.of("dataDir", names[0], "dataLogDir", names[names.length - 1]));
+        Config config = Config.of(
+                Map.of(BasicKey.DATA_DIR.key(), names[0], BasicKey.DATA_LOG_DIR.key(), names[names.length - 1]));
         try {
             DirectoryInventory inventory =
                     DirectoryInventory.scan(config, InstalledStorages.of(config, context.pluginSource()));

@@ -8,6 +8,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.config.ToolTarget;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
@@ -103,7 +104,7 @@ public final class CheckConfigCommand extends ToolCommand {
             size = configOnly ? size : checkMemory(place, problems);
         }
         // The entry config.file is present only if the file could be read.
-        if (place.config().entry("config.file").isPresent()) {
+        if (BasicKey.CONFIG_FILE.isSet(place.config())) {
             printRequestedDetails(place.config());
         }
         return report(problems, check.joinProblems(), size);

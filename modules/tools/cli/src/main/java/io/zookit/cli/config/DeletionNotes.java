@@ -2,6 +2,9 @@ package io.zookit.cli.config;
 
 import io.zookit.config.Config;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.EnsembleKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +30,8 @@ final class DeletionNotes {
         Stream.of(config.dataDir().resolve("myid"))
                 .filter(Files::isSymbolicLink)
                 .forEach(used::add);
-        Stream.of("config.file", "dynamicConfigFile")
-                .forEach(key -> config.text(key).map(Path::of).ifPresent(used::add));
+        Stream.<DeclaredKey>of(BasicKey.CONFIG_FILE, EnsembleKey.DYNAMIC_CONFIG_FILE)
+                .forEach(key -> key.text(config).map(Path::of).ifPresent(used::add));
         List<String> purged = used.stream()
                 .filter(path -> PURGED.stream().anyMatch(directory -> isBelow(path, root.resolve(directory))))
                 .map(Path::toString)

@@ -4,6 +4,8 @@ import io.zookit.config.Effect;
 import io.zookit.config.Key;
 import io.zookit.config.KeyCatalogue;
 import io.zookit.config.ValueForm;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyProperty;
 import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.Setting;
 import java.util.ArrayList;
@@ -35,27 +37,6 @@ final class KeyPage {
               interprets it, with a warning.
             """;
 
-    /** The keys that most installations set. */
-    private static final List<String> COMMON = List.of(
-            "dataDir",
-            "dataLogDir",
-            "clientPort",
-            "secureClientPort",
-            "tickTime",
-            "server.N",
-            "initLimit",
-            "syncLimit",
-            "maxClientCnxns",
-            "maxSessionTimeout",
-            "autopurge.purgeInterval",
-            "autopurge.snapRetainCount",
-            "4lw.commands.whitelist",
-            "admin.serverAddress",
-            "admin.serverPort",
-            "metricsProvider.className",
-            "reconfigEnabled",
-            "plugin.storage");
-
     private final List<DeclaredSettings> plugins;
     private final Set<String> aliases = new HashSet<>();
     private final Map<String, String> firstByDescription = new HashMap<>();
@@ -82,9 +63,11 @@ final class KeyPage {
 
     private void addCommon() {
         page.append("\n## Common settings\n\nMost installations set only these keys.\n\n");
-        KeyCatalogue.groups().forEach((title, keys) -> {
-            List<String> common =
-                    keys.stream().map(Key::name).filter(COMMON::contains).toList();
+        Declarations.groups().forEach((title, keys) -> {
+            List<String> common = keys.stream()
+                    .filter(each -> each.properties().contains(KeyProperty.COMMON))
+                    .map(each -> each.key().name())
+                    .toList();
             if (!common.isEmpty()) {
                 String anchor = title.toLowerCase(Locale.ROOT).replace(' ', '-');
                 page.append("- [" + title + "](#" + anchor + "): " + codes(common) + "\n");

@@ -5,7 +5,7 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
-import io.zookit.config.ValueText;
+import io.zookit.config.keys.EnsembleKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -41,19 +41,11 @@ final class ListenAddressCheck {
                             Problem.error("the client address " + host + " cannot be bound on this machine (" + reason
                                     + "). Correct clientPortAddress, secureClientPortAddress or this server's line.")));
         }
-        if (self != null && !listensOnAllAddresses(config)) {
+        if (self != null && !EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config)) {
             self.addresses().forEach(address -> checkMemberHost(config, self, address.host())
                     .ifPresent(problems::add));
         }
         return problems;
-    }
-
-    private static boolean listensOnAllAddresses(Config config) {
-        return config.entry("consensus.zab.quorumListenOnAllIPs")
-                .or(() -> config.entry("quorumListenOnAllIPs"))
-                .map(config::meaning)
-                .flatMap(ValueText::flag)
-                .orElse(false);
     }
 
     private static Optional<Problem> checkMemberHost(Config config, Ensemble.Member self, String host) {

@@ -7,6 +7,7 @@ import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
@@ -27,7 +28,7 @@ final class MembershipCheck {
 
     static Optional<Problem> run(DataLocation place, ToolContext context) {
         Config config = place.config();
-        if (config.mode() != Mode.QUORUM || config.flag("shadow.enabled") || !place.hasFolder()) {
+        if (config.mode() != Mode.QUORUM || EnsembleKey.SHADOW_ENABLED.flag(config) || !place.hasFolder()) {
 
             return Optional.empty();
         }

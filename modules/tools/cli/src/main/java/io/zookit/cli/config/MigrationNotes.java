@@ -3,6 +3,11 @@ package io.zookit.cli.config;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.NetworkKey;
+import io.zookit.config.keys.PeerSecurityKey;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -52,19 +57,19 @@ final class MigrationNotes {
     }
 
     private void administration() {
-        if (config.flag("admin.enableServer") && !has("admin.serverAddress")) {
+        if (MonitoringKey.ADMIN_ENABLE_SERVER.flag(config) && !MonitoringKey.ADMIN_SERVER_ADDRESS.isSet(config)) {
             add(
                     "the admin server listens only on loopback. For remote probes, set admin.remoteProbes=true. For all commands, restrict the ACL of / and set admin.serverAddress=0.0.0.0");
         }
     }
 
     private void tls() {
-        if (config.secureClientPort().isPresent() || isOn("client.portUnification")) {
+        if (config.secureClientPort().isPresent() || NetworkKey.CLIENT_PORT_UNIFICATION.flag(config)) {
             protocols("ssl.", "clients");
         }
-        if (isOn("sslQuorum") || isOn("portUnification")) {
+        if (PeerSecurityKey.SSL_QUORUM.flag(config) || PeerSecurityKey.PORT_UNIFICATION.flag(config)) {
             protocols("ssl.quorum.", "members");
-            if (!has("ssl.quorum.hostnameVerification") || isOn("ssl.quorum.hostnameVerification")) {
+            if (PeerSecurityKey.SSL_QUORUM_HOSTNAME_VERIFICATION.flag(config)) {
                 add(
                         "each member's certificate must name its host as the server lines do. Run check-config on every member");
             }
@@ -87,7 +92,7 @@ final class MigrationNotes {
             add(
                     "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
         }
-        if (has("java.security.auth.login.config")) {
+        if (SecurityKey.JAAS_LOGIN_CONFIG.isSet(config)) {
             add(
                     "a SASL client cannot choose another authorization id, and a Kerberos principal keeps its realm if it maps to super or matches no security.auth_to_local rule. Check your sasl ACLs");
         }
@@ -101,24 +106,24 @@ final class MigrationNotes {
     }
 
     private void limits() {
-        if (!has("limits.dataBytes")) {
+        if (!NetworkKey.LIMITS_DATA_BYTES.isSet(config)) {
             add(
                     "data and watches are refused before the heap is full, and writes before the disk is; see docs/reference/limits.md");
         }
     }
 
     private void defaultsOfVersion310() {
-        if (!has("admin.enableServer")) {
+        if (!MonitoringKey.ADMIN_ENABLE_SERVER.isSet(config)) {
             add(
                     " 3.10",
                     "the admin server runs by default, and gives a snapshot to whoever the root's ACL admits. To keep it off, set admin.enableServer=false");
         }
-        if (!has("znode.container.maxNeverUsedIntervalMs")) {
+        if (!BasicKey.ZNODE_CONTAINER_MAX_NEVER_USED_INTERVAL_MS.isSet(config)) {
             add(
                     " 3.10",
                     "a container that never had a child is kept. To delete it, set znode.container.maxNeverUsedIntervalMs=300000");
         }
-        if (!has("multiRead.maxOps") || !has("multiRead.maxResponseBytes")) {
+        if (!NetworkKey.MULTI_READ_MAX_OPS.isSet(config) || !NetworkKey.MULTI_READ_MAX_RESPONSE_BYTES.isSet(config)) {
             add(
                     " 3.10",
                     "a multiRead has no limits of its own. For the same ones, set multiRead.maxOps=1000 and multiRead.maxResponseBytes=67108864");
@@ -134,17 +139,15 @@ final class MigrationNotes {
             add(
                     "version-2 records where the log ends. After you restore files that were copied from a running server, accept them with zkTool.sh salvage --restored CONFIG");
         }
-        if (config.autopurgePurgeIntervalHours() > 0 && !has("history.retentionHours") && !has("history.maxBytes")) {
+        if (config.autopurgePurgeIntervalHours() > 0
+                && !BasicKey.HISTORY_RETENTION_HOURS.isSet(config)
+                && !BasicKey.HISTORY_MAX_BYTES.isSet(config)) {
             add("purging keeps a history, which takes more disk space. If a disk quota applies, set history.maxBytes");
         }
     }
 
     private boolean has(String key) {
         return config.entry(key).isPresent();
-    }
-
-    private boolean isOn(String key) {
-        return config.entry(key).map(config::meaning).orElse("").equals("true");
     }
 
     private void add(String difference) {

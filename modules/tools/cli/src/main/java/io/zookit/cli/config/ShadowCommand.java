@@ -7,6 +7,9 @@ import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.TlsOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.config.Config;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.PeerSecurityKey;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
 import io.zookit.server.ServerHeap;
@@ -96,16 +99,16 @@ public final class ShadowCommand {
             Config config = directory().read(Map.of());
             out().println("Wrote " + directory().configuration() + ". The members will log this shadow as server "
                     + config.serverId().orElseThrow() + ".");
-            if (Boolean.parseBoolean(config.text("sslQuorum").orElse(""))
-                    && !Boolean.parseBoolean(ensemble.entries().get("leader.closeSocketAsync"))) {
+            if (PeerSecurityKey.SSL_QUORUM.flag(config)
+                    && !Boolean.parseBoolean(ensemble.entries().get(EnsembleKey.LEADER_CLOSE_SOCKET_ASYNC.key()))) {
                 out().println(
                                 "WARNING: with quorum TLS and without leader.closeSocketAsync=true, a ZooKeeper leader cannot"
                                         + " disconnect a frozen observer, and keeps all writes in its heap until the observer resumes or"
                                         + " is killed. Never pause this shadow's process, container or virtual machine.");
             }
-            if (config.flag("admin.enableServer")) {
+            if (MonitoringKey.ADMIN_ENABLE_SERVER.flag(config)) {
                 out().println("Console: http://localhost:"
-                        + config.text("admin.serverPort").orElse("") + "/console");
+                        + MonitoringKey.ADMIN_SERVER_PORT.text(config).orElse("") + "/console");
             }
             out().flush();
             return ExitCodes.NORMAL;

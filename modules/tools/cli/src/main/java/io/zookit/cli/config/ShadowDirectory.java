@@ -6,6 +6,10 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.SecurityKey;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.storage.StorageSelection;
 import io.zookit.wire.Endpoint;
@@ -43,7 +47,7 @@ record ShadowDirectory(Path path) {
     private static final Pattern EXTERNAL = Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
 
     private static final Pattern CLIENT_TLS = Pattern.compile("(ssl|X509AuthenticationProvider)\\..*");
-    private static final String STORAGE = "plugin.storage";
+
     private static final long ID_MARGIN = 1L << 30;
 
     Path configuration() {
@@ -76,7 +80,7 @@ record ShadowDirectory(Path path) {
     /** Reads the shadow's configuration, and refuses that of any other server. */
     Config read(Map<String, String> properties) {
         Config config = Config.read(List.of(configuration().toString()), properties);
-        if (!config.flag("shadow.enabled")) {
+        if (!EnsembleKey.SHADOW_ENABLED.flag(config)) {
             throw invalid(path + " is not the directory of a shadow. Specify another one with --dir.");
         }
         return config;
@@ -99,7 +103,7 @@ record ShadowDirectory(Path path) {
         Map<String, String> entries = new LinkedHashMap<>(source.entries());
         plugins.forEach(entries::putIfAbsent);
         overrides.forEach((key, value) -> {
-            if (INHERITED.matcher(key).matches() || key.equals(STORAGE)) {
+            if (INHERITED.matcher(key).matches() || BasicKey.PLUGIN_STORAGE.matches(key)) {
                 entries.put(key, value);
             }
         });
@@ -118,29 +122,32 @@ record ShadowDirectory(Path path) {
                         && !(secure && CLIENT_TLS.matcher(key).matches())
                         && codecs.stream().noneMatch(codec -> key.startsWith("storage." + codec + ".")));
         if (!hasMapdb) {
-            entries.put(STORAGE, StorageSelection.name(ensemble));
+            entries.put(BasicKey.PLUGIN_STORAGE.key(), StorageSelection.name(ensemble));
         } else if (!codecs.isEmpty()) {
-            entries.put(STORAGE, StorageSelection.name(ensemble).replaceFirst("[^+]*$", "mapdb"));
+            entries.put(
+                    BasicKey.PLUGIN_STORAGE.key(),
+                    StorageSelection.name(ensemble).replaceFirst("[^+]*$", "mapdb"));
         }
-        entries.put(secure ? "secureClientPort" : "clientPort", Integer.toString(port));
-        entries.put(secure ? "secureClientPortAddress" : "clientPortAddress", "127.0.0.1");
-        if (secure && ensemble.text("ssl.clientAuth").orElse("need").equalsIgnoreCase("need")) {
+        entries.put(secure ? BasicKey.SECURE_CLIENT_PORT.key() : BasicKey.CLIENT_PORT.key(), Integer.toString(port));
+        entries.put(
+                secure ? BasicKey.SECURE_CLIENT_PORT_ADDRESS.key() : BasicKey.CLIENT_PORT_ADDRESS.key(), "127.0.0.1");
+        if (secure && SecurityKey.SSL_CLIENT_AUTH.is(ensemble, "need")) {
             // The members admit only clients with a certificate, and the console would admit any local user.
-            entries.put("admin.enableServer", "false");
+            entries.put(MonitoringKey.ADMIN_ENABLE_SERVER.key(), "false");
         }
-        entries.put("admin.serverPort", Integer.toString(adminPort));
-        entries.put("4lw.commands.whitelist", "srvr,ruok,mntr");
-        entries.put("autopurge.purgeInterval", "1");
-        entries.put("admin.restore.enabled", "false");
+        entries.put(MonitoringKey.ADMIN_SERVER_PORT.key(), Integer.toString(adminPort));
+        entries.put(BasicKey.FOUR_LETTER_WHITELIST.key(), "srvr,ruok,mntr");
+        entries.put(BasicKey.AUTOPURGE_PURGE_INTERVAL.key(), "1");
+        entries.put(MonitoringKey.ADMIN_RESTORE_ENABLED.key(), "false");
         entries.putAll(overrides);
         Map<String, String> fixed = new TreeMap<>(Map.of(
-                "dataDir",
+                BasicKey.DATA_DIR.key(),
                 path.resolve("data").toString(),
-                "shadow.enabled",
+                EnsembleKey.SHADOW_ENABLED.key(),
                 "true",
-                "standaloneEnabled",
+                EnsembleKey.STANDALONE_ENABLED.key(),
                 "false",
-                "config.serverId",
+                BasicKey.CONFIG_SERVER_ID.key(),
                 Long.toString(id),
                 "server." + id,
                 "shadow.invalid:1:2:observer"));
@@ -157,7 +164,8 @@ record ShadowDirectory(Path path) {
         if (source.complete()) {
             // The report is about the members, so only their corrected addresses apply.
             Map<String, String> members = new LinkedHashMap<>(source.entries());
-            members.replaceAll((key, value) -> key.startsWith("server.") ? overrides.getOrDefault(key, value) : value);
+            members.replaceAll(
+                    (key, value) -> EnsembleKey.SERVER.matches(key) ? overrides.getOrDefault(key, value) : value);
             Map<String, String> properties = new LinkedHashMap<>();
             source.propertyNames().forEach((key, name) -> properties.put(name, members.getOrDefault(key, "")));
             members.keySet().removeAll(source.propertyNames().keySet());

@@ -4,6 +4,9 @@ import io.zookit.cli.common.Timestamps;
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyProperty;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.model.Escapes;
 import io.zookit.model.Zxid;
 import io.zookit.server.ServerHeap;
@@ -17,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Assesses whether an ensemble can migrate, from its shadow's record and data and from its configuration. */
 final class ShadowReport {
@@ -27,10 +29,6 @@ final class ShadowReport {
     private static final int GROWTH = 2;
 
     private static final long HEAP_STEP_BYTES = 256L << 20;
-
-    /** A server starts despite a warning about one of these keys, but then refuses clients, or loses availability or data. */
-    private static final Pattern BLOCKING_KEYS = Pattern.compile(
-            "enforce\\.auth\\.enabled|sessionRequireClientSASLAuth|authProvider\\..*|oraclePath|emulate353TTLNodes");
 
     enum Verdict {
         READY("the shadow has found no obstacle to a migration"),
@@ -120,7 +118,7 @@ final class ShadowReport {
 
     private static boolean blocksMigration(Config production, Problem warning) {
         return production.entries().stream()
-                .filter(entry -> BLOCKING_KEYS.matcher(entry.key()).matches())
+                .filter(entry -> Declarations.has(entry.key(), KeyProperty.BLOCKING))
                 .filter(entry ->
                         !entry.value().isEmpty() && !production.meaning(entry).equalsIgnoreCase("false"))
                 .anyMatch(warning::isAbout);
@@ -160,17 +158,17 @@ final class ShadowReport {
             problems.add(data.largestPath + " is larger than jute.maxbuffer (" + config.juteMaxBufferBytes()
                     + "). Use the value that ZooKeeper runs with.");
         }
-        long ephemeralsMax = config.number("limits.ephemeralsPerSession");
+        long ephemeralsMax = NetworkKey.LIMITS_EPHEMERALS_PER_SESSION.number(config);
         if (ephemeralsMax > 0 && data.ephemeralsPerSessionMax >= ephemeralsMax) {
             problems.add("A session has " + data.ephemeralsPerSessionMax
                     + " ephemeral znodes. Raise limits.ephemeralsPerSession.");
         }
-        long dataBytesMax = config.number("limits.dataBytes");
+        long dataBytesMax = NetworkKey.LIMITS_DATA_BYTES.number(config);
         if (dataBytesMax > 0 && data.heapBytes >= dataBytesMax) {
             problems.add("The data exceeds limits.dataBytes. Raise or remove that limit.");
         }
         // zkShadow.sh records the member's heap size in this key.
-        long memberHeapBytes = config.number("limits.heapBytes");
+        long memberHeapBytes = NetworkKey.LIMITS_HEAP_BYTES.number(config);
         if (dataBytesMax < 0
                 && memberHeapBytes > 0
                 && data.heapBytes >= MemoryBudget.of(memberHeapBytes).dataBytes()) {

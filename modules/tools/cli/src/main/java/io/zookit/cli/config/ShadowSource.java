@@ -9,6 +9,8 @@ import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.model.Escapes;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.FourLetterClient;
@@ -101,7 +103,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
                 .map(Ensemble.Member::id)
                 .findFirst()
                 .orElse(Collections.min(config.ensemble().members().keySet())));
-        entries.put("config.serverId", Long.toString(id));
+        entries.put(BasicKey.CONFIG_SERVER_ID.key(), Long.toString(id));
         Map<String, String> propertyNames = new LinkedHashMap<>();
         for (ConfigEntry entry : config.entries()) {
             if (entry.origin() instanceof Origin.SystemProperty property) {
@@ -140,13 +142,14 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
     private static Map<String, String> entries(Config config) {
         Map<String, String> entries = new LinkedHashMap<>();
         config.entries().forEach(entry -> entries.put(entry.key(), entry.value()));
-        entries.keySet().removeAll(List.of("config.file", "dynamicConfigFile", "version"));
+        entries.keySet()
+                .removeAll(List.of(BasicKey.CONFIG_FILE.key(), EnsembleKey.DYNAMIC_CONFIG_FILE.key(), "version"));
         return entries;
     }
 
     /** A member may have a wildcard address in its own server line. */
     private static void replaceWildcards(Map<String, String> entries, String host) {
-        entries.replaceAll((key, value) -> key.startsWith("server.")
+        entries.replaceAll((key, value) -> EnsembleKey.SERVER.matches(key)
                 ? value.replaceFirst("^(0\\.0\\.0\\.0|\\[[0:]+])", Matcher.quoteReplacement(host))
                 : value);
     }

@@ -3,6 +3,7 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
@@ -49,7 +50,7 @@ final class ForcedConfiguration {
         }
         return PropertiesText.logicalLines(text.replaceFirst("^\u00ef\u00bb\u00bf", "")).stream()
                         .filter(each -> !PropertiesText.isMembershipKey(PropertiesText.key(each))
-                                && !PropertiesText.key(each).equals("standaloneEnabled"))
+                                && !PropertiesText.key(each).equals(EnsembleKey.STANDALONE_ENABLED.key()))
                         .collect(Collectors.joining())
                 + "standaloneEnabled=false\n" + line + "\n";
     }

@@ -5,6 +5,7 @@ import static io.zookit.cli.common.EnsembleAccess.refusal;
 import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.config.Config;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.model.Zxid;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
@@ -123,7 +124,7 @@ record ResyncTarget(
     }
 
     void printNextSteps(String file, PrintWriter out) {
-        if (!members.servers().containsKey(serverId()) && !config.flag("shadow.enabled")) {
+        if (!members.servers().containsKey(serverId()) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
             out.println("This server is not a member of that ensemble. To add it, see docs/operate/membership.md.");
         } else if (needsOtherLines()) {
             printLines(file, out);

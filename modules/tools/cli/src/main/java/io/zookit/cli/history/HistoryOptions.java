@@ -10,6 +10,8 @@ import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
 import io.zookit.history.History;
 import io.zookit.history.HistoryQueries;
 import io.zookit.history.HistoryText;
@@ -120,7 +122,7 @@ final class HistoryOptions {
                 || indexDirectory != null
                 || withoutIndex
                 || localData(context)
-                        .filter(place -> place.config().flag("shadow.enabled"))
+                        .filter(place -> EnsembleKey.SHADOW_ENABLED.flag(place.config()))
                         .isPresent();
     }
 
@@ -130,7 +132,7 @@ final class HistoryOptions {
             return false;
         }
         Config config = place(context).config();
-        return config.entry("config.file").isPresent() && !config.flag("shadow.enabled");
+        return BasicKey.CONFIG_FILE.isSet(config) && !EnsembleKey.SHADOW_ENABLED.flag(config);
     }
 
     /** Returns the data of the server on this machine, if there is any. */
@@ -176,7 +178,7 @@ final class HistoryOptions {
 
     private static Optional<SortedTables> sortedTables(ToolContext context, Path dataDirectory, PrintWriter err) {
         Config config = Config.builder()
-                .set("plugin.storage", INDEX_STORAGE)
+                .set(BasicKey.PLUGIN_STORAGE.key(), INDEX_STORAGE)
                 .dataDir(dataDirectory)
                 .build();
         try (Storage storage = new DataLocation(INDEX_STORAGE, config).load(context)) {
@@ -190,7 +192,7 @@ final class HistoryOptions {
     /** Returns the server in the configuration file. A plain data directory has none. */
     ToolTarget ownServer(ToolContext context, ServerOptions options) {
         Config config = place(context).config();
-        if (config.flag("shadow.enabled")) {
+        if (EnsembleKey.SHADOW_ENABLED.flag(config)) {
             throw new ToolException(
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",
                     ExitCodes.INVALID);

@@ -9,6 +9,8 @@ import io.zookit.cli.common.ToolException;
 import io.zookit.client.SecureSockets;
 import io.zookit.config.Config;
 import io.zookit.config.ToolTarget;
+import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.MonitoringKey;
 import io.zookit.status.LoadQueries;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SrvrResponse;
@@ -117,18 +119,19 @@ public final class TopCommand extends QueryCommand {
         }
         Config config = ToolTarget.scriptsConfig(context().properties(), this::inform)
                 .orElseGet(() -> Config.builder().build());
-        String host = config.text("admin.serverAddress")
-                .filter(name -> !new Endpoint(name, 0).isWildcard())
-                .orElse("localhost");
-        return config.flag("admin.enableServer")
-                ? Optional.of((config.text("admin.forceHttps")
-                                        .map(Boolean::parseBoolean)
-                                        .orElse(false)
-                                ? SECURE
-                                : "")
-                        + (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":"
-                        + config.text("admin.serverPort").orElse("8080"))
-                : Optional.empty();
+        return MonitoringKey.ADMIN_ENABLE_SERVER.flag(config) ? Optional.of(adminAddress(config)) : Optional.empty();
+    }
+
+    /** Returns the address at which this machine reaches the admin server of a configuration. */
+    static String adminAddress(Config config) {
+        String host = config.adminHost();
+        if (host.isEmpty() || new Endpoint(host, 0).isWildcard()) {
+            host = "localhost";
+        }
+        DeclaredKey port = MonitoringKey.ADMIN_SERVER_PORT;
+        return (MonitoringKey.ADMIN_FORCE_HTTPS.flag(config) ? SECURE : "")
+                + (host.contains(":") ? "[" + host + "]" : host)
+                + ":" + port.text(config).orElse(port.defaultValue());
     }
 
     private boolean isClientAddress() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.TestTools;
 import io.zookit.cli.common.ExitCodes;
+import io.zookit.config.Config;
 import io.zookit.wire.JsonReader;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,6 +24,23 @@ import picocli.CommandLine;
 class TopCommandTest {
 
     /** The port may require the other scheme, http or https. */
+    @Test
+    void theAdminAddressFollowsTheSettingsOfTheAdminPlugin() {
+        assertEquals("127.0.0.1:8080", TopCommand.adminAddress(Config.of(Map.of())));
+        assertEquals(
+                "localhost:9090",
+                TopCommand.adminAddress(
+                        Config.of(Map.of("admin.serverAddress", "0.0.0.0", "admin.serverPort", "9090"))));
+        assertEquals(
+                "https://[::1]:9091",
+                TopCommand.adminAddress(Config.builder()
+                        .set("admin.serverPort", 9090)
+                        .set("management.admin.port", 9091)
+                        .set("management.admin.host", "::1")
+                        .set("management.admin.forceHttps", true)
+                        .build()));
+    }
+
     @Test
     void closedConnectionSuggestsSwitchingTheTlsScheme() throws Exception {
         ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
