@@ -27,6 +27,7 @@
         <module>modules/lib/zab</module>
         <module>modules/lib/ensemble</module>
         <module>modules/lib/disk</module>
+        <module>modules/lib/jobs</module>
         <module>modules/lib/snapshot</module>
         <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
@@ -402,6 +403,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-subtree</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-jobs</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

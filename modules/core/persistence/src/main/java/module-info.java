@@ -4,6 +4,7 @@
  */
 module io.zookit.persistence {
     requires transitive io.zookit.spi;
+    requires transitive io.zookit.jobs;
     requires transitive io.zookit.tree;
     requires transitive io.zookit.wire;
     requires io.zookit.integrity;

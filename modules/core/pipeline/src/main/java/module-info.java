@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // The modules that attach to the pipeline are compiled later.
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
+    requires transitive io.zookit.jobs;
     requires transitive io.zookit.wire;
     requires transitive io.zookit.tree;
     requires transitive io.zookit.watch;

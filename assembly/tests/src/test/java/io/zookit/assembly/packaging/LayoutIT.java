@@ -68,6 +68,7 @@ class LayoutIT {
                         "io.zookit.diagnostics",
                         "io.zookit.gateway",
                         "io.zookit.history",
+                        "io.zookit.jobs",
                         "io.zookit.kernel",
                         "io.zookit.launchers",
                         "io.zookit.member",

@@ -1,10 +1,10 @@
 package io.zookit.kernel;
 
+import io.zookit.jobs.RunningTask;
+import io.zookit.jobs.Worker;
 import io.zookit.kernel.diagnostics.StackAttribution;
 import io.zookit.kernel.stall.StallWatchdog;
-import io.zookit.kernel.stall.TaskSample;
 import java.util.List;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -28,10 +28,11 @@ final class LifecycleStalls {
             ToLongFunction<Thread> progress,
             String serverName,
             Runnable work) {
-        StallWatchdog watchdog = null;
+        Worker watchdog = new Worker();
         try {
-            ThreadFactory threads = new NamedThreads(serverName, activity + "-watch");
-            watchdog = watchCurrentThread(activity, blame, progress, threads, StallWatchdog.INTERVAL_MILLIS, LOG::warn);
+            watchdog.start(
+                    new NamedThreads(serverName, activity + "-watch"),
+                    watchCurrentThread(activity, blame, progress, StallWatchdog.INTERVAL_MILLIS, LOG::warn));
         } catch (OutOfMemoryError noThread) {
             // A server that is stopping because it cannot create threads must still be able to stop.
             LOG.warn("Continuing the {} without monitoring plugins for stalls: {}", activity, noThread.toString());
@@ -39,28 +40,24 @@ final class LifecycleStalls {
         try {
             work.run();
         } finally {
-            if (watchdog != null) {
-                watchdog.stop();
-            }
+            watchdog.stop();
         }
     }
 
     /**
-     * Starts a watchdog for the current thread. Moving on to another plugin counts as progress, so several moderately
+     * Creates a watchdog for the current thread. Moving on to another plugin counts as progress, so several moderately
      * slow plugins are not reported.
      */
     static StallWatchdog watchCurrentThread(
             String activity,
             StackAttribution blame,
             ToLongFunction<Thread> progress,
-            ThreadFactory threads,
             long intervalMillis,
             Consumer<String> log) {
         Thread watched = Thread.currentThread();
-        return StallWatchdog.start(
-                threads,
+        return new StallWatchdog(
                 intervalMillis,
-                () -> List.of(new TaskSample(
+                () -> List.of(new RunningTask(
                         "server " + activity,
                         watched,
                         List.of(blame.of(watched.getStackTrace()), progress.applyAsLong(watched)))),

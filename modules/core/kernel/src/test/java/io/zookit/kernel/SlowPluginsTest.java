@@ -3,11 +3,11 @@ package io.zookit.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.jobs.Worker;
 import io.zookit.kernel.diagnostics.StackAttribution;
 import io.zookit.kernel.diagnostics.TimeLimitedCalls;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.PluginName;
-import io.zookit.kernel.stall.StallWatchdog;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.session.SessionExpiry;
@@ -71,10 +71,11 @@ class SlowPluginsTest {
     @Test
     void aPluginThatBlocksTheStartupIsReported() throws InterruptedException {
         CountDownLatch named = new CountDownLatch(1);
-        StallWatchdog watch = LifecycleStalls.watchCurrentThread("start", blame, thread -> 0, Thread::new, 1, line -> {
+        Worker watch = new Worker();
+        watch.start(Thread::new, LifecycleStalls.watchCurrentThread("start", blame, thread -> 0, 1, line -> {
             lines.add(line);
             named.countDown();
-        });
+        }));
         named.await();
         watch.stop();
         String line = lines.take();

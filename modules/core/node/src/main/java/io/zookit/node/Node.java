@@ -1,6 +1,7 @@
 package io.zookit.node;
 
 import io.zookit.integrity.DataState;
+import io.zookit.jobs.RunningTask;
 import io.zookit.member.Member;
 import io.zookit.member.peer.LowerDataLimit;
 import io.zookit.member.state.EnsembleOptions;
@@ -27,7 +28,6 @@ import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
-import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;

@@ -1,5 +1,7 @@
 package io.zookit.persistence;
 
+import io.zookit.jobs.JobRunner;
+import io.zookit.jobs.Worker;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.Storage;
@@ -15,7 +17,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,10 +54,9 @@ public final class Purger {
     /** The number of periodic runs that need not look at the files. */
     private final AtomicInteger runsToSkip = new AtomicInteger();
 
-    private volatile JobRunner.@Nullable Worker worker;
+    private final Worker worker = new Worker();
     private volatile boolean suspended;
     private volatile boolean postponed;
-    private volatile boolean closed;
     private volatile long floorBytes;
     private volatile long nextSnapshotBytes;
     private volatile long newestSnapshotBytes;
@@ -79,19 +79,16 @@ public final class Purger {
 
     /** Starts the periodic work. */
     public void start(JobRunner workers) {
-        worker = workers.begin("purge", this::work);
+        worker.start(workers, "purge", this::work);
     }
 
     private long work() {
-        if (closed) {
-            return JobRunner.OVER;
-        }
         if (runsToSkip.getAndUpdate(runs -> Math.max(0, runs - 1)) > 0 && !failing && (suspended || !postponed)) {
             attempt(this::reclaimSpace);
         } else {
             run(false);
         }
-        return closed ? JobRunner.OVER : INTERVAL_MILLIS;
+        return INTERVAL_MILLIS;
     }
 
     /**
@@ -108,10 +105,7 @@ public final class Purger {
     /** Makes the worker purge now. */
     public void wake() {
         runsToSkip.set(0);
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-        }
+        worker.wake();
     }
 
     /** Returns the size of the newest snapshot at the last purge, or 0 if it is unknown. */
@@ -343,12 +337,7 @@ public final class Purger {
 
     /** Stops the worker and waits for it. */
     public void close() {
-        closed = true;
         suspend();
-        JobRunner.Worker current = worker;
-        if (current != null) {
-            current.wake();
-            current.join();
-        }
+        worker.stop();
     }
 }

@@ -1,5 +1,7 @@
 package io.zookit.persistence;
 
+import io.zookit.jobs.JobRunner;
+import io.zookit.jobs.Worker;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -30,7 +32,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     private final PersistenceMetrics metrics;
     private final Runnable announce;
     private final Runnable announceTaken;
-    private JobRunner.@Nullable Worker worker;
+    private final Worker worker = new Worker();
     private volatile boolean failed;
     private volatile boolean over;
     private volatile boolean writesBlocks;
@@ -70,7 +72,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     /** Starts the job. If no thread can be created, the snapshot fails without affecting the state thread. */
     public void start(JobRunner workers) {
         try {
-            worker = workers.begin("snapshot", this);
+            worker.start(workers, "snapshot", this);
         } catch (OutOfMemoryError noThread) {
             failed(noThread);
             over = true;
@@ -93,9 +95,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
 
     @Override
     void wake() {
-        if (worker != null) {
-            worker.wake();
-        }
+        worker.wake();
     }
 
     /** Returns whether the storage has been found to accept blocks. */
@@ -109,9 +109,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     }
 
     public void join() {
-        if (worker != null) {
-            worker.join();
-        }
+        worker.join();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.jobs.JobRunner;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.SnapshotStore;
@@ -115,7 +116,7 @@ class SnapshotWriteJobTest {
         new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false)
                 .start((role, job) -> {
                     assertTrue(job.work() > 0);
-                    return of(JobRunner.Worker.class, Map.of());
+                    return of(JobRunner.Handle.class, Map.of());
                 });
         assertTrue(calls.contains("reclaimSpace"), calls::toString);
     }
@@ -171,7 +172,7 @@ class SnapshotWriteJobTest {
         List<JobRunner.Job> jobs = new ArrayList<>();
         purger.start((role, job) -> {
             jobs.add(job);
-            return of(JobRunner.Worker.class, Map.of());
+            return of(JobRunner.Handle.class, Map.of());
         });
         return jobs.get(0);
     }

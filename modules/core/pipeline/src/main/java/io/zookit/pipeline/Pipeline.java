@@ -1,5 +1,6 @@
 package io.zookit.pipeline;
 
+import io.zookit.jobs.RunningTask;
 import io.zookit.operation.Operations;
 import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.cycle.ClosedConnections;
@@ -28,7 +29,6 @@ import io.zookit.pipeline.stage.prepare.StartConditions;
 import io.zookit.pipeline.stage.prepare.WriteAuthorization;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.CycleTimer;
-import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.TimedTask;
 import java.util.ArrayList;
 import java.util.List;

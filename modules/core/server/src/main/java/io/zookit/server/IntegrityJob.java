@@ -4,8 +4,8 @@ import io.zookit.config.Config;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
+import io.zookit.jobs.JobRunner;
 import io.zookit.node.Node;
-import io.zookit.persistence.JobRunner;
 import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Records the durable position of the log, preallocates an idle log, renews the {@link NeededFiles}, and runs the {@link Scrubber} slowly
  * enough that clients do not notice it. While a member waits for its repair, reads its files again.
  */
-final class IntegrityJob implements BackgroundJob.Task {
+final class IntegrityJob implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
 
     private static final String INTERVAL_KEY = "repair.checkIntervalSeconds";
@@ -98,7 +98,7 @@ final class IntegrityJob implements BackgroundJob.Task {
 
     /** Records the final position. The pipeline must be closed. */
     @Override
-    public void finish() {
+    public void afterStop() {
         if (hasSameDirectories()) {
             repair.savePosition(true);
         }

@@ -1,17 +1,17 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.jobs.JobRunner;
 import io.zookit.spi.ServerClock;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Detects pauses of the JVM or its host by measuring how late a sleeping thread wakes up. */
-final class JvmPauseMonitor {
+final class JvmPauseMonitor implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(JvmPauseMonitor.class);
 
     private final long sleepMillis;
@@ -19,6 +19,9 @@ final class JvmPauseMonitor {
     private final long warnMillis;
     private final ServerClock clock;
     private final LongConsumer pauses;
+    private boolean hasSlept;
+    private long gcBeforeMillis;
+    private long beforeMillis;
 
     /** @param pauses receives the delay of each wake-up in milliseconds, on the monitor's thread */
     JvmPauseMonitor(Config config, ServerClock clock, LongConsumer pauses) {
@@ -29,32 +32,15 @@ final class JvmPauseMonitor {
         this.pauses = pauses;
     }
 
-    /** Starts the monitor's thread, and returns the action that stops it. */
-    Running start(ThreadFactory threads) {
-        Thread thread = threads.newThread(this::run);
-        thread.start();
-        return new Running(thread);
-    }
-
-    /** A started monitor. */
-    record Running(Thread thread) {
-        void stop() throws InterruptedException {
-            thread.interrupt();
-            thread.join();
+    @Override
+    public long work() {
+        if (hasSlept) {
+            wokeUp(clock.monotonicMillis() - beforeMillis, gcMillis() - gcBeforeMillis);
         }
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                long gcBefore = gcMillis();
-                long before = clock.monotonicMillis();
-                Thread.sleep(sleepMillis);
-                wokeUp(clock.monotonicMillis() - before, gcMillis() - gcBefore);
-            }
-        } catch (InterruptedException stopped) {
-            // The interrupt is the request to stop.
-        }
+        hasSlept = true;
+        gcBeforeMillis = gcMillis();
+        beforeMillis = clock.monotonicMillis();
+        return sleepMillis;
     }
 
     /** Records one sleep, given its actual length and the time spent in garbage collection during it. */

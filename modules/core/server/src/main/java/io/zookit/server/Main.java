@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.jobs.Threads;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
@@ -100,7 +101,8 @@ public final class Main {
         Map<String, String> properties = Config.processProperties();
         // A logging configuration may look up host names.
         DnsCacheTtl.lookUp();
-        BackgroundTask logging = BackgroundTask.run(new NamedThreads("start", "log"), LoggerFactory::getILoggerFactory);
+        Thread logging = new NamedThreads("start", "log").newThread(LoggerFactory::getILoggerFactory);
+        logging.start();
         Config config = Config.read(invocation.arguments(), properties);
         // The launcher's logging shows this as %X{myid}.
         System.setProperty(
@@ -111,7 +113,7 @@ public final class Main {
         // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.
         new SecureRandom().nextInt();
         Optional<String> oversize = ServerMemory.oversizeWarning();
-        logging.await();
+        Threads.join(logging);
         oversize.ifPresent(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
         serve(config, plugins, systemd);
     }

@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.jobs.JobRunner;
 import io.zookit.node.Node;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.server.repair.ShadowRecord;
@@ -11,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Adds the results of a shadow's digest comparisons to its {@link ShadowRecord}. */
-final class ShadowRecorder implements BackgroundJob.Task {
+final class ShadowRecorder implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(ShadowRecorder.class);
     private static final long INTERVAL_MILLIS = 1_000;
 
@@ -29,7 +30,7 @@ final class ShadowRecorder implements BackgroundJob.Task {
 
     /** Records the last results. The pipeline must still be open. */
     @Override
-    public void finish() {
+    public void afterStop() {
         work();
     }
 

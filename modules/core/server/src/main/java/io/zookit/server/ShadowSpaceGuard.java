@@ -1,7 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.function.Consumer;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Stops a shadow long before its volume is full, because a member may share that volume. A shadow cannot refuse the leader's snapshot or
  * transactions, so the free space is polled.
  */
-final class ShadowSpaceGuard implements BackgroundJob.Task {
+final class ShadowSpaceGuard implements JobRunner.Job {
     private static final String KEY = "limits.freeSpaceFloorBytes";
     private static final long FLOOR_BYTES_MIN = 256 << 20;
     private static final long INTERVAL_MILLIS = 100;

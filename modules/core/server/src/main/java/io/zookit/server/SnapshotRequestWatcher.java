@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.jobs.JobRunner;
 import io.zookit.model.Zxid;
 import io.zookit.storage.SnapshotRequestFile;
 import java.io.IOException;
@@ -8,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Takes the snapshots that {@code zkTool.sh purge --reclaim} requests through a {@link SnapshotRequestFile}. */
-final class SnapshotRequestWatcher implements BackgroundJob.Task {
+final class SnapshotRequestWatcher implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRequestWatcher.class);
 
     /** The tool withdraws its request after 10 seconds. Polling also works on file systems that report no changes. */

@@ -1,9 +1,9 @@
 package io.zookit.server;
 
+import io.zookit.jobs.RunningTask;
+import io.zookit.jobs.Worker;
 import io.zookit.kernel.stall.StallWatchdog;
-import io.zookit.kernel.stall.TaskSample;
 import io.zookit.pipeline.thread.ConcurrentTaskTracker;
-import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;
@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Supplies the tasks of a running server to a {@link StallWatchdog}, which logs any plugin that blocks one. Server
@@ -26,8 +25,7 @@ final class StallMonitor {
     private final ConcurrentTaskTracker pages = new ConcurrentTaskTracker("pages");
     private final ConcurrentTaskTracker metrics = new ConcurrentTaskTracker("metrics");
     private final Consumer<String> log;
-    private @Nullable StallWatchdog watchdog;
-    private boolean stopped;
+    private final Worker watchdog = new Worker();
 
     /** @param log receives the log messages */
     StallMonitor(Consumer<String> log) {
@@ -65,33 +63,31 @@ final class StallMonitor {
      * @param blockingPlugin returns the plugin that a thread is executing, if there is one
      * @param progress returns a number that changes while a thread makes progress within one task
      */
-    synchronized void start(
+    void start(
             Supplier<Collection<RunningTask>> tasks,
             Function<Thread, Optional<String>> blockingPlugin,
             ToLongFunction<Thread> progress,
             ThreadFactory threads) {
-        if (!stopped) {
-            watchdog = StallWatchdog.start(
-                    threads, StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get(), progress), blockingPlugin, log);
-        }
+        watchdog.start(
+                threads,
+                new StallWatchdog(
+                        StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get(), progress), blockingPlugin, log));
     }
 
-    private List<TaskSample> sample(Collection<RunningTask> others, ToLongFunction<Thread> progress) {
+    private List<RunningTask> sample(Collection<RunningTask> others, ToLongFunction<Thread> progress) {
         List<RunningTask> tasks = new ArrayList<>(others);
         tasks.addAll(pages.runningTasks());
         tasks.addAll(metrics.runningTasks());
-        List<TaskSample> samples = new ArrayList<>();
+        List<RunningTask> samples = new ArrayList<>();
         for (RunningTask task : tasks) {
-            samples.add(new TaskSample(task.work(), task.thread(), List.of(task, progress.applyAsLong(task.thread()))));
+            samples.add(new RunningTask(
+                    task.work(), task.thread(), List.of(task.progress(), progress.applyAsLong(task.thread()))));
         }
         return samples;
     }
 
     /** Stops the watchdog and waits for its thread to end, if it was started. */
-    synchronized void stop() {
-        stopped = true;
-        if (watchdog != null) {
-            watchdog.stop();
-        }
+    void stop() {
+        watchdog.stop();
     }
 }

@@ -1,15 +1,11 @@
 package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.spi.ServerClock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class JvmPauseMonitorTest {
@@ -23,16 +19,15 @@ class JvmPauseMonitorTest {
     }
 
     @Test
-    void theMonitorSamplesUntilItIsStopped() throws InterruptedException {
-        CountDownLatch samples = new CountDownLatch(2);
-        Config config = Config.builder().set("jvm.pause.sleep.time.ms", 1).build();
-        JvmPauseMonitor.Running running =
-                new JvmPauseMonitor(config, ServerClock.system(), millis -> samples.countDown()).start(Thread::new);
-        try {
-            assertTrue(samples.await(1, TimeUnit.MINUTES));
-        } finally {
-            running.stop();
-        }
-        assertFalse(running.thread().isAlive());
+    void eachStepAfterTheFirstRecordsASample() {
+        List<Long> pauses = new ArrayList<>();
+        Config config =
+                Config.builder().set("jvm.pause.sleep.time.ms", 86_400_000).build();
+        JvmPauseMonitor monitor = new JvmPauseMonitor(config, ServerClock.system(), pauses::add);
+        assertEquals(86_400_000, monitor.work());
+        assertEquals(List.of(), pauses);
+        monitor.work();
+        monitor.work();
+        assertEquals(List.of(0L, 0L), pauses);
     }
 }

@@ -28,6 +28,7 @@ class LayoutRulesTest {
             Map.entry("wire", Set.of("io.zookit.model")),
             Map.entry("spi", Set.of("io.zookit.model")),
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
+            Map.entry("jobs", Set.of()),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.operator", "org.slf4j")),
             Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
@@ -67,10 +68,22 @@ class LayoutRulesTest {
             Map.entry("storage", Set.of("io.zookit.spi", "io.zookit.config", "io.zookit.wire", "org.slf4j")),
             Map.entry(
                     "persistence",
-                    Set.of("io.zookit.spi", "io.zookit.tree", "io.zookit.wire", "io.zookit.integrity", "org.slf4j")),
+                    Set.of(
+                            "io.zookit.spi",
+                            "io.zookit.tree",
+                            "io.zookit.wire",
+                            "io.zookit.integrity",
+                            "io.zookit.jobs",
+                            "org.slf4j")),
             Map.entry(
                     "kernel",
-                    Set.of("io.zookit.storage", "io.zookit.spi", "io.zookit.model", "io.zookit.config", "org.slf4j")),
+                    Set.of(
+                            "io.zookit.storage",
+                            "io.zookit.spi",
+                            "io.zookit.model",
+                            "io.zookit.config",
+                            "io.zookit.jobs",
+                            "org.slf4j")),
             Map.entry(
                     "operation",
                     Set.of("io.zookit.spi", "io.zookit.model", "io.zookit.wire", "io.zookit.tree", "io.zookit.watch")),
@@ -78,6 +91,7 @@ class LayoutRulesTest {
             Map.entry(
                     "pipeline",
                     Set.of(
+                            "io.zookit.jobs",
                             "io.zookit.persistence",
                             "io.zookit.integrity",
                             "io.zookit.operation",

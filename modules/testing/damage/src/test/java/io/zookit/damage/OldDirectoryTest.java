@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.client.Client;
+import io.zookit.jobs.JobRunner;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
-import io.zookit.persistence.JobRunner;
 import io.zookit.persistence.PersistenceMetrics;
 import io.zookit.persistence.Purger;
 import io.zookit.persistence.RetentionPolicy;

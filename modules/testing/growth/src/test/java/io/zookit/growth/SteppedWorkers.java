@@ -49,7 +49,7 @@ final class SteppedWorkers implements Workers, Executor {
     }
 
     @Override
-    public Worker begin(String role, Job job) {
+    public Handle begin(String role, Job job) {
         SteppedJob worker = new SteppedJob(job);
         threads.add(worker::workIfDue);
         return worker;
@@ -91,7 +91,7 @@ final class SteppedWorkers implements Workers, Executor {
         }
     }
 
-    private final class SteppedJob implements Worker {
+    private final class SteppedJob implements Handle {
         private final Job job;
         private long dueMillis;
         private boolean over;

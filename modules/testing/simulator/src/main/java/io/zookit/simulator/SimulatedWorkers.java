@@ -49,7 +49,7 @@ final class SimulatedWorkers implements Workers {
     }
 
     @Override
-    public Worker begin(String role, Job job) {
+    public Handle begin(String role, Job job) {
         Steps steps = new Steps(job, WRITING_ROLES.contains(role));
         // Periodic purging needs an inventory, which a simulated storage lacks, and the simulation sets no floor for
         // free space.
@@ -79,7 +79,7 @@ final class SimulatedWorkers implements Workers {
     }
 
     /** Runs a job one step at a time. */
-    private final class Steps implements Worker {
+    private final class Steps implements Handle {
         private final Job job;
         private final boolean writes;
         private boolean over;

@@ -1,5 +1,6 @@
 package io.zookit.kernel.stall;
 
+import io.zookit.jobs.RunningTask;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ final class StallDetector {
 
     private final long intervalMillis;
     private final Function<Thread, Optional<String>> blockingPlugin;
-    private Map<TaskSample, Stall> stalls = Map.of();
+    private Map<RunningTask, Stall> stalls = Map.of();
 
     /**
      * @param samples the number of consecutive samples in which the thread was still in the same task
@@ -37,13 +38,13 @@ final class StallDetector {
     }
 
     /** Processes one sample of the running tasks, and returns the messages to log. */
-    List<String> sample(Collection<TaskSample> tasks) {
+    List<String> sample(Collection<RunningTask> tasks) {
         if (tasks.isEmpty() && stalls.isEmpty()) {
             return List.of();
         }
         List<String> messages = new ArrayList<>();
-        Map<TaskSample, Stall> current = new HashMap<>();
-        for (TaskSample task : tasks) {
+        Map<RunningTask, Stall> current = new HashMap<>();
+        for (RunningTask task : tasks) {
             Stall previous = stalls.get(task);
             current.put(task, previous == null ? new Stall(0, 0) : extend(task, previous, messages));
         }
@@ -56,7 +57,7 @@ final class StallDetector {
         return messages;
     }
 
-    private Stall extend(TaskSample task, Stall previous, List<String> messages) {
+    private Stall extend(RunningTask task, Stall previous, List<String> messages) {
         int samples = previous.samples + 1;
         if (samples >= Math.max(THRESHOLD_SAMPLES, 2 * previous.reportedAt)) {
             Optional<String> plugin = blockingPlugin.apply(task.thread());
@@ -69,7 +70,7 @@ final class StallDetector {
         return new Stall(samples, previous.reportedAt);
     }
 
-    private static String subject(TaskSample task) {
+    private static String subject(RunningTask task) {
         return "Thread " + task.thread().getName() + " (" + task.work() + ")";
     }
 }

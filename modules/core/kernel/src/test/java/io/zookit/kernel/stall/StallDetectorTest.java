@@ -2,6 +2,7 @@ package io.zookit.kernel.stall;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.jobs.RunningTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ class StallDetectorTest {
     private List<String> sample(int times, long task) {
         List<String> lines = new ArrayList<>();
         for (int time = 0; time < times; time++) {
-            lines.addAll(detector.sample(List.of(new TaskSample("requests", thread, task))));
+            lines.addAll(detector.sample(List.of(new RunningTask("requests", thread, task))));
         }
         return lines;
     }

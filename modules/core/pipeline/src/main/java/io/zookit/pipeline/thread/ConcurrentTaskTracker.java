@@ -1,5 +1,6 @@
 package io.zookit.pipeline.thread;
 
+import io.zookit.jobs.RunningTask;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

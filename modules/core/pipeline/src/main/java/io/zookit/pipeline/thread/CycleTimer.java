@@ -1,9 +1,9 @@
 package io.zookit.pipeline.thread;
 
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
+import io.zookit.jobs.Worker;
 import io.zookit.spi.ServerClock;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /** Schedules a cycle of the state thread when a deadline passes, in case no other event triggers one. */
 public final class CycleTimer implements AutoCloseable {
@@ -13,8 +13,7 @@ public final class CycleTimer implements AutoCloseable {
     private final Runnable announce;
     private final Workers workers;
     private final AtomicLong deadlineMillis = new AtomicLong(NEVER);
-    private JobRunner.@Nullable Worker worker;
-    private volatile boolean closed;
+    private final Worker worker = new Worker();
 
     public CycleTimer(ServerClock clock, Runnable announce, Workers workers) {
         this.clock = clock;
@@ -24,7 +23,7 @@ public final class CycleTimer implements AutoCloseable {
 
     /** Starts the timer. Call before the first cycle. */
     public void start() {
-        worker = workers.begin("timer", this::work);
+        worker.start(workers, "timer", this::work);
     }
 
     /**
@@ -33,16 +32,13 @@ public final class CycleTimer implements AutoCloseable {
      */
     public void at(long millis) {
         long before = deadlineMillis.getAndSet(millis);
-        if (millis < before && worker != null) {
+        if (millis < before) {
             worker.wake();
         }
     }
 
     private long work() {
         long deadline = deadlineMillis.get();
-        if (closed) {
-            return JobRunner.OVER;
-        }
         if (deadline == NEVER) {
             return JobRunner.UNTIL_WOKEN;
         }
@@ -58,10 +54,6 @@ public final class CycleTimer implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        if (worker != null) {
-            worker.wake();
-            worker.join();
-        }
+        worker.stop();
     }
 }

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.thread;
 
+import io.zookit.jobs.RunningTask;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -5,13 +5,15 @@ import com.lmax.disruptor.BatchEventProcessorBuilder;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
+import io.zookit.jobs.JobThread;
+import io.zookit.jobs.RunningTask;
+import io.zookit.jobs.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,20 +41,9 @@ public final class ThreadWorkers implements Workers {
     }
 
     @Override
-    public Worker begin(String role, Job job) {
-        Thread thread = threads.apply(role).newThread(() -> run(role, job));
-        thread.start();
-        return new Worker() {
-            @Override
-            public void wake() {
-                LockSupport.unpark(thread);
-            }
-
-            @Override
-            public void join() {
-                Threads.join(thread);
-            }
-        };
+    public Handle begin(String role, Job job) {
+        TaskTracker at = new TaskTracker(role);
+        return JobThread.start(steps -> threads.apply(role).newThread(() -> run(role, at, steps)), () -> work(job, at));
     }
 
     /** Returns the tasks that the threads are running. Thread-safe. */
@@ -65,18 +56,11 @@ public final class ThreadWorkers implements Workers {
         return tasks;
     }
 
-    private void run(String role, Job job) {
-        TaskTracker at = new TaskTracker(role);
+    private void run(String role, TaskTracker at, Runnable steps) {
         Supplier<Optional<RunningTask>> taskSupplier = at::runningTask;
         busy.add(taskSupplier);
         try {
-            for (long rest = work(job, at); rest != OVER; rest = work(job, at)) {
-                if (rest == UNTIL_WOKEN) {
-                    LockSupport.park(job);
-                } else if (rest > 0) {
-                    LockSupport.parkNanos(job, TimeUnit.MILLISECONDS.toNanos(rest));
-                }
-            }
+            steps.run();
         } catch (RuntimeException | Error bug) {
             LOG.error("Thread {} terminated unexpectedly", role, bug);
         } finally {

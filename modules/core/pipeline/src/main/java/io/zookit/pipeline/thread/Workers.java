@@ -3,7 +3,7 @@ package io.zookit.pipeline.thread;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
 
 /**
  * Runs the background jobs and ring consumers of the pipeline. In a server each job has its own thread ({@link ThreadWorkers}). In a

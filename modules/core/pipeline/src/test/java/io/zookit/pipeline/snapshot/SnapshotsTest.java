@@ -8,13 +8,13 @@ import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
 import io.zookit.fixtures.NearlyFullStorage;
+import io.zookit.jobs.JobRunner;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.PersistedStat;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
-import io.zookit.persistence.JobRunner;
 import io.zookit.persistence.LearnerSnapshot;
 import io.zookit.persistence.ReplayBudget;
 import io.zookit.persistence.RetentionPolicy;
@@ -383,7 +383,7 @@ class SnapshotsTest {
     }
 
     /** Runs a job only when the test calls {@link #run}. */
-    private static final class SteppedWorker implements Workers, JobRunner.Worker {
+    private static final class SteppedWorker implements Workers, JobRunner.Handle {
         private Job job;
 
         void run() {
@@ -397,7 +397,7 @@ class SnapshotsTest {
         }
 
         @Override
-        public Worker begin(String role, Job started) {
+        public Handle begin(String role, Job started) {
             job = started;
             return this;
         }

@@ -1,5 +1,6 @@
 package io.zookit.pipeline.stage.accept;
 
+import io.zookit.jobs.RunningTask;
 import io.zookit.model.Id;
 import io.zookit.operation.Limit;
 import io.zookit.operation.LimitListener;
@@ -15,7 +16,6 @@ import io.zookit.pipeline.stage.decode.DecodeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.thread.ConcurrentTaskTracker;
-import io.zookit.pipeline.thread.RunningTask;
 import io.zookit.pipeline.thread.StateExecutor;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthScheme;

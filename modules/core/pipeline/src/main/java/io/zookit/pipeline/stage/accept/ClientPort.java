@@ -1,6 +1,6 @@
 package io.zookit.pipeline.stage.accept;
 
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.thread.Workers;
 import io.zookit.spi.transport.ConnectionHandler;
@@ -36,7 +36,7 @@ public final class ClientPort implements AutoCloseable {
 
     // Guarded by this.
     private @Nullable String wanted;
-    private JobRunner.@Nullable Worker mover;
+    private JobRunner.@Nullable Handle mover;
     private boolean listens;
     private boolean closed;
 
@@ -219,7 +219,7 @@ public final class ClientPort implements AutoCloseable {
     /** Waits for an address change in progress to end. The transport must already be closed. */
     @Override
     public void close() {
-        JobRunner.Worker last;
+        JobRunner.Handle last;
         synchronized (this) {
             closed = true;
             last = mover;

@@ -1,8 +1,9 @@
 package io.zookit.pipeline.stage.log;
 
+import io.zookit.jobs.JobRunner;
+import io.zookit.jobs.Worker;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
-import io.zookit.persistence.JobRunner;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
@@ -44,8 +45,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     /** The log growth, published for the measuring thread. */
     private volatile long loggedByLastCycle;
 
-    private volatile boolean closed;
-    private JobRunner.@Nullable Worker worker;
+    private final Worker worker = new Worker();
     private @Nullable Measurement applied;
     private long floorBytes;
     private long loggedBytes;
@@ -82,7 +82,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         if (floor.bytesMax() != 0) {
             measure();
         }
-        worker = workers.begin("disk-space", () -> {
+        worker.start(workers, "disk-space", () -> {
             try {
                 return work(scheduleCycle);
             } catch (RuntimeException | Error failure) {
@@ -93,9 +93,6 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     }
 
     private long work(Runnable scheduleCycle) {
-        if (closed) {
-            return JobRunner.OVER;
-        }
         if (floor.bytesMax() == 0) {
             return JobRunner.UNTIL_WOKEN;
         }
@@ -103,8 +100,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         if (Math.min(measured.free().snapshotBytes(), measured.free().logBytes()) < floor.bytesMax()) {
             scheduleCycle.run();
         }
-        // The storage may have consumed the wakeup from close().
-        return closed ? JobRunner.OVER : INTERVAL_MILLIS;
+        return INTERVAL_MILLIS;
     }
 
     /** Measures the free space for the next {@link #update}. Thread-safe. May block, so the state thread must not call it. */
@@ -122,12 +118,6 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         }
     }
 
-    private void wake() {
-        if (worker != null) {
-            worker.wake();
-        }
-    }
-
     /** Replaces the floor, and compares the last measurement with it. */
     public void floor(FreeSpaceFloor changed) {
         floor = changed;
@@ -137,7 +127,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
             low = false;
         } else {
             apply(measured);
-            wake();
+            worker.wake();
         }
     }
 
@@ -149,7 +139,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
             apply(latest);
         }
         if (logGrowth.bytes() >= loggedBytesNextCheck) {
-            wake();
+            worker.wake();
         }
     }
 
@@ -294,10 +284,6 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     /** Stops the worker and waits for it. Call after the last cycle. */
     @Override
     public void close() {
-        closed = true;
-        if (worker != null) {
-            worker.wake();
-            worker.join();
-        }
+        worker.stop();
     }
 }

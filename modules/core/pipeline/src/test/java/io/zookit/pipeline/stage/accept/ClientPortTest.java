@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.lmax.disruptor.EventHandler;
 import com.lmax.disruptor.ExceptionHandler;
 import com.lmax.disruptor.RingBuffer;
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
 import io.zookit.pipeline.setup.ClientAddresses;
 import io.zookit.pipeline.thread.ThreadWorkers;
 import io.zookit.pipeline.thread.Workers;
@@ -178,12 +178,12 @@ class ClientPortTest {
         private int woken;
 
         @Override
-        public Worker begin(String role, Job job) {
+        public Handle begin(String role, Job job) {
             if (!hasThreads) {
                 throw new OutOfMemoryError("unable to create native thread, as a test wants it");
             }
             jobs.add(job);
-            return new Worker() {
+            return new Handle() {
                 @Override
                 public void wake() {
                     woken++;

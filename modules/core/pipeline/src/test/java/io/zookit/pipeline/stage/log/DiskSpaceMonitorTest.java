@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.fixtures.NearlyFullStorage;
-import io.zookit.persistence.JobRunner;
+import io.zookit.jobs.JobRunner;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,12 @@ class DiskSpaceMonitorTest {
     private final List<Throwable> failures = new ArrayList<>();
 
     /** Runs a job only when the test requests it. */
-    private static final class SteppedWorker implements JobRunner, JobRunner.Worker {
+    private static final class SteppedWorker implements JobRunner, JobRunner.Handle {
         private Job job = () -> OVER;
         private int woken;
 
         @Override
-        public Worker begin(String role, Job begun) {
+        public Handle begin(String role, Job begun) {
             job = begun;
             return this;
         }

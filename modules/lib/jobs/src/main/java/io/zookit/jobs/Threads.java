@@ -1,11 +1,11 @@
-package io.zookit.pipeline.thread;
+package io.zookit.jobs;
 
 /** Utility for joining the server's own threads. */
-final class Threads {
+public final class Threads {
     private Threads() {}
 
-    /** Waits uninterruptibly for a thread to end, then restores the caller's interrupt status. */
-    static void join(Thread thread) {
+    /** Waits uninterruptibly for a thread to end, then restores the caller's interrupt status. Does not wait for the calling thread. */
+    public static void join(Thread thread) {
         if (thread == Thread.currentThread()) {
             return;
         }

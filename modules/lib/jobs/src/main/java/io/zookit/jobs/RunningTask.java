@@ -1,19 +1,19 @@
-package io.zookit.kernel.stall;
+package io.zookit.jobs;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task that a thread is running. If two samples are equal, the thread made no progress between them.
+ * A running task, as sampled for stall detection. If two samples are equal, the thread made no progress between them.
  *
  * @param work a description, for operators, of what is blocked while the task runs
  * @param thread the thread that runs the task
- * @param progress a value that changes whenever the thread makes progress
+ * @param progress a value that changes whenever the thread makes progress, for example by starting another task
  */
-public record TaskSample(String work, Thread thread, Object progress) {
+public record RunningTask(String work, Thread thread, Object progress) {
     // Written by hand because the first call of a record's generated equals or hashCode takes 20 ms or more.
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof TaskSample that
+        return other instanceof RunningTask that
                 && thread == that.thread
                 && work.equals(that.work)
                 && progress.equals(that.progress);
