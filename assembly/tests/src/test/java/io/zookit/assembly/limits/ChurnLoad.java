@@ -3,7 +3,7 @@ package io.zookit.assembly.limits;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
 import io.zookit.assembly.fixture.Client;
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.Waiting;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ChurnLoad {
     private static final int LARGE_BYTES = 200_000;
     private static final String TEMPORARY = "/temporary";
 
-    private final ProductionEnsemble ensemble;
+    private final SecureEnsemble ensemble;
     private final int stepsPerSessionMax;
     private final ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
     private final List<Future<?>> clients = new ArrayList<>();
@@ -42,7 +42,7 @@ final class ChurnLoad {
     private final LongAdder expiredSessions = new LongAdder();
     private volatile boolean running;
 
-    ChurnLoad(ProductionEnsemble ensemble, int stepsPerSessionMax) throws Exception {
+    ChurnLoad(SecureEnsemble ensemble, int stepsPerSessionMax) throws Exception {
         this.ensemble = ensemble;
         this.stepsPerSessionMax = stepsPerSessionMax;
         try (Client client = ensemble.connect(ensemble.servers())) {

@@ -2,7 +2,7 @@ package io.zookit.assembly.limits;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.limits.ResourceUsage.Resource;
 import java.nio.file.Files;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -61,24 +60,19 @@ class EnduranceIT {
     }
 
     private void check(Workload workload) throws Exception {
-        ProductionEnsemble ensemble = new ProductionEnsemble(directory);
-        try {
-            ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
             // With the defaults, the history would grow for a day.
-            List.of("history.maxBytes=16000000", "snapCount=20000", "preAllocSize=4096")
-                    .forEach(ensemble::addCommonLine);
-            ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
-                    + DigestAuthenticationProvider.generateDigest("super:secret"));
-            ensemble.start();
+            ensemble.with("history.maxBytes=16000000", "snapCount=20000", "preAllocSize=4096")
+                    .install();
+            ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
+            ensemble.startDaemons();
             run(ensemble, workload);
             ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
-        } finally {
-            ensemble.stop();
         }
         assertEquals(List.of(), growingResources(), table::toString);
     }
 
-    private void run(ProductionEnsemble ensemble, Workload workload) throws Exception {
+    private void run(SecureEnsemble ensemble, Workload workload) throws Exception {
         List.of(Resource.values()).forEach(resource -> table.append('\t').append(resource));
         Random seeds = new Random(1);
         ChurnLoad load = new ChurnLoad(ensemble, workload.stepsPerSessionMax());
@@ -93,7 +87,7 @@ class EnduranceIT {
                     freezeLeader(ensemble, load, workload.requestsPerPhase() / 5);
                 }
                 ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
-                int next = ProductionEnsemble.IDS.get(round % ProductionEnsemble.IDS.size());
+                int next = SecureEnsemble.IDS.get(round % SecureEnsemble.IDS.size());
                 if (leader(ensemble) != next) {
                     ensemble.run("zkTool.sh move-leader $SERVERS $ID", next);
                 }
@@ -116,7 +110,7 @@ class EnduranceIT {
     }
 
     /** Stops the leader's process until the others have served this many requests under a new one. */
-    private static void freezeLeader(ProductionEnsemble ensemble, ChurnLoad load, int requests) throws Exception {
+    private static void freezeLeader(SecureEnsemble ensemble, ChurnLoad load, int requests) throws Exception {
         int leader = leader(ensemble);
         ensemble.run("kill -STOP " + ensemble.pid(leader), leader);
         load.awaitRequests(requests);
@@ -124,22 +118,22 @@ class EnduranceIT {
     }
 
     /** Waits for one leader and two followers. Under load, starting a tool would take longer than an election. */
-    private static int leader(ProductionEnsemble ensemble) throws Exception {
+    private static int leader(SecureEnsemble ensemble) throws Exception {
         List<String> modes = new ArrayList<>();
         Waiting.until(
                 () -> {
                     modes.clear();
-                    for (int id : ProductionEnsemble.IDS) {
+                    for (int id : SecureEnsemble.IDS) {
                         modes.add(ensemble.mode(id));
                     }
                     return modes.contains("leader") && Collections.frequency(modes, "follower") == 2;
                 },
                 () -> "one leader and two followers in " + modes);
-        return ProductionEnsemble.IDS.get(modes.indexOf("leader"));
+        return SecureEnsemble.IDS.get(modes.indexOf("leader"));
     }
 
-    private void sample(ProductionEnsemble ensemble, String progress) throws Exception {
-        for (int id : ProductionEnsemble.IDS) {
+    private void sample(SecureEnsemble ensemble, String progress) throws Exception {
+        for (int id : SecureEnsemble.IDS) {
             Map<Resource, Long> usage = ResourceUsage.of(ensemble, id);
             samples.computeIfAbsent(id, first -> new ArrayList<>()).add(usage);
             table.append('\n').append(progress).append('\t').append(id);

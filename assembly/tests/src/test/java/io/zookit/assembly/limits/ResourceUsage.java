@@ -2,7 +2,7 @@ package io.zookit.assembly.limits;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Measures the resources of a member of a {@link ProductionEnsemble}. Needs Linux and {@link #JVM_OPTION}. */
+/** Measures the resources of a member of a {@link SecureEnsemble}. Needs Linux and {@link #JVM_OPTION}. */
 final class ResourceUsage {
     /** Lets the JVM report all direct memory, including Netty's, which the buffer pool beans omit. */
     static final String JVM_OPTION = "-XX:NativeMemoryTracking=summary";
@@ -33,7 +33,7 @@ final class ResourceUsage {
 
     private ResourceUsage() {}
 
-    static Map<Resource, Long> of(ProductionEnsemble ensemble, int id) throws Exception {
+    static Map<Resource, Long> of(SecureEnsemble ensemble, int id) throws Exception {
         long pid = ensemble.pid(id);
         String jcmd = "'" + Path.of(System.getProperty("java.home"), "bin/jcmd") + "' " + pid;
         Map<Resource, Long> usage = new EnumMap<>(Resource.class);

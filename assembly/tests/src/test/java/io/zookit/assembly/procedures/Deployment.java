@@ -1,5 +1,6 @@
 package io.zookit.assembly.procedures;
 
+import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Waiting;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs.Ids;
 
 /** The servers on which a procedure runs, and their application. */
 final class Deployment implements AutoCloseable {
@@ -41,11 +42,10 @@ final class Deployment implements AutoCloseable {
     private final ConfigurationTemplate template;
     private final SortedMap<Integer, Host> hosts = new TreeMap<>();
     private final Map<Integer, Migration> migrations = new TreeMap<>();
-    private final Application application = new Application();
+    private final Application application = new Application("/", "write-", 1, Ids.OPEN_ACL_UNSAFE);
     private final List<String> failedReconfigurations = new ArrayList<>();
     private final Set<Integer> lost = new TreeSet<>();
     private final Set<String> outages = new TreeSet<>();
-    private Optional<BackgroundWriter> writer = Optional.empty();
     private List<Integer> backedUp = List.of();
     private Set<String> writesInBackup = Set.of();
     private Map<Integer, Voter> previousVoters = Map.of();
@@ -204,7 +204,9 @@ final class Deployment implements AutoCloseable {
     void reconfigure(Layout layout) throws Exception {
         Waiting.within(OPERATOR_TIMEOUT, () -> {
             try {
-                Application.reconfigure(ensemble.awaitLeader(), template.serverLines(layout));
+                List<String> lines = template.serverLines(layout);
+                Application.inSession(
+                        ensemble.awaitLeader(), session -> session.reconfigure(null, null, lines, -1, null));
                 return true;
             } catch (KeeperException failure) {
                 failedReconfigurations.add(failure.code().name());
@@ -213,21 +215,23 @@ final class Deployment implements AutoCloseable {
         });
     }
 
-    /** Runs an action while a client keeps writing. */
+    /** Runs an action while a client keeps writing to any server. */
     void whileWriting(Action action) throws Exception {
-        BackgroundWriter started = new BackgroundWriter(application, List.copyOf(hosts.values()));
-        writer = Optional.of(started);
+        application.startBackground(3 * Host.WRITE_PAUSE_MILLIS, () -> {
+            for (Host host : hosts.values()) {
+                host.writeUntilDisconnected(application);
+            }
+        });
         try {
             action.applyTo(this);
         } finally {
-            writer = Optional.empty();
-            started.stop();
+            application.stopBackground();
         }
     }
 
     /** Gives all running servers time to serve, and records an outage if the client of {@link #whileWriting} then cannot write. */
     void awaitService(String moment) throws Exception {
-        Waiting.Condition progress = writer.orElseThrow().progress();
+        Waiting.Condition progress = application.progress();
         Duration timeout = isReference() ? OPERATOR_TIMEOUT : OPERATOR_TIMEOUT.multipliedBy(2);
         awaitUnlessStuck(timeout, () -> progress.holds() && modes().keySet().equals(running()));
         if (!progress.holds()) {
@@ -301,7 +305,7 @@ final class Deployment implements AutoCloseable {
         Set<String> writes = host(id).knownWrites();
         for (Member member : ensemble.members()) {
             if (member.mode().equals("leader")) {
-                return !Application.missingOn(member, writes).isEmpty();
+                return !application.missingOn(member, writes).isEmpty();
             }
         }
         return running().stream().anyMatch(other -> !host(other).knownWrites().containsAll(writes));
@@ -373,7 +377,7 @@ final class Deployment implements AutoCloseable {
 
     private int countMissingWrites(int id) throws Exception {
         Set<String> present = new TreeSet<>(application.acknowledged());
-        Set<String> missing = Application.missingOn(ensemble.member(id), present);
+        Set<String> missing = application.missingOn(ensemble.member(id), present);
         present.removeAll(missing);
         host(id).setKnownWrites(present);
         return missing.size();

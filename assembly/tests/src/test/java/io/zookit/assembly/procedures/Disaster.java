@@ -15,6 +15,7 @@ import static io.zookit.wire.Remedy.VOTE_WITHOUT_DATA;
 
 import io.zookit.assembly.faults.FileFault;
 import io.zookit.assembly.faults.MemberFiles;
+import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
 import io.zookit.status.EnsembleConfig;

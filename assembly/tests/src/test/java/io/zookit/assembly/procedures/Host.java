@@ -1,5 +1,6 @@
 package io.zookit.assembly.procedures;
 
+import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.ToolRun;
@@ -18,9 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
 
 /** What an operator does to the files and the process of one server. */
 final class Host {
+    static final int WRITE_PAUSE_MILLIS = 100;
+
     private final Member member;
     private final ConfigurationTemplate template;
     private final Set<Option> options;
@@ -85,11 +90,40 @@ final class Host {
         knownWrites = names;
     }
 
-    /** Called by the {@link BackgroundWriter} while this server runs, and otherwise only between the steps. */
+    /** Called by the background thread of the {@link Application} while this server runs, and otherwise only between the steps. */
     void addKnownWrites(Set<String> names) {
         Set<String> all = new HashSet<>(knownWrites);
         all.addAll(names);
         knownWrites = all;
+    }
+
+    /**
+     * Keeps writing to this server while it serves. Like an application with a session, it does not use a server that lacks its last
+     * write, such as a new one that has formed an ensemble with other empty servers. It also avoids a member without server lines.
+     */
+    void writeUntilDisconnected(Application application) throws IOException, InterruptedException {
+        if (!application.continuesAfter(0) || member.mode().isEmpty() || !hasServerLines()) {
+            return;
+        }
+        try {
+            Application.inSession(member, session -> {
+                // The client would spend seconds on reconnecting to this one server, also to close its session.
+                session.register(event -> {
+                    if (event.getState() == KeeperState.Disconnected) {
+                        session.getTestable().injectSessionExpiration();
+                    }
+                });
+                if (application.findsLastWrite(session)) {
+                    do {
+                        addKnownWrites(Set.of(application.writeOne(session)));
+                    } while (application.continuesAfter(WRITE_PAUSE_MILLIS));
+                }
+            });
+        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException disconnected) {
+            // The caller continues with another server.
+        } catch (KeeperException failure) {
+            throw new AssertionError("A write failed on server " + member.id(), failure);
+        }
     }
 
     /** Returns a field of a running Zookit member's status. */

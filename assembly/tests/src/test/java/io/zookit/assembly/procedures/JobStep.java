@@ -2,13 +2,14 @@ package io.zookit.assembly.procedures;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.assembly.fixture.Application;
+import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.assembly.procedures.Job.Kind;
-import io.zookit.assembly.procedures.JobWrites.Tree;
 import io.zookit.assembly.procedures.Procedure.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.ZooDefs.Ids;
 
 /**
  * Runs a {@link Job} on Zookit, and reads the trees that it serves after a restart. Unless the result is the intended one, the job also runs
@@ -31,6 +35,12 @@ import java.util.regex.Pattern;
 final class JobStep implements Procedure.Action {
     /** How long members may take to serve before they count as refusing. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+
+    /** A batch fills about eight log segments. */
+    private static final int BATCH = 30;
+
+    private static final int ZNODE_BYTES = 15_000;
+    private static final int CONCURRENT_WRITES_MAX = 200;
 
     private static final Pattern REMEDY_FOR_A_COPY =
             Pattern.compile("restored copy [^.]* with zkTool\\.sh (.*?) CONFIG");
@@ -42,7 +52,7 @@ final class JobStep implements Procedure.Action {
     private final Set<Option> options;
 
     /** @param trees one for each server that serves */
-    private record Outcome(boolean commandsSucceeded, List<Tree> trees) {
+    private record Outcome(boolean commandsSucceeded, List<JobTree> trees) {
         /** The operator has seen the error, and has no backup to restore. */
         static final Outcome BACKUP_FAILED = new Outcome(false, List.of());
     }
@@ -95,11 +105,11 @@ final class JobStep implements Procedure.Action {
         }
     }
 
-    private Tree intended() {
+    private JobTree intended() {
         return switch (job.kind()) {
-            case RESTORE, INEXACT_RESTORE -> Tree.BACKUP;
-            case RESET -> Tree.EMPTY;
-            case PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> Tree.CURRENT;
+            case RESTORE, INEXACT_RESTORE -> JobTree.BACKUP;
+            case RESET -> JobTree.EMPTY;
+            case PURGE, LOSS_OF_DATA_DIR, LOSS_OF_LOG_DIR -> JobTree.CURRENT;
         };
     }
 
@@ -113,21 +123,21 @@ final class JobStep implements Procedure.Action {
                 || (isAsIntended(reference) && (job.kind() == Kind.RESET || (job.kind() == Kind.RESTORE && !busy)))) {
             return isAsIntended(outcome) && (outcome.commandsSucceeded() || busy || !reference.commandsSucceeded());
         }
-        if (intended() == Tree.BACKUP) {
+        if (intended() == JobTree.BACKUP) {
             // ZooKeeper's members refuse an old currentEpoch beside newer logs, from which a standalone ZooKeeper
             // serves every write.
-            List<Tree> ofZooKeeper =
+            List<JobTree> ofZooKeeper =
                     job.kind() == Kind.INEXACT_RESTORE && reference.trees().isEmpty()
-                            ? List.of(Tree.CURRENT)
+                            ? List.of(JobTree.CURRENT)
                             : reference.trees();
             return isAsIntended(outcome)
-                    || (!outcome.trees().contains(Tree.PARTIAL) && ofZooKeeper.containsAll(outcome.trees()));
+                    || (!outcome.trees().contains(JobTree.PARTIAL) && ofZooKeeper.containsAll(outcome.trees()));
         }
         // After a loss, the times of the snapshots decide how much remains.
         return outcome.trees().stream()
                 .allMatch(tree -> tree == intended()
-                        || (tree != Tree.PARTIAL && reference.trees().contains(tree))
-                        || (tree == Tree.OLDER && reference.trees().contains(Tree.EMPTY)));
+                        || (tree != JobTree.PARTIAL && reference.trees().contains(tree))
+                        || (tree == JobTree.OLDER && reference.trees().contains(JobTree.EMPTY)));
     }
 
     @Override
@@ -138,7 +148,10 @@ final class JobStep implements Procedure.Action {
     private final class Run {
         private final Deployment deployment;
         private final List<Member> members;
-        private final JobWrites writes;
+        private final Application application =
+                new Application("/", "job-" + UUID.randomUUID() + "-", ZNODE_BYTES, Ids.OPEN_ACL_UNSAFE);
+        private final Set<String> earlier;
+        private int backedUp = Integer.MAX_VALUE;
 
         Run(Deployment deployment) throws Exception {
             this.deployment = deployment;
@@ -150,11 +163,11 @@ final class JobStep implements Procedure.Action {
             for (Path volume : volumes()) {
                 Distribution.delete(Files.createDirectories(saved(volume)));
             }
-            writes = new JobWrites(members.get(0));
+            earlier = children(members.get(0));
         }
 
         Outcome run() throws Exception {
-            writes.writeBatch();
+            application.write(members.get(0), BATCH);
             return switch (job.kind()) {
                 case PURGE -> purge();
                 case RESTORE, INEXACT_RESTORE -> backUpAndRestore();
@@ -166,24 +179,24 @@ final class JobStep implements Procedure.Action {
             if (!job.prepare().isEmpty()) {
                 assertTrue(whileStopped(job.prepare()));
                 if (busy) {
-                    writes.writeBatch();
+                    application.write(members.get(0), BATCH);
                 }
             }
-            boolean succeeded = busy ? writes.writeDuring(() -> shell(job.change())) : shell(job.change());
+            boolean succeeded = busy ? whileWriting(job.change()) : shell(job.change());
             kill();
             return startAndRead(succeeded);
         }
 
         private Outcome backUpAndRestore() throws Exception {
-            writes.backupStarts();
-            boolean saved = busy ? writes.writeDuring(() -> shell(job.prepare())) : whileStopped(job.prepare());
+            backedUp = application.acknowledged().size();
+            boolean saved = busy ? whileWriting(job.prepare()) : whileStopped(job.prepare());
             // Operators ignore the complaint that files have changed during a complete copy.
             if (!saved && !(busy && job.savesAllFiles())) {
                 deployment.stopAll();
                 keepCopies();
                 return Outcome.BACKUP_FAILED;
             }
-            writes.writeBatch();
+            application.write(members.get(0), BATCH);
             return changeWhileStopped();
         }
 
@@ -194,6 +207,25 @@ final class JobStep implements Procedure.Action {
             deployment.stopAll();
             keepCopies();
             return startAndRead(shell(job.change()));
+        }
+
+        private boolean whileWriting(String commands) throws Exception {
+            FutureTask<Boolean> task = new FutureTask<>(() -> shell(commands));
+            try (Client client = members.get(0).connect()) {
+                new Thread(task).start();
+                for (int i = 0; i < CONCURRENT_WRITES_MAX && !task.isDone(); i++) {
+                    application.writeOne(client.zk());
+                }
+            }
+            return task.get();
+        }
+
+        private static Set<String> children(Member member) throws Exception {
+            try (Client client = member.connect()) {
+                Set<String> names = new HashSet<>(client.zk().getChildren("/", false));
+                names.remove("zookeeper");
+                return names;
+            }
         }
 
         private boolean whileStopped(String commands) throws Exception {
@@ -225,14 +257,14 @@ final class JobStep implements Procedure.Action {
 
         private Outcome startAndRead(boolean succeeded) throws Exception {
             deployment.start(ids);
-            if (intended() == Tree.BACKUP && !deployment.isReference()) {
+            if (intended() == JobTree.BACKUP && !deployment.isReference()) {
                 deployment.awaitUnlessStuck(STARTUP_TIMEOUT, this::hasSettled);
                 acceptRefusedCopies();
                 awaitAll();
                 return new Outcome(succeeded, treesOf(members));
             }
             Waiting.within(STARTUP_TIMEOUT, this::hasSettled);
-            List<Tree> trees = treesOf(
+            List<JobTree> trees = treesOf(
                     members.stream().filter(member -> !member.mode().isEmpty()).toList());
             assertTrue(
                     trees.size() == ids.size()
@@ -244,10 +276,10 @@ final class JobStep implements Procedure.Action {
             return new Outcome(succeeded, trees);
         }
 
-        private List<Tree> treesOf(List<Member> servers) throws Exception {
-            List<Tree> trees = new ArrayList<>();
+        private List<JobTree> treesOf(List<Member> servers) throws Exception {
+            List<JobTree> trees = new ArrayList<>();
             for (Member server : servers) {
-                trees.add(writes.treeOf(server));
+                trees.add(JobTree.of(children(server), earlier, List.copyOf(application.acknowledged()), backedUp));
             }
             return trees;
         }

@@ -295,7 +295,7 @@ final class MembershipProcedures {
         });
     }
 
-    /** Between two reconfigurations, if possible, because the kept file then has a version above the new zxids. */
+    /** Wipes all members, if possible between two reconfigurations, because the kept file then has a version above the new zxids. */
     private void wipeAll() {
         boolean reconfigures =
                 plan.running.reconfigEnabled() && plan.running.voters().size() > 1;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.faults.FileFault;
 import io.zookit.assembly.faults.MemberFiles;
+import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Maven;

@@ -1,7 +1,7 @@
 package io.zookit.assembly.scripts;
 
-import static io.zookit.assembly.fixture.GeneratedEnsemble.OPERATOR;
-import static io.zookit.assembly.fixture.GeneratedEnsemble.documented;
+import static io.zookit.assembly.fixture.SecureEnsemble.OPERATOR;
+import static io.zookit.assembly.fixture.SecureEnsemble.documented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.ConsoleLogin;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.GeneratedEnsemble;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
 import io.zookit.assembly.fixture.Waiting;
@@ -31,6 +31,7 @@ import org.yaml.snakeyaml.Yaml;
 /** Follows docs/operate/secure-setup.md. */
 @Timeout(600)
 class SetupScriptIT {
+    private static final String STATUS = "zkTool.sh status --timeout 20 --config ensemble/server-1/conf";
     private static final String APPLICATION = OPERATOR + "unset ZK_AUTH; ZK_CERT=ensemble/billing; ";
 
     @TempDir
@@ -38,55 +39,71 @@ class SetupScriptIT {
 
     @Test
     void theEnsembleIsSecureAndCanGrow() throws Exception {
-        try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, Map.of())) {
-            followThePage(ensemble);
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory).with(SecureEnsemble.NO_HEARTBEAT_TIMEOUT)) {
+            Transcript page = new Transcript("docs/operate/secure-setup.md", command -> runLocally(ensemble, command));
+            createAndStart(ensemble, page);
+            addApplication(ensemble, page);
+            assertApplicationIsConfined(ensemble);
+            assertConsoleWorks(ensemble);
+            assertApachesClientWorks(ensemble.port(2281, 1));
+            addMember(ensemble, page);
+            page.runThrough("revoke billing");
+            page.assertComplete();
+            assertNewMemberVotes(ensemble);
         }
     }
 
-    private void followThePage(GeneratedEnsemble ensemble) throws Exception {
-        String ports = ensemble.port(2888, 4) + ":" + ensemble.port(3888, 4);
-        Transcript page = new Transcript(
-                "docs/operate/secure-setup.md",
-                command -> ensemble.shell((command.contains("zkSetup.sh") ? "" : OPERATOR)
-                        + command.replaceFirst("zk1.*", "--in-place localhost zk2.example.test 127.0.0.1")
-                                .replace("2888:3888", ports)
-                                .replace("example.org", "example.test")));
-        page.run("zkSetup.sh ensemble", 0);
-        List.of(1, 2, 3).forEach(ensemble::start);
-        String status = "zkTool.sh status --timeout 20 --config ensemble/server-1/conf";
-        Waiting.until(() -> ensemble.shell(status).exitCode() == 0, ensemble.server(1)::text);
+    /** Runs a command of the page with this test's hosts and ports. */
+    private static ToolRun runLocally(SecureEnsemble ensemble, String command) throws Exception {
+        return ensemble.shell((command.contains("zkSetup.sh") ? "" : OPERATOR)
+                + command.replaceFirst("zk1.*", "--in-place localhost zk2.example.test 127.0.0.1")
+                        .replace("2888:3888", portsOfNewMember(ensemble))
+                        .replace("example.org", "example.test"));
+    }
 
-        // This protects the ensemble too, in case the operator skips that step.
+    private static String portsOfNewMember(SecureEnsemble ensemble) {
+        return ensemble.port(2888, 4) + ":" + ensemble.port(3888, 4);
+    }
+
+    private static void createAndStart(SecureEnsemble ensemble, Transcript page) throws Exception {
+        page.run("zkSetup.sh ensemble", 0);
+        SecureEnsemble.IDS.forEach(ensemble::start);
+        Waiting.until(() -> ensemble.shell(STATUS).exitCode() == 0, ensemble.server(1)::text);
+    }
+
+    private static void addApplication(SecureEnsemble ensemble, Transcript page) throws Exception {
+        // This command also protects the ensemble, in case the operator has skipped that step.
         page.run("application billing", 0).expect(0, "/zookeeper is now read-only");
-        ensemble.shell(
-                        OPERATOR
-                                + "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done")
-                .expect(0);
+        // Reverts the protection, so that the page's "protect" prints what the page shows.
+        String revert = "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done";
+        ensemble.shell(OPERATOR + revert).expect(0);
         page.runThrough("/billing/invoices");
         ensemble.shell("zkSetup.sh application billing").expect(1, "already exists");
-        ensemble.shell(OPERATOR + "zkCli.sh setquota -n 100 /billing").expect(0);
+    }
 
+    private static void assertApplicationIsConfined(SecureEnsemble ensemble) throws Exception {
+        ensemble.shell(OPERATOR + "zkCli.sh setquota -n 100 /billing").expect(0);
         for (String write :
                 List.of("create /b", "create /zookeeper/b", "setquota -n 999 /billing", "delquota /billing")) {
             ensemble.shell(APPLICATION + "zkCli.sh " + write).expect(1, "Insufficient permission");
         }
-        assertConsoleWorks(ensemble.port(8080, 1));
-        assertApachesClientWorks(ensemble.port(2281, 1));
+    }
 
-        page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + ports + "'");
+    private static void addMember(SecureEnsemble ensemble, Transcript page) throws Exception {
+        page.run("zkSetup.sh member", 0).expect(0, "'server.4=zk4.example.test:" + portsOfNewMember(ensemble) + "'");
         ensemble.start(4);
         ensemble.server(4).awaitLine(Member.READY);
         page.run("member add", 0);
         assertNoClientPorts(ensemble);
-        page.runThrough("revoke billing");
-        page.assertComplete();
+    }
 
+    private static void assertNewMemberVotes(SecureEnsemble ensemble) throws Exception {
         ensemble.server(1).kill();
-        Waiting.until(() -> ensemble.shell(status).text().contains("3 of 4 voters"), ensemble.server(2)::text);
+        Waiting.until(() -> ensemble.shell(STATUS).text().contains("3 of 4 voters"), ensemble.server(2)::text);
     }
 
     /** Curator would replace its connect string. */
-    private static void assertNoClientPorts(GeneratedEnsemble ensemble) throws Exception {
+    private static void assertNoClientPorts(SecureEnsemble ensemble) throws Exception {
         String lines = ensemble.shell(OPERATOR + "zkCli.sh get -o - /zookeeper/config")
                 .expect(0, "server.2=")
                 .text();
@@ -95,7 +112,7 @@ class SetupScriptIT {
 
     @Test
     void clientPortsCanBeRemovedAndOutdatedCopiesAreNoticed() throws Exception {
-        try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, Map.of())) {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory).with(SecureEnsemble.NO_HEARTBEAT_TIMEOUT)) {
             ensemble.shell("zkSetup.sh ensemble --in-place localhost localhost").expect(0);
             List.of(1, 2).forEach(ensemble::start);
             Waiting.Condition healthy = () ->
@@ -133,10 +150,8 @@ class SetupScriptIT {
         }
     }
 
-    private void assertConsoleWorks(int port) throws Exception {
-        String password = Files.readString(directory.resolve("ensemble/operator/password"))
-                .strip();
-        ConsoleLogin console = new ConsoleLogin(port, "super:" + password);
+    private static void assertConsoleWorks(SecureEnsemble ensemble) throws Exception {
+        ConsoleLogin console = new ConsoleLogin(ensemble.port(8080, 1), "super:" + ensemble.superuserPassword());
         assertTrue(console.get("znode?path=/billing").contains("CN=billing"));
         Map<String, Object> status = new Yaml().load(console.get("status"));
         for (String headroom : List.of("heap_headroom_bytes", "disk_headroom_bytes")) {

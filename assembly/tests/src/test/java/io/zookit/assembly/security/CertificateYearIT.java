@@ -1,15 +1,16 @@
 package io.zookit.assembly.security;
 
-import static io.zookit.assembly.fixture.GeneratedEnsemble.OPERATOR;
-import static io.zookit.assembly.fixture.GeneratedEnsemble.documented;
+import static io.zookit.assembly.fixture.SecureEnsemble.IDS;
+import static io.zookit.assembly.fixture.SecureEnsemble.OPERATOR;
+import static io.zookit.assembly.fixture.SecureEnsemble.documented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.zookit.assembly.fixture.GeneratedEnsemble;
 import io.zookit.assembly.fixture.Running;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
@@ -34,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(1800)
 class CertificateYearIT {
-    private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final String RELOADED = "Reloaded the TLS files";
     private static final String REFUSED = "Cannot load the changed TLS files";
 
@@ -98,7 +98,8 @@ class CertificateYearIT {
                 "1",
                 "ZK_SERVER_HEAP",
                 "256");
-        try (GeneratedEnsemble ensemble = new GeneratedEnsemble(directory, variables)) {
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
+            variables.forEach(ensemble::set);
             Year year = new Year(ensemble, clock);
             year.install(provider);
             year.renew();
@@ -113,10 +114,10 @@ class CertificateYearIT {
         }
     }
 
-    private record Year(GeneratedEnsemble ensemble, Path clock) {
+    private record Year(SecureEnsemble ensemble, Path clock) {
         void install(String provider) throws Exception {
-            run("sed -i s/=OPENSSL/=" + provider + "/ kit/conf/zoo_production.cfg");
-            run("zkSetup.sh ensemble --in-place " + GeneratedEnsemble.HOSTS);
+            ensemble.with("ssl.sslProvider=" + provider, SecureEnsemble.NO_HEARTBEAT_TIMEOUT);
+            run("zkSetup.sh ensemble --in-place " + SecureEnsemble.HOSTS);
             IDS.forEach(ensemble::start);
             awaitMembers();
             run("zkSetup.sh application billing; cp -R ensemble/billing leaked");

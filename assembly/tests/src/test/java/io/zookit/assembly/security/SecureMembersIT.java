@@ -12,7 +12,7 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Ledger;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.Waiting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,6 @@ import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,21 +157,17 @@ class SecureMembersIT {
     /** The member rejects the tool too, so another member must relay the cause, which it does for the superuser. */
     @Test
     void statusReportsARevocationListThatRejectsAllClients() throws Exception {
-        ProductionEnsemble ensemble = new ProductionEnsemble(directory);
-        try {
-            ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
-                    + DigestAuthenticationProvider.generateDigest("super:secret"));
-            ensemble.start();
-            Keys sameName = new Keys(directory.resolve("other/keys"));
-            Path store = Files.copy(ensemble.tls().resolve("ca.crt"), directory.resolve("store.crt"));
+        try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
+            ensemble.install();
+            ensemble.startDaemons();
+            Keys sameName = ensemble.keys().withOtherKey(directory.resolve("other"));
+            Path store = Files.copy(ensemble.tls(2).resolve("ca.crt"), directory.resolve("store.crt"));
             sameName.revoke(sameName.issue("unrelated"), directory.resolve("store.crl"));
             ensemble.giveToServer(directory);
             ensemble.restart(2, "ssl.crl=true", "ssl.trustStore.location=" + store);
 
             ensemble.await("zkTool.sh status $SERVERS", 1, "all clients are rejected");
             ensemble.await("zkTool.sh status " + ensemble.address(2), 3, "Run zkTool.sh check-config on its host");
-        } finally {
-            ensemble.stop();
         }
     }
 

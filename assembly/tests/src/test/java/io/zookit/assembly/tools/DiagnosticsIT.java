@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Chromium;
 import io.zookit.assembly.fixture.Client;
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
@@ -32,37 +32,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Finds a lock holder, a heavy client and a slow disk in a {@link ProductionEnsemble}, with the runbook's commands and one address. */
+/** Finds a lock holder, a heavy client and a slow disk in a {@link SecureEnsemble}, with the runbook's commands and one address. */
 @Timeout(300)
 class DiagnosticsIT {
     static final List<String> SECTIONS = List.of("Stuck lock", "High load", "Slow requests");
 
     private static final int SLOW_SYNC_MILLIS = 300;
 
-    private static ProductionEnsemble ensemble;
+    private static SecureEnsemble ensemble;
     private static Manual manual;
     private static Path syncMillis;
-    private static int adminPort;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         manual = new Manual();
-        ensemble = new ProductionEnsemble(directory);
-        String superuser = DigestAuthenticationProvider.generateDigest("super:secret");
-        List.of(
-                        "DigestAuthenticationProvider.superDigest=" + superuser,
-                        "management.console.users=" + superuser,
-                        "management.console.writes=true",
-                        "audit.enable=true",
-                        "consensus.zab.heartbeatTimeout=0")
-                .forEach(ensemble::addCommonLine);
-        adminPort = ensemble.enableAdminPort();
+        ensemble = new SecureEnsemble(directory);
+        ensemble.with("management.console.writes=true", "audit.enable=true", SecureEnsemble.NO_HEARTBEAT_TIMEOUT)
+                .install();
         syncMillis = ensemble.giveToServer(Files.writeString(directory.resolve("sync-millis"), "0"));
         if (SlowDisk.isAvailable()) {
             ensemble.set("LD_PRELOAD", ensemble.giveToServer(SlowDisk.compile(directory, "slow-disk")));
             ensemble.set("SYNC_MILLIS_FILE", syncMillis);
         }
-        ensemble.start();
+        ensemble.startDaemons();
         ensemble.set("SERVERS", ensemble.address(1));
         try (Client client = ensemble.connect(ensemble.address(1))) {
             client.zk().create("/shop", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -70,8 +62,8 @@ class DiagnosticsIT {
     }
 
     @AfterAll
-    static void stop() throws Exception {
-        ensemble.stop();
+    static void stop() {
+        ensemble.close();
     }
 
     @Test
@@ -207,13 +199,13 @@ class DiagnosticsIT {
                 CuratorFramework holder = ensemble.curator(3, "<b>bold", 60_000)) {
             new InterProcessMutex(holder, "/shop/job").acquire();
             ZooKeeper held = holder.getZookeeperClient().getZooKeeper();
-            browser.open("http://localhost:" + adminPort + "/console#/sessions");
+            browser.open("http://localhost:" + ensemble.port(8080, 1) + "/console#/sessions");
             browser.awaitText("#health", "Healthy");
             browser.awaitText("#sessions", "Log in as an operator");
             browser.click("#login", "Log in");
             browser.type("super");
             browser.press("Tab");
-            browser.type("secret");
+            browser.type(ensemble.superuserPassword());
             browser.press("Enter");
             assertFits(browser, "#sessions", "digest:<b>bold");
             browser.click("#tab-load", "");

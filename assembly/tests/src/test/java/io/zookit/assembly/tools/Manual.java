@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ final class Manual {
 
     /**
      * Returns the first {@code zkTool.sh} command in a page below {@code docs} that contains a text. The variables of
-     * {@link ProductionEnsemble} replace the example's hosts and paths, and {@code LINE} replaces a server line.
+     * {@link SecureEnsemble} replace the example's hosts and paths, and {@code LINE} replaces a server line.
      */
     String command(String page, String text) throws IOException {
         return localize(Files.readAllLines(docs.resolve(page + ".md")).stream()

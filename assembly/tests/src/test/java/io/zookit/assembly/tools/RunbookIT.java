@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.assembly.fixture.Application;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Page;
-import io.zookit.assembly.fixture.ProductionEnsemble;
+import io.zookit.assembly.fixture.SecureEnsemble;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Transcript;
@@ -20,11 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,31 +36,39 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Causes each incident of {@code docs/runbook.md} in a {@link ProductionEnsemble}, and resolves it with the commands of
+ * Causes each incident of {@code docs/runbook.md} in a {@link SecureEnsemble}, and resolves it with the commands of
  * that page. Also runs the routine procedures of the manual. An application keeps writing.
  */
 @Timeout(1_500)
 class RunbookIT {
+    private static final int WRITE_PAUSE_MILLIS = 100;
+    private static final int JOBS_PER_WRITE = 2;
 
     @TempDir
     Path directory = Path.of("");
 
     private Manual manual;
-    private ProductionEnsemble ensemble;
+    private SecureEnsemble ensemble;
     private String statusCommand;
 
-    private LiveApplication live;
+    private Application live;
+    private Client liveClient;
 
     @BeforeEach
     void start() throws Exception {
         manual = new Manual();
         statusCommand = manual.next("Runbook");
-        ensemble = new ProductionEnsemble(directory);
-        ensemble.start();
-        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/live");
+        ensemble = new SecureEnsemble(directory);
+        ensemble.install();
+        for (int id : SecureEnsemble.IDS) {
+            // The runbook defines the superuser.
+            ensemble.runAsOwner("sed -i.old /superDigest/d $CONFIG; rm $CONFIG.old", id);
+        }
+        ensemble.startDaemons();
+        startApplication(ensemble.servers(), "/live");
 
         credentials();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
     }
 
     @Test
@@ -67,26 +79,26 @@ class RunbookIT {
         backup(backup);
         migrationAndUpgrade();
         replaceMember(membership);
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         assertAll(membership::assertComplete, backup::assertComplete);
     }
 
     @Test
     void theCommandsResolveEveryIncident() throws Exception {
         leaderLost();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         quorumLost();
         diskFull();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         heapFull();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         dataDeleted();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         digestMismatch();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
 
         certificateExpired();
-        live.assertUnharmed();
+        assertApplicationUnharmed();
         majorityLost();
         splitBrain();
         membership();
@@ -94,18 +106,53 @@ class RunbookIT {
         manual.assertRunbookWasRun(DiagnosticsIT.SECTIONS);
     }
 
+    /** Replaces the application. It keeps creating protected znodes, and runs a work queue. */
+    private void startApplication(String servers, String home) throws Exception {
+        stopApplication();
+        liveClient = ensemble.connect(servers);
+        ZooKeeper zk = liveClient.zk();
+        zk.create(home, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        zk.create(home + "/queue", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        AtomicLong jobs = new AtomicLong();
+        live = new Application(home, "", 0, Ids.CREATOR_ALL_ACL);
+        live.startBackground(WRITE_PAUSE_MILLIS, () -> {
+            for (int i = 0; i < JOBS_PER_WRITE; i++) {
+                String job = home + "/queue/job-" + jobs.getAndIncrement();
+                zk.create(job, null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT, (code, path, of, name) -> {}, null);
+                zk.delete(job, -1, (code, path, context) -> {}, null);
+            }
+            try {
+                live.writeOne(zk);
+            } catch (KeeperException incident) {
+                // Requests may fail during an incident. Only the acknowledged writes are checked.
+            }
+        });
+    }
+
+    private void stopApplication() throws Exception {
+        if (live != null) {
+            liveClient.close();
+            live.stopBackground();
+        }
+    }
+
+    /** Checks that the application's first session still writes, and that nothing is lost. */
+    private void assertApplicationUnharmed() throws Exception {
+        Waiting.until(
+                live.progress(), () -> "a write in the state " + liveClient.zk().getState());
+        assertEquals(Set.of(), live.missingIn(liveClient.zk()));
+    }
+
     private void credentials() throws Exception {
         ensemble.shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
         ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 0, "HEALTHY");
         String define = manual.next("Credentials");
         String restart = manual.next("Credentials");
-        for (int id : ProductionEnsemble.IDS) {
+        for (int id : SecureEnsemble.IDS) {
             ensemble.runAsOwner(define, id);
             run(restart, id);
             awaitStatus(0, "HEALTHY");
         }
-        ensemble.addCommonLine("DigestAuthenticationProvider.superDigest="
-                + DigestAuthenticationProvider.generateDigest("super:secret"));
     }
 
     private Transcript transcript(String page) throws Exception {
@@ -201,7 +248,7 @@ class RunbookIT {
         run(manual.next("Majority lost for good"), 1).expect(0, "forms its own quorum");
         ensemble.shell("zkTool.sh force-quorum $CONFIG").expect(1, "Nothing was changed");
         runOnVolume(manual.next("Majority lost for good"), 1);
-        live.awaitExpiry();
+        Waiting.until(() -> !liveClient.zk().getState().isAlive(), () -> "the session has expired");
         try (Client client = ensemble.connect(ensemble.address(1))) {
             Stat stat = client.zk().setData("/kept", Client.bytes("forced"), -1);
             assertTrue(stat.getMzxid() >>> 32 > epoch + 1_000 && stat.getVersion() > 1_000_000, stat::toString);
@@ -231,7 +278,7 @@ class RunbookIT {
     }
 
     private void majorityLostWithoutReconfiguration() throws Exception {
-        for (int id : ProductionEnsemble.IDS) {
+        for (int id : SecureEnsemble.IDS) {
             ensemble.kill(id);
         }
         ensemble.configure(2, "reconfigEnabled=false");
@@ -271,9 +318,8 @@ class RunbookIT {
     private void quorumLost() throws Exception {
         create("/kept", 1);
         // Only what the survivor has acknowledged is certain to remain.
-        live.stop();
-        live = new LiveApplication(ensemble.connect(ensemble.address(1)), "/on-survivor");
-        live.assertUnharmed();
+        startApplication(ensemble.address(1), "/on-survivor");
+        assertApplicationUnharmed();
         ensemble.kill(2);
         ensemble.kill(3);
         awaitStatus(2, "leaderless");
@@ -289,11 +335,10 @@ class RunbookIT {
         awaitStatus(0, "HEALTHY");
         try (Client client = ensemble.connect(ensemble.address(3))) {
             assertNotNull(client.zk().exists("/kept", false));
-            live.assertStored(client);
+            assertEquals(Set.of(), live.missingIn(client.zk()));
         }
         // The client library ends its session by itself if an outage is long.
-        live.stop();
-        live = new LiveApplication(ensemble.connect(ensemble.servers()), "/after-outage");
+        startApplication(ensemble.servers(), "/after-outage");
     }
 
     private void diskFull() throws Exception {
@@ -399,9 +444,10 @@ class RunbookIT {
     }
 
     private void certificateExpired() throws Exception {
-        Path expired = ensemble.expiredTls();
+        Keys keys = ensemble.keys();
+        Path expired = ensemble.giveToServer(keys.secret("expired", keys.issueExpired("server")));
         ensemble.set("TLS", expired);
-        ensemble.set("RENEWED", ensemble.tls());
+        ensemble.set("RENEWED", ensemble.tls(1));
         ensemble.restart(1, "ssl.keyStore.location=" + expired);
         awaitStatus(1, "TLS failed");
         run(manual.next("Certificate expired"), 1).expect(0, "notAfter");
@@ -439,11 +485,9 @@ class RunbookIT {
 
     @AfterEach
     void killServers() throws Exception {
-        if (live != null) {
-            live.stop();
-        }
         if (ensemble != null) {
-            ensemble.stop();
+            ensemble.close();
         }
+        stopApplication();
     }
 }
