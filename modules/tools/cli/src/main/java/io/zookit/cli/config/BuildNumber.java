@@ -63,7 +63,7 @@ final class BuildNumber implements ITypeConverter<Integer> {
             }
         }
         throw new TypeConversionException("'" + argument + "' is neither the directory of a Zookit installation nor"
-                + " a build that docs/reference/upgrade-steps.md lists");
+                + " a released version, such as 1.3.0");
     }
 
     private static int installed(Path lib, Path serverJar) throws IOException {
