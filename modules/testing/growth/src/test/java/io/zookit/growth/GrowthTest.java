@@ -17,7 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The end of a load that is ten times as large takes at most 15 times as many steps. */
+/**
+ * The end of a load that is ten times as large takes at most 15 times as many steps. A step is a method call, a loop iteration or a copied array
+ * element, in the server or in {@code java.util}. A Java agent counts them in a separate JVM, so the shipped classes have no counters. The server runs on
+ * one thread, with a fixed clock and hash salt, so the counts do not depend on the machine; identity hash codes can change them by about 1%.
+ *
+ * <p>A quadratic term with a small factor can pass. The transports, the storage on disk and the consensus are not measured.
+ */
 @Tag("full")
 class GrowthTest {
     private static final int FACTOR_MAX = 15;
