@@ -40,7 +40,10 @@ final class ConfigFile {
         return Optional.of(entries);
     }
 
-    /** The sample's data directory is in the installation, unless the working directory has one. {@code zkEnv.sh} has the same rule. */
+    /**
+     * Resolves the {@code dataDir} of the sample configuration. The sample's data directory is in the installation, unless the working directory has
+     * one. {@code zkEnv.sh} has the same rule.
+     */
     private static ConfigEntry withSampleDirectory(ConfigEntry entry, Path file) {
         if (!BasicKey.DATA_DIR.matches(entry.key())
                 || !entry.value().equals("./run/data")

@@ -197,7 +197,7 @@ public final class Purger {
         postponed = false;
     }
 
-    /** May take long, so it runs neither under the purge lock nor on the snapshot thread. */
+    /** Lets the storage reclaim unused space. May take long, so it runs neither under the purge lock nor on the snapshot thread. */
     private void reclaimSpace() {
         storage.inventory().ifPresent(files -> countFailures(reclaimFailures, files::reclaimSpace));
     }

@@ -144,7 +144,7 @@ public final class Pipeline implements AutoCloseable {
         return new PrepareStage(conditions, connects, router, core.responses, core.replies);
     }
 
-    /** The tasks run in this order in each cycle. */
+    /** Returns the timed tasks. The tasks run in this order in each cycle. */
     private List<TimedTask> timers(HandshakeTimeouts handshakes, List<TimedTask> more) {
         ServerContext server = core.server;
         List<TimedTask> timers = new ArrayList<>(replication.timers());

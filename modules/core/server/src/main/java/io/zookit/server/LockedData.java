@@ -55,7 +55,10 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
         return new LockedData(location, repair);
     }
 
-    /** Apache ZooKeeper does not lock its files, so its port is the only sign that it still uses them. */
+    /**
+     * Requires a free client port if the storage is {@code files}. Apache ZooKeeper does not lock its files, so its port is the only sign that it
+     * still uses them.
+     */
     private static void requireNoZooKeeper(ValidatedServer server) {
         if (StorageSelection.name(server.config()).equals(StoredData.FILES)) {
             server.identity().clients().or(server.identity()::secureClients).ifPresent(LockedData::requireFree);
@@ -71,7 +74,9 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
         });
     }
 
-    /** Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers. */
+    /**
+     * Returns the storage for an inspection. Opening a wrapper would truncate a damaged last write, so such files are inspected without the wrappers.
+     */
     private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
         Config config = server.config();
         if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).isEmpty()

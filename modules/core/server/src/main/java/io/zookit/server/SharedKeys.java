@@ -57,7 +57,10 @@ final class SharedKeys {
         return values;
     }
 
-    /** The digest plugin also provides its scheme while it is disabled, and then denies every login. */
+    /**
+     * Returns the authentication schemes, without {@code digest} if it is disabled. The digest plugin also provides its scheme while it is disabled,
+     * and then denies every login.
+     */
     static List<String> enabledSchemes(Config config, List<String> schemes) {
         boolean hasDigest = SecurityKey.DIGEST_AUTH_ENABLED.flag(config);
         return schemes.stream()
@@ -65,7 +68,10 @@ final class SharedKeys {
                 .toList();
     }
 
-    /** A plugin such as {@code keeper} is always selected, and its setting {@code enabled} turns it off. */
+    /**
+     * Returns the ids of the protocol plugins that are enabled. A plugin such as {@code keeper} is always selected, and its setting {@code enabled}
+     * turns it off.
+     */
     private static List<String> enabledProtocols(Config config, Plugins plugins) {
         return plugins.versions(PluginKind.PROTOCOL).keySet().stream()
                 .filter(id -> config.text("protocol." + id + ".enabled")

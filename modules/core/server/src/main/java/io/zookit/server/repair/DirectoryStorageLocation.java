@@ -162,7 +162,10 @@ public final class DirectoryStorageLocation implements StorageLocation {
         }
     }
 
-    /** After the copy, the member must still be above the free space at which it rejects writes. */
+    /**
+     * Describes the free space that a copy of the data lacks, if any. After the copy, the member must still be above the free space at which it
+     * rejects writes.
+     */
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
         long copy = copyBytes(aside.ownPaths());
@@ -175,7 +178,10 @@ public final class DirectoryStorageLocation implements StorageLocation {
                         .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
     }
 
-    /** A volume that reports no size has an unknown amount of free space, which does not prevent a repair. */
+    /**
+     * Describes the free space that a directory lacks, if any. A volume that reports no size has an unknown amount of free space, which does not
+     * prevent a repair.
+     */
     static Optional<String> lackOfSpace(String key, Path directory, long neededBytes) {
         return directory.toFile().getTotalSpace() > 0 && directory.toFile().getUsableSpace() < neededBytes
                 ? Optional.of(key + " needs " + ((neededBytes >> 20) + 1) + " MB of free space")

@@ -60,7 +60,10 @@ public final class IntegritySettings {
                 .map(config::meaning);
     }
 
-    /** Other observers do not count, because they cannot lead. A tool may not know the id. */
+    /**
+     * Returns the number of voters, plus this server if it is an observer. Other observers do not count, because they cannot lead. A tool may not
+     * know the id.
+     */
     private static int members(Config config) {
         return (int) config.ensemble().members().values().stream()
                 .filter(member -> member.role() == Ensemble.Role.PARTICIPANT

@@ -147,7 +147,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
         return entries;
     }
 
-    /** A member may have a wildcard address in its own server line. */
+    /** Replaces the wildcard addresses in the server lines with a host. A member may have a wildcard address in its own server line. */
     private static void replaceWildcards(Map<String, String> entries, String host) {
         entries.replaceAll((key, value) -> EnsembleKey.SERVER.matches(key)
                 ? value.replaceFirst("^(0\\.0\\.0\\.0|\\[[0:]+])", Matcher.quoteReplacement(host))

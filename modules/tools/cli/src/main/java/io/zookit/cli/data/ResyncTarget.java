@@ -85,7 +85,7 @@ record ResyncTarget(
                 running.faultTolerance(confirmed).isPresent());
     }
 
-    /** Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
+    /** Returns the leader's epoch. Apache ZooKeeper reports only a zxid, which on a leader is always of its own epoch. */
     private static long epochOf(MemberStatus leader) {
         Long epoch = leader.number(Field.EPOCH);
         Long zxid = leader.number(Field.ZXID);
@@ -148,7 +148,7 @@ record ResyncTarget(
         }
     }
 
-    /** A stored membership with a version replaces the lines. */
+    /** Returns whether the configured server lines must be changed to match the ensemble. A stored membership with a version replaces the lines. */
     private boolean needsOtherLines() {
         boolean namesOtherVoters = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
                 .isEmpty();
