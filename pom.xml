@@ -986,7 +986,7 @@
                                         <include>io.zookit.*</include>
                                     </includes>
                                     <!-- The class loaders of the simulator's mutants. -->
-                                    <exclClassLoaders>io.zookit.simulator.mistake.*:*.DelegatingClassLoader</exclClassLoaders>
+                                    <exclClassLoaders>io.zookit.simulator.mutant.*:*.DelegatingClassLoader</exclClassLoaders>
                                 </configuration>
                             </execution>
                         </executions>

@@ -40,7 +40,7 @@ class BenchmarkOptionsTest {
     }
 
     @Test
-    void aProfileIsOfZookitAloneUnlessOthersAreNamed() {
+    void onlyZookitIsProfiledUnlessOthersAreNamed() {
         assertEquals(List.of("zookit"), names(parse("--profile")));
         assertEquals(List.of("apache"), names(parse("--profile", "--servers", "apache")));
         assertEquals(List.of("zookit"), names(parse("--ensemble-profile")));

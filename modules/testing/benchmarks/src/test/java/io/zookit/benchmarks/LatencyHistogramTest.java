@@ -11,7 +11,7 @@ class LatencyHistogramTest {
     private final LatencyHistogram histogram = new LatencyHistogram();
 
     @Test
-    void anEmptyHistogramAnswersZero() {
+    void anEmptyHistogramReturnsZero() {
         assertEquals(0, histogram.total());
         assertEquals(0, histogram.micros(0.99));
         assertEquals(0, histogram.worstMicros());

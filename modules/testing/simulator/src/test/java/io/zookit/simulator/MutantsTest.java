@@ -2,11 +2,11 @@ package io.zookit.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.MutatedServers;
-import io.zookit.simulator.mistake.MutatedServers.Found;
-import io.zookit.simulator.mistake.ScenarioMutants;
-import io.zookit.simulator.mistake.StorageMutants;
+import io.zookit.simulator.mutant.Mutant;
+import io.zookit.simulator.mutant.MutatedServers;
+import io.zookit.simulator.mutant.MutatedServers.Found;
+import io.zookit.simulator.mutant.ScenarioMutants;
+import io.zookit.simulator.mutant.StorageMutants;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

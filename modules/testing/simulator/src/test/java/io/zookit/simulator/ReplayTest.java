@@ -1,9 +1,9 @@
 package io.zookit.simulator;
 
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.MutatedServers;
-import io.zookit.simulator.mistake.StorageMutants;
+import io.zookit.simulator.mutant.Mutant;
+import io.zookit.simulator.mutant.MutatedServers;
+import io.zookit.simulator.mutant.StorageMutants;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.zookit.simulator;
 
-import io.zookit.simulator.mistake.Mutant;
+import io.zookit.simulator.mutant.Mutant;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 

@@ -3,7 +3,7 @@ package io.zookit.simulator;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.simulator.mistake.MutatedServers;
+import io.zookit.simulator.mutant.MutatedServers;
 import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.StorageMutants;
+import io.zookit.simulator.mutant.Mutant;
+import io.zookit.simulator.mutant.StorageMutants;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -21,14 +21,14 @@ public final class Backup {
     /** The maximum number of symbolic links to follow, which matches the operating system's limit. */
     private static final int LINKS_MAX = 40;
 
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final Clock clock;
     private final BackupProgress progress;
 
     /**
      * @param progress called on the client's callback thread
      */
-    public Backup(Connection connection, Clock clock, BackupProgress progress) {
+    public Backup(ConnectionSettings connection, Clock clock, BackupProgress progress) {
         this.connection = connection;
         this.clock = clock;
         this.progress = progress;
@@ -163,7 +163,7 @@ public final class Backup {
 
         void changed(SessionState state) {
             if (state == SessionState.AUTH_FAILED) {
-                result.completeExceptionally(new BackupException(Connection.REFUSED));
+                result.completeExceptionally(new BackupException(ConnectionSettings.REFUSED));
             } else if (state == SessionState.CONNECTED) {
                 wasConnected = true;
             } else if (wasConnected) {

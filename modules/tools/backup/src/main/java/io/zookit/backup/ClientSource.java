@@ -27,7 +27,7 @@ final class ClientSource implements BackupSource {
     private static final int CHILD_STATS_MAX = 100_000;
 
     private final Client client;
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final CompletableFuture<?> result;
     /** Whether the server reports container and TTL types. */
     private boolean readsTypes;
@@ -39,7 +39,7 @@ final class ClientSource implements BackupSource {
      * @param connection provides the chroot
      * @param result completed exceptionally if a request fails; responses are ignored once it is complete
      */
-    ClientSource(Client client, Connection connection, CompletableFuture<?> result) {
+    ClientSource(Client client, ConnectionSettings connection, CompletableFuture<?> result) {
         this.client = client;
         this.connection = connection;
         this.result = result;
@@ -139,7 +139,7 @@ final class ClientSource implements BackupSource {
                     case NO_AUTH ->
                         what
                                 + ": permission denied by an ACL or an authorization policy. Use the credentials of the superuser (--auth) or of a user with READ permission.";
-                    case SESSION_CLOSED_REQUIRE_SASL_AUTH -> Connection.REQUIRED;
+                    case SESSION_CLOSED_REQUIRE_SASL_AUTH -> ConnectionSettings.REQUIRED;
                     case UNIMPLEMENTED, MARSHALLING_ERROR ->
                         what + ": the server rejected a request that backups need: " + code
                                 + ". Backups require ZooKeeper 3.6 or later with the standard watch manager.";

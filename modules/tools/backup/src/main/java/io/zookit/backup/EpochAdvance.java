@@ -18,12 +18,12 @@ final class EpochAdvance {
     private static final int ATTEMPTS_MAX = 20;
     private static final String UNSUPPORTED = "the servers do not support raising the epoch";
 
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final long backupZxid;
     private final RestoreOptions options;
     private final long wanted;
 
-    EpochAdvance(Connection connection, long backupZxid, RestoreOptions options) {
+    EpochAdvance(ConnectionSettings connection, long backupZxid, RestoreOptions options) {
         this.connection = connection.withoutChroot();
         this.backupZxid = backupZxid;
         this.options = options;

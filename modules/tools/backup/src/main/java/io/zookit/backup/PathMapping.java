@@ -20,7 +20,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     /**
      * @throws BackupException if a path is invalid, reserved or not in the backup
      */
-    static PathMapping of(Header header, RestoreOptions options, Connection target) {
+    static PathMapping of(Header header, RestoreOptions options, ConnectionSettings target) {
         String place = checked(options.place() == null ? header.top() : options.place());
         String only = checked(options.only() == null ? header.top() : options.only());
         if (!isWithin(only, header.top())) {
@@ -29,8 +29,8 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
         if (RestorePaths.isReserved(target.toServer(place))) {
             throw new BackupException(place + ": paths below " + RestorePaths.ROOT + " are reserved");
         }
-        boolean whole =
-                Connection.chrootOf(header.source()).isEmpty() && header.top().equals(ZnodePath.ROOT);
+        boolean whole = ConnectionSettings.chrootOf(header.source()).isEmpty()
+                && header.top().equals(ZnodePath.ROOT);
         boolean back = target.isWholeTree() && place.equals(ZnodePath.ROOT);
         return new PathMapping(header.top(), place, only, whole, whole && back);
     }

@@ -38,13 +38,13 @@ public final class Restore {
     private static final String NOTHING_WRITTEN = "No znodes were written.";
     private static final String REPEAT = "Run the restore again with --overwrite.";
 
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final BackupProgress progress;
 
     /**
      * @param progress called on the thread that runs the restore
      */
-    public Restore(Connection connection, BackupProgress progress) {
+    public Restore(ConnectionSettings connection, BackupProgress progress) {
         this.connection = connection;
         this.progress = progress;
     }

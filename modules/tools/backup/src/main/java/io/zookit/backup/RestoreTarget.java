@@ -22,7 +22,7 @@ public final class RestoreTarget {
      * @param advice the sentences that end the message about a failure
      * @throws BackupException if the session fails, or the servers reject all further writes
      */
-    public static <T> T run(Connection connection, String advice, Task<T> task) throws IOException {
+    public static <T> T run(ConnectionSettings connection, String advice, Task<T> task) throws IOException {
         try (Client client = connection.withoutChroot().open(state -> {})) {
             return task.run(new ClientZnodeSession(client));
         } catch (ClientException failure) {
@@ -32,12 +32,12 @@ public final class RestoreTarget {
         }
     }
 
-    static BackupException failure(Connection connection, ClientException failure, String advice) {
+    static BackupException failure(ConnectionSettings connection, ClientException failure, String advice) {
         String hint = failure.mayHaveHappened() ? " A request may have exceeded the server's jute.maxbuffer. " : " ";
         return new BackupException(
                 switch (failure.code()) {
-                    case AUTH_FAILED -> Connection.REFUSED;
-                    case SESSION_CLOSED_REQUIRE_SASL_AUTH -> Connection.REQUIRED;
+                    case AUTH_FAILED -> ConnectionSettings.REFUSED;
+                    case SESSION_CLOSED_REQUIRE_SASL_AUTH -> ConnectionSettings.REQUIRED;
                     default -> connection.servers() + ": " + failure.getMessage() + hint + advice;
                 },
                 failure);

@@ -70,7 +70,9 @@ class ChildStatsBackupTest {
                             i -> new Change.Create("/app/e" + i, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0))
                     .toList());
             Backup backup = new Backup(
-                    new Connection(server.connectString() + "/team", List.of()), Clock.systemUTC(), RestoreTest.SILENT);
+                    new ConnectionSettings(server.connectString() + "/team", List.of()),
+                    Clock.systemUTC(),
+                    RestoreTest.SILENT);
             long before = server.requests();
             backup.take("/app", home.resolve("backup"));
             Result result = new Result(read(home.resolve("backup")), server.requests() - before);

@@ -84,11 +84,11 @@ class ContinuityTest {
     }
 
     private void backUp(String servers) {
-        new Backup(new Connection(servers, List.of()), Clock.systemUTC(), RestoreTest.SILENT).take("/", file);
+        new Backup(new ConnectionSettings(servers, List.of()), Clock.systemUTC(), RestoreTest.SILENT).take("/", file);
     }
 
     private RestoreSummary restore(String servers, RestoreOptions options) throws IOException {
-        return new Restore(new Connection(servers, List.of()), RestoreTest.SILENT).run(file, options);
+        return new Restore(new ConnectionSettings(servers, List.of()), RestoreTest.SILENT).run(file, options);
     }
 
     private RestoreSummary restore(RestoreOptions options) throws IOException {

@@ -35,7 +35,9 @@ class KeeperSourceTest {
                 Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             client.blocking().createWithParents("/clickhouse/tables/t", new byte[3], CreateMode.PERSISTENT);
             BackupSummary taken = new Backup(
-                            new Connection(keeper.connectString(), List.of()), Clock.systemUTC(), RestoreTest.SILENT)
+                            new ConnectionSettings(keeper.connectString(), List.of()),
+                            Clock.systemUTC(),
+                            RestoreTest.SILENT)
                     .take("/clickhouse", directory.resolve("backup"));
             assertEquals(3, taken.znodes());
             assertEquals(Set.of(0), Set.copyOf(keeper.accepted));

@@ -62,6 +62,6 @@ class PathMappingTest {
         return PathMapping.of(
                 new Header(1, 1, source, top),
                 new RestoreOptions(place, only, true, false, 0),
-                new Connection(target, List.of()));
+                new ConnectionSettings(target, List.of()));
     }
 }

@@ -55,11 +55,12 @@ class RestoreTest {
                     bytes("count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=2"),
                     CreateMode.PERSISTENT);
             znodes.create("/zookeeper/quota/queue/zookeeper_stats", bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
-            new Backup(new Connection(from.connectString(), List.of()), Clock.systemUTC(), SILENT).take("/", file);
+            new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), SILENT)
+                    .take("/", file);
         }
         try (LocalServer to = new LocalServer(directory.resolve("to"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(to.connectString()))) {
-            RestoreSummary summary = new Restore(new Connection(to.connectString(), List.of()), SILENT)
+            RestoreSummary summary = new Restore(new ConnectionSettings(to.connectString(), List.of()), SILENT)
                     .run(file, new RestoreOptions(null, null, true, false, 1_000));
             assertEquals(List.of(), summary.notes());
 
@@ -94,7 +95,8 @@ class RestoreTest {
                 @Override
                 public void beginsAgain(String why) {}
             };
-            Backup backup = new Backup(new Connection(from.connectString(), List.of()), Clock.systemUTC(), creating);
+            Backup backup =
+                    new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), creating);
             Path file = directory.resolve("backup");
             BackupException gap = assertThrows(BackupException.class, () -> backup.take("/a", file));
             assertTrue(String.valueOf(gap.getMessage()).startsWith("/a/hidden: "), gap::toString);
@@ -107,7 +109,8 @@ class RestoreTest {
         Path disk = Files.createDirectories(directory.resolve("disk"));
         Path link = Files.createSymbolicLink(directory.resolve("nightly.zkb"), Path.of("disk/nightly.zkb"));
         try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"))) {
-            Backup backup = new Backup(new Connection(from.connectString(), List.of()), Clock.systemUTC(), SILENT);
+            Backup backup =
+                    new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), SILENT);
             for (int night = 0; night < 2; night++) {
                 BackupSummary taken = backup.take("/", link);
                 assertTrue(Files.isSymbolicLink(link));

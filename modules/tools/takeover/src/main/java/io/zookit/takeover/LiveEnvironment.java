@@ -1,6 +1,6 @@
 package io.zookit.takeover;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
@@ -40,7 +40,7 @@ final class LiveEnvironment implements Environment {
     /** The key of an operator command: an action on a kind of server. */
     record Purpose(Action action, ServerKind kind) {}
 
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final SocketNetwork network;
     private final Map<Purpose, String> commands;
     private final long timeoutMillis;
@@ -61,7 +61,7 @@ final class LiveEnvironment implements Environment {
      * @param answers the operator's input, or empty to run without prompts
      */
     LiveEnvironment(
-            Connection connection,
+            ConnectionSettings connection,
             Map<Purpose, String> commands,
             long timeoutMillis,
             PrintStream output,

@@ -1,6 +1,6 @@
 package io.zookit.takeover;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.client.TlsOption;
 import io.zookit.client.TokenFile;
 import io.zookit.config.ToolTarget;
@@ -48,7 +48,7 @@ public final class Main {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         Map<String, String> properties = new HashMap<>();
         System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
-        for (String name : List.of(ToolTarget.VARIABLE, Connection.AUTH_VARIABLE)) {
+        for (String name : List.of(ToolTarget.VARIABLE, ConnectionSettings.AUTH_VARIABLE)) {
             Optional.ofNullable(System.getenv(name)).ifPresent(value -> properties.put(name, value));
         }
         properties.putAll(TokenFile.apply(Map.of(), System.getenv(TokenFile.VARIABLE)));
@@ -103,7 +103,7 @@ public final class Main {
         checkCommand.ifPresent(command -> commands.put(new Purpose(check, ServerKind.ZOOKIT), command));
         boolean interactive = !parsed.hasMatchedOption("--yes");
         long timeoutMillis = TimeUnit.SECONDS.toMillis(parsed.matchedOptionValue("--patience", TIMEOUT_SECONDS));
-        Connection connection = Connection.of(
+        ConnectionSettings connection = ConnectionSettings.of(
                 addresses.get(0).toString(),
                 parsed.matchedOptionValue("--auth", List.<String>of()),
                 TokenFile.apply(properties, parsed.matchedOptionValue(TokenFile.OPTION, "")));
@@ -194,7 +194,7 @@ public final class Main {
                 .auxiliaryTypes(String.class)
                 .paramLabel("SCHEME:SECRET")
                 .description("Credentials for reading the membership; repeatable. Default: the environment variable "
-                        + Connection.AUTH_VARIABLE + ".")
+                        + ConnectionSettings.AUTH_VARIABLE + ".")
                 .build());
         command.addOption(text(TokenFile.OPTION, TokenFile.DESCRIPTION).toBuilder()
                 .paramLabel("FILE")

@@ -180,7 +180,7 @@ class FileAuthorizerTest extends AuthorizerContract {
     }
 
     @Test
-    void aPolicyThatWouldNotDoWhatItSaysIsRejected() {
+    void aMisleadingPolicyIsRejected() {
         assertThrows(IllegalArgumentException.class, () -> started("/ r world:anyone", "/ - sasl:bob"));
         assertThrows(IllegalArgumentException.class, () -> started("# no rule"));
     }

@@ -45,7 +45,7 @@ public final class Explorer {
     private final List<IntList> todo = new ArrayList<>();
 
     private long steps;
-    private long stories;
+    private long executions;
 
     /** A growable list of ints. */
     private static final class IntList {
@@ -128,7 +128,7 @@ public final class Explorer {
             }
             complete = deviations;
         }
-        return new Exploration(shape, known.size(), steps, stories, complete);
+        return new Exploration(shape, known.size(), steps, executions, complete);
     }
 
     /** Tries the pending deviations for one deviation count in random order, and returns whether all were tried. */
@@ -153,7 +153,7 @@ public final class Explorer {
 
     /** Runs one execution: replays the path to a step, applies one deviation, then follows the default schedule. */
     private void runExecution(int from, @Nullable Action deviation, int deviations, int crashes, int partitions) {
-        stories++;
+        executions++;
         List<Action> path = pathTo(from);
         int at = from;
         try {

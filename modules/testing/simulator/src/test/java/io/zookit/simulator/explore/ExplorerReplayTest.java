@@ -1,7 +1,7 @@
 package io.zookit.simulator.explore;
 
-import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.MutatedServers;
+import io.zookit.simulator.mutant.Mutant;
+import io.zookit.simulator.mutant.MutatedServers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.simulator.mistake.Mutant;
-import io.zookit.simulator.mistake.MutatedServers;
+import io.zookit.simulator.mutant.Mutant;
+import io.zookit.simulator.mutant.MutatedServers;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -54,9 +54,9 @@ class ExplorerTest {
         List<String> found = MutatedServers.explore(mutant, List.of(), step -> {});
         assertNotEquals(List.of(), found, () -> mutant + " was not found");
         System.out.printf("| `%s` | %s | %s | %s |%n", mutant, found.get(0), found.get(1), found.get(2));
-        List<String> story = new ArrayList<>();
-        assertEquals(found, MutatedServers.explore(mutant, found, story::add));
-        assertNotEquals(List.of(), story);
+        List<String> trace = new ArrayList<>();
+        assertEquals(found, MutatedServers.explore(mutant, found, trace::add));
+        assertNotEquals(List.of(), trace);
     }
 
     @Test
@@ -68,10 +68,10 @@ class ExplorerTest {
     @Test
     void withoutDeviationsThereIsOneScenario() {
         Exploration exploration = Explorer.explore(InitialDisks.FRESH, new Bounds(0, 0, 0, 1_000), 1);
-        assertEquals(1, exploration.stories());
-        List<String> story = new ArrayList<>();
-        Explorer.replay(InitialDisks.FRESH, "none", story::add);
+        assertEquals(1, exploration.executions());
+        List<String> trace = new ArrayList<>();
+        Explorer.replay(InitialDisks.FRESH, "none", trace::add);
         assertEquals(
-                2, story.stream().filter(line -> line.startsWith("propose")).count());
+                2, trace.stream().filter(line -> line.startsWith("propose")).count());
     }
 }

@@ -1,6 +1,6 @@
 package io.zookit.cli.backup;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
@@ -125,7 +125,7 @@ public final class PurgeCommand extends ToolCommand {
     }
 
     private void purgeEnsemble() throws InterruptedException {
-        Connection connection = credentials.connection(null, context().properties(), commandLine());
+        ConnectionSettings connection = credentials.connection(null, context().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
             List<Long> members = session.members(member);

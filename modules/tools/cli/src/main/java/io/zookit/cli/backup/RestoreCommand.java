@@ -1,6 +1,6 @@
 package io.zookit.cli.backup;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.backup.Restore;
 import io.zookit.backup.RestoreOptions;
 import io.zookit.backup.RestoreSummary;
@@ -95,7 +95,7 @@ public final class RestoreCommand extends ToolCommand {
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
-        Connection connection = server.connection(servers, context.properties(), line);
+        ConnectionSettings connection = server.connection(servers, context.properties(), line);
         if (servers == null && server.option().isEmpty()) {
             line.getErr().println("Restoring to " + connection.servers() + ".");
             line.getErr().flush();

@@ -1,6 +1,6 @@
 package io.zookit.cli.common;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.client.Change;
 import io.zookit.client.Client;
 import io.zookit.client.ClientException;
@@ -44,7 +44,7 @@ public final class EnsembleAccess {
     private static final long POLL_MILLIS = 100;
     private static final int SERVER_SHIFT = 56;
 
-    private final Connection connection;
+    private final ConnectionSettings connection;
     private final List<Endpoint> servers;
     private final int probeMillis;
     private final Duration lookupLifetime;
@@ -63,7 +63,7 @@ public final class EnsembleAccess {
      *     transactions
      * @throws IllegalArgumentException if an address or a TLS property is invalid
      */
-    public EnsembleAccess(Connection connection, int probeMillis, Duration lookupLifetime) {
+    public EnsembleAccess(ConnectionSettings connection, int probeMillis, Duration lookupLifetime) {
         this.connection = connection;
         this.servers = Endpoint.parseAll(connection.servers());
         this.probeMillis = probeMillis;

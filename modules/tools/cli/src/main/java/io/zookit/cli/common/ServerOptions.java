@@ -1,6 +1,6 @@
 package io.zookit.cli.common;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.TokenFile;
 import io.zookit.config.ToolTarget;
@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The options with which a command finds a running ensemble and authenticates. */
 public final class ServerOptions extends TlsOptions {
-    public static final String ENVIRONMENT = Connection.AUTH_VARIABLE;
+    public static final String ENVIRONMENT = ConnectionSettings.AUTH_VARIABLE;
 
     @Option(
             names = "--server",
@@ -57,7 +57,7 @@ public final class ServerOptions extends TlsOptions {
      *
      * @param operand the servers as a positional argument, which earlier releases required
      */
-    public Connection connection(@Nullable String operand, Map<String, String> properties, CommandLine line) {
+    public ConnectionSettings connection(@Nullable String operand, Map<String, String> properties, CommandLine line) {
         if (operand != null && servers != null) {
             throw new ParameterException(
                     line, "Unexpected argument '" + operand + "': --server already names the ensemble");
@@ -73,12 +73,12 @@ public final class ServerOptions extends TlsOptions {
     }
 
     /** Returns the connection to a local server or, if that is not serving, to the members that its configuration lists. */
-    public Connection connect(ToolTarget target, CommandLine line) {
-        Connection own = connect(target.server().toString(), target.properties(), line);
+    public ConnectionSettings connect(ToolTarget target, CommandLine line) {
+        ConnectionSettings own = connect(target.server().toString(), target.properties(), line);
         return target.members().size() < 2 || serves(target.server(), own) ? own : own.withServers(target.allServers());
     }
 
-    private static boolean serves(Endpoint server, Connection connection) {
+    private static boolean serves(Endpoint server, ConnectionSettings connection) {
         try {
             return new SrvrResponse(new SocketNetwork(connection.secureSockets(), EnsembleCommand.PROBE_MILLIS)
                                     .request(server, "srvr"))
@@ -90,9 +90,10 @@ public final class ServerOptions extends TlsOptions {
     }
 
     /** Returns the connection to some servers, with the user's credentials. */
-    private Connection connect(String connectString, Map<String, String> properties, CommandLine line) {
+    private ConnectionSettings connect(String connectString, Map<String, String> properties, CommandLine line) {
         try {
-            Connection connection = Connection.of(connectString, credentials, TokenFile.apply(properties, tokenFile));
+            ConnectionSettings connection =
+                    ConnectionSettings.of(connectString, credentials, TokenFile.apply(properties, tokenFile));
             if (!warned) {
                 warned = true;
                 connection.certificateWarning(Instant.now()).ifPresent(line.getErr()::println);
@@ -109,6 +110,6 @@ public final class ServerOptions extends TlsOptions {
         return !credentials.isEmpty()
                 || !properties.getOrDefault(ENVIRONMENT, "").isEmpty()
                 || TokenFile.apply(properties, tokenFile).containsKey(ClientOptions.TOKEN_FILE)
-                || Connection.isSecure(properties(properties));
+                || ConnectionSettings.isSecure(properties(properties));
     }
 }

@@ -1,6 +1,6 @@
 package io.zookit.cli.history;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
@@ -47,7 +47,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
     /** Null if the history is read from local files. */
     private @Nullable EnsembleHistory ensemble;
 
-    private @Nullable Connection connection;
+    private @Nullable ConnectionSettings connection;
 
     /** Runs the command and returns its exit code. */
     abstract int run(PrintWriter out) throws IOException;
@@ -167,7 +167,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
         return connection().servers();
     }
 
-    final Connection connection() {
+    final ConnectionSettings connection() {
         if (connection == null) {
             // If the user names a configuration, ignore the servers of the environment. They may belong to another
             // ensemble than the history.

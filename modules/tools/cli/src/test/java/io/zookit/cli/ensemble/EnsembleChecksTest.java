@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.backup.Connection;
+import io.zookit.backup.ConnectionSettings;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.ToolException;
 import io.zookit.status.CertificateFault;
@@ -36,7 +36,7 @@ class EnsembleChecksTest {
 
         EnsembleStatus status = status(voter(1, VALID), voter(2, VALID), voter(3, EXPIRED));
         assertTrue(LeaderTransfer.electionIsRisky(status));
-        EnsembleAccess access = new EnsembleAccess(new Connection("127.0.0.1:1", List.of()), 1, Duration.ZERO);
+        EnsembleAccess access = new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of()), 1, Duration.ZERO);
         ToolException refused =
                 assertThrows(ToolException.class, () -> new LeaderTransfer(access, Duration.ZERO).moveTo(2, status));
         assertTrue(refused.getMessage().startsWith("Refusing to start an election"), refused::toString);
@@ -45,7 +45,7 @@ class EnsembleChecksTest {
     @Test
     void anExpiredQuorumCertificatePreventsEveryChangeThatEndsTheLeadership() {
         EnsembleStatus status = status(voter(1, VALID), voter(2, VALID), voter(3, EXPIRED));
-        EnsembleAccess access = new EnsembleAccess(new Connection("127.0.0.1:1", List.of()), 1, Duration.ZERO);
+        EnsembleAccess access = new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of()), 1, Duration.ZERO);
         MembershipEditor editor =
                 new MembershipEditor(access, Duration.ZERO, false, new PrintWriter(Writer.nullWriter()));
         for (String leader : List.of("", "server.1=zk1:2888:3888:observer", "server.1=zk9:2888:3888")) {

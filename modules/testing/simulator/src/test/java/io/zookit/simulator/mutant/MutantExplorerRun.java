@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import io.zookit.simulator.check.Violation;
 import io.zookit.simulator.explore.Bounds;
@@ -20,8 +20,10 @@ public final class MutantExplorerRun implements BiFunction<List<String>, Consume
     public MutantExplorerRun() {}
 
     @Override
-    public List<String> apply(List<String> story, Consumer<String> listener) {
-        return story.isEmpty() ? find() : replay(InitialDisks.valueOf(story.get(0)), story.get(1), listener);
+    public List<String> apply(List<String> execution, Consumer<String> listener) {
+        return execution.isEmpty()
+                ? find()
+                : replay(InitialDisks.valueOf(execution.get(0)), execution.get(1), listener);
     }
 
     private static List<String> find() {

@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 /**
  * A text replacement that injects a bug into a production class.

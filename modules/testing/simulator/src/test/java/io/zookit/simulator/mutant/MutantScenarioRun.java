@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import io.zookit.simulator.ScriptedScenario;
 import io.zookit.simulator.check.Violation;

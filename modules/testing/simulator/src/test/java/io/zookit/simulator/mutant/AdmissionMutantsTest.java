@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import static io.zookit.simulator.admission.AdmissionRules.ADMITTED_STAYS;
 import static io.zookit.simulator.admission.AdmissionRules.EVIDENCE;

@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,14 +45,14 @@ public final class MutatedServers {
     /**
      * Explores executions until one detects a mutant, or replays a known execution.
      *
-     * @param story the shape and the deviations of the execution to replay, or empty to search
+     * @param execution the shape and the deviations of the execution to replay, or empty to search
      * @param listener receives each step of a replay
      * @return the shape, the deviations and the invariant, or an empty list if there was no violation
      */
-    public static List<String> explore(Mutant mutant, List<String> story, Consumer<String> listener) {
+    public static List<String> explore(Mutant mutant, List<String> execution, Consumer<String> listener) {
         return with(mutant, edited -> {
-            BiFunction<List<String>, Consumer<String>, List<String>> stories = edited.make(MutantExplorerRun.class);
-            return stories.apply(story, listener);
+            BiFunction<List<String>, Consumer<String>, List<String>> run = edited.make(MutantExplorerRun.class);
+            return run.apply(execution, listener);
         });
     }
 

@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 /** A bug that is injected by editing production classes, to verify that the checkers detect it. */
 public enum Mutant {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties TLS and SASL settings, under the names of Apache ZooKeeper's system properties, and the token file
  * @param secureSockets the TLS settings that all sessions and four-letter commands share, or {@code null} for plaintext
  */
-public record Connection(
+public record ConnectionSettings(
         String servers,
         List<Credentials> credentials,
         Map<String, String> properties,
@@ -39,12 +39,12 @@ public record Connection(
     /**
      * @throws IllegalArgumentException if the connect string is invalid
      */
-    public Connection {
+    public ConnectionSettings {
         Client.checkServers(servers);
     }
 
     /** A connection without TLS. */
-    public Connection(String servers, List<Credentials> credentials) {
+    public ConnectionSettings(String servers, List<Credentials> credentials) {
         this(servers, credentials, Map.of(), null);
     }
 
@@ -53,12 +53,12 @@ public record Connection(
      *
      * @throws IllegalArgumentException if the connect string or the credentials are malformed, or the token file or a TLS property is unusable
      */
-    public static Connection of(String servers, List<String> credentials, Map<String, String> properties) {
+    public static ConnectionSettings of(String servers, List<String> credentials, Map<String, String> properties) {
         var unused = TokenFile.of(properties);
         String inherited = properties.get(AUTH_VARIABLE);
         List<String> given =
                 credentials.isEmpty() && inherited != null && !inherited.isEmpty() ? List.of(inherited) : credentials;
-        return new Connection(
+        return new ConnectionSettings(
                 servers,
                 given.stream().map(Credentials::parse).toList(),
                 properties,
@@ -66,8 +66,8 @@ public record Connection(
     }
 
     /** Returns a connection with the same settings to other servers. */
-    public Connection withServers(String others) {
-        return new Connection(others, credentials, properties, secureSockets);
+    public ConnectionSettings withServers(String others) {
+        return new ConnectionSettings(others, credentials, properties, secureSockets);
     }
 
     /** Returns whether client properties enable TLS. */
@@ -114,7 +114,7 @@ public record Connection(
         return chroot.equals(ZnodePath.ROOT) ? "" : chroot;
     }
 
-    Connection withoutChroot() {
+    ConnectionSettings withoutChroot() {
         int slash = servers.indexOf('/');
         return slash < 0 ? this : withServers(servers.substring(0, slash));
     }

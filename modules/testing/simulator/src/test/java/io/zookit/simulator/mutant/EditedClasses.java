@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -65,14 +65,14 @@ final class EditedClasses extends ClassLoader {
         List<JavaFileObject> sources = new ArrayList<>();
         texts.forEach((file, text) -> sources.add(new Source(file, text)));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter complaints = new StringWriter();
+        StringWriter diagnostics = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
                 Output output = new Output(files)) {
             List<String> options =
                     List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
-            if (!compiler.getTask(complaints, output, null, options, null, sources)
+            if (!compiler.getTask(diagnostics, output, null, options, null, sources)
                     .call()) {
-                throw new AssertionError("a mutant does not compile: " + complaints);
+                throw new AssertionError("a mutant does not compile: " + diagnostics);
             }
             Map<String, byte[]> classes = new HashMap<>();
             output.classes.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));

@@ -1,4 +1,4 @@
-package io.zookit.simulator.mistake;
+package io.zookit.simulator.mutant;
 
 import java.util.List;
 import java.util.Map;
