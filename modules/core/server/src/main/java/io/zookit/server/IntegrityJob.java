@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.StorageKey;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
@@ -24,8 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 final class IntegrityJob implements JobRunner.Job {
     private static final Logger LOG = LoggerFactory.getLogger(IntegrityJob.class);
-
-    private static final String INTERVAL_KEY = "repair.checkIntervalSeconds";
 
     /** Each save costs two fsyncs. */
     private static final long SAVE_MILLIS = 2_000;
@@ -84,8 +83,8 @@ final class IntegrityJob implements JobRunner.Job {
             repair.runsStandalone();
         }
         this.scrubber = new Scrubber(repair, node.operators().administration::rewriteSnapshot, this::checkAborted);
-        this.intervalMillis = TimeUnit.SECONDS.toMillis(config.number(INTERVAL_KEY));
-        this.adaptive = config.entry(INTERVAL_KEY).isEmpty();
+        this.intervalMillis = TimeUnit.SECONDS.toMillis(StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.number(config));
+        this.adaptive = !StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.isSet(config);
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         this.nextCheckMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
         this.neededFiles = new NeededFiles(config);

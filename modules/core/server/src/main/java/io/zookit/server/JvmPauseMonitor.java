@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.jobs.JobRunner;
 import io.zookit.spi.ServerClock;
 import java.lang.management.GarbageCollectorMXBean;
@@ -25,9 +26,9 @@ final class JvmPauseMonitor implements JobRunner.Job {
 
     /** @param pauses receives the delay of each wake-up in milliseconds, on the monitor's thread */
     JvmPauseMonitor(Config config, ServerClock clock, LongConsumer pauses) {
-        this.sleepMillis = config.number("jvm.pause.sleep.time.ms");
-        this.infoMillis = config.number("jvm.pause.info-threshold.ms");
-        this.warnMillis = config.number("jvm.pause.warn-threshold.ms");
+        this.sleepMillis = BasicKey.JVM_PAUSE_SLEEP_TIME_MS.number(config);
+        this.infoMillis = BasicKey.JVM_PAUSE_INFO_THRESHOLD_MS.number(config);
+        this.warnMillis = BasicKey.JVM_PAUSE_WARN_THRESHOLD_MS.number(config);
         this.clock = clock;
         this.pauses = pauses;
     }

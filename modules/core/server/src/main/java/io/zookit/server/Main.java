@@ -2,6 +2,7 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
+import io.zookit.config.keys.BasicKey;
 import io.zookit.jobs.Threads;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
@@ -107,7 +108,9 @@ public final class Main {
         // The launcher's logging shows this as %X{myid}.
         System.setProperty(
                 "zookit.myid",
-                config.mode() == Mode.QUORUM ? config.text("config.serverId").orElse("") : "");
+                config.mode() == Mode.QUORUM
+                        ? BasicKey.CONFIG_SERVER_ID.text(config).orElse("")
+                        : "");
         PluginSource plugins = PluginSource.read(pluginSource(invocation, properties));
 
         // Initialize the JVM's random source now, in parallel with logging setup, rather than on first use.
@@ -178,7 +181,8 @@ public final class Main {
     private static void serve(Config config, PluginSource source, SystemdNotifier systemd) {
         ZookitServer server = ZookitServer.start(config, source, true);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "zookit-shutdown"));
-        config.text("config.file")
+        BasicKey.CONFIG_FILE
+                .text(config)
                 .filter(file -> ReloadSocketFile.isSupported())
                 .ifPresent(file -> listenForReloads(Path.of(file), server));
         new NamedThreads("start", "heap").newThread(StartupHeap::releaseLater).start();

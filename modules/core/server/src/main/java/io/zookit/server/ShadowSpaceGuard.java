@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.NetworkKey;
 import io.zookit.jobs.JobRunner;
 import java.io.File;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * transactions, so the free space is polled.
  */
 final class ShadowSpaceGuard implements JobRunner.Job {
-    private static final String KEY = "limits.freeSpaceFloorBytes";
+
     private static final long FLOOR_BYTES_MIN = 256 << 20;
     private static final long INTERVAL_MILLIS = 100;
     private static final int POLLS_PER_SIZE = 10;
@@ -61,8 +62,8 @@ final class ShadowSpaceGuard implements JobRunner.Job {
     /** Updates the floor, and returns the free space. A member needs about as much space as the shadow. */
     private long measure() {
         if (polls++ % POLLS_PER_SIZE == 0) {
-            floorBytes = config.entry(KEY).isPresent()
-                    ? config.number(KEY)
+            floorBytes = NetworkKey.LIMITS_FREE_SPACE_FLOOR_BYTES.isSet(config)
+                    ? NetworkKey.LIMITS_FREE_SPACE_FLOOR_BYTES.number(config)
                     : Math.max(FLOOR_BYTES_MIN, usedBytes.getAsLong());
         }
         return freeBytes.getAsLong();
@@ -79,6 +80,7 @@ final class ShadowSpaceGuard implements JobRunner.Job {
     private DataDirectoryException tooLittle(long bytes) {
         return new DataDirectoryException("the volume of " + config.dataDir() + " has " + (bytes >> 20)
                 + " MB free, and a shadow leaves " + (floorBytes >> 20)
-                + " MB for other programs. Use another volume with --dir, or set " + KEY + " with --set");
+                + " MB for other programs. Use another volume with --dir, or set "
+                + NetworkKey.LIMITS_FREE_SPACE_FLOOR_BYTES.key() + " with --set");
     }
 }

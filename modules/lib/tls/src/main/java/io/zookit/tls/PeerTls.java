@@ -42,8 +42,6 @@ public final class PeerTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
-    private static final String NAMES = "ssl.hostnameVerification";
-    private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
     private static final String REVERSE = ServerTls.REVERSE_DNS;
 
     private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
@@ -65,8 +63,8 @@ public final class PeerTls {
     private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> names) {
         this.certificates = certificates;
         this.rules = certificates.rules().withoutNames();
-        this.checksDialed = settings.flag(NAMES);
-        this.checksDialers = checksDialed && settings.flag(CLIENT_NAMES);
+        this.checksDialed = settings.flag(TlsRules.NAMES);
+        this.checksDialers = checksDialed && settings.flag(TlsRules.CLIENT_NAMES);
         this.looksUp = settings.flag(REVERSE);
         this.names = names;
     }

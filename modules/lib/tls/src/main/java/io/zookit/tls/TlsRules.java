@@ -22,8 +22,8 @@ record TlsRules(List<String> protocols, List<String> cipherSuites, ClientAuth cl
     private static final String PROTOCOL = "ssl.protocol";
     private static final String PROTOCOLS = "ssl.enabledProtocols";
     private static final String CIPHER_SUITES = "ssl.ciphersuites";
-    private static final String NAMES = "ssl.hostnameVerification";
-    private static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
+    static final String NAMES = "ssl.hostnameVerification";
+    static final String CLIENT_NAMES = "ssl.clientHostnameVerification";
 
     private static final String NEWEST = "TLSv1.3";
     /**
