@@ -183,6 +183,19 @@
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
+        <!-- Without its plugins: the tests load those of the distribution. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-local-server</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-ports</artifactId>

@@ -89,28 +89,6 @@
                     <artifactId>netty-pkitesting</artifactId>
                     <scope>test</scope>
                 </dependency>
-                <!-- Third-party servers for the interoperability tests. -->
-                <dependency>
-                    <groupId>org.apache.zookeeper</groupId>
-                    <artifactId>zookeeper</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>io.dropwizard.metrics</groupId>
-                    <artifactId>metrics-core</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>org.xerial.snappy</groupId>
-                    <artifactId>snappy-java</artifactId>
-                    <scope>test</scope>
-                </dependency>
-                <dependency>
-                    <groupId>io.zookit</groupId>
-                    <artifactId>zookit-apache-server</artifactId>
-                    <version>${project.version}</version>
-                    <scope>test</scope>
-                </dependency>
                 <dependency>
                     <groupId>io.zookit</groupId>
                     <artifactId>zookit-ports</artifactId>

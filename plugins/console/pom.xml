@@ -34,60 +34,6 @@
             <artifactId>zookit-subtree</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- A server for the tests, and its dependencies. -->
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-server</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-transport-selector</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-consensus-single</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage-memory</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-session-buckets</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-world</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-ip</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-protocol-keeper</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-digest</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -133,4 +79,30 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- The test dependencies, which -Dserver does not build. -->
+        <profile>
+            <id>everything</id>
+            <activation>
+                <property>
+                    <name>!server</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-local-server</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.zookit</groupId>
+                    <artifactId>zookit-protocol-keeper</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -25,11 +25,6 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-server</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
             <scope>test</scope>
         </dependency>
@@ -41,43 +36,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-consensus-single</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-storage-memory</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-world</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-ip</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-auth-digest</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
             <artifactId>zookit-auth-super</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-session-buckets</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
@@ -113,6 +72,12 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-apache-server</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-local-server</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>

@@ -1,8 +1,6 @@
 package io.zookit.console;
 
-import io.zookit.config.Config;
-import io.zookit.kernel.PluginSource;
-import io.zookit.server.ZookitServer;
+import io.zookit.localserver.LocalServer;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.Setting;
 import io.zookit.spi.management.ManagementPlugin;
@@ -12,15 +10,15 @@ import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** A server with a console, and with a plugin that replaces the HTTP port and collects the pages of other plugins. */
-final class ConsoleServer implements AutoCloseable {
+final class ConsoleServer extends LocalServer {
     /** The digest id of {@code ann} with the password {@code secret}. */
     static final String ANN = "ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=";
 
-    private final Port port = new Port();
-    private final ZookitServer server;
+    private final Port port;
 
     private static final class Port implements ManagementProvider, ManagementPlugin {
         private List<PluginPages> pages = List.of();
@@ -60,24 +58,27 @@ final class ConsoleServer implements AutoCloseable {
     }
 
     ConsoleServer(Path directory, boolean writes, boolean keeperProtocol, String enforcedScheme) {
-        Config config = Config.builder()
-                .dataDir(directory)
-                .set("clientPortAddress", "127.0.0.1")
-                .set("admin.enableServer", "false")
-                .set("enforce.auth.enabled", !enforcedScheme.isEmpty())
-                .set("enforce.auth.schemes", enforcedScheme)
-                .set("plugin.transport", "selector")
-                .set("plugin.storage", "memory")
-                .set("plugin.auth", "world,ip,digest")
-                .set("plugin.management", "port,console")
-                .set("management.console.users", ANN)
-                .set("management.console.writes", Boolean.toString(writes))
-                .set("protocol.keeper.enabled", Boolean.toString(keeperProtocol))
-                .build();
-        server = ZookitServer.start(
-                config,
-                PluginSource.several(
-                        PluginSource.services(ConsoleServer.class.getClassLoader()), PluginSource.instances(port)));
+        this(
+                directory,
+                Map.of(
+                        "enforce.auth.enabled",
+                        Boolean.toString(!enforcedScheme.isEmpty()),
+                        "enforce.auth.schemes",
+                        enforcedScheme,
+                        "plugin.management",
+                        "port,console",
+                        "management.console.users",
+                        ANN,
+                        "management.console.writes",
+                        Boolean.toString(writes),
+                        "protocol.keeper.enabled",
+                        Boolean.toString(keeperProtocol)),
+                new Port());
+    }
+
+    private ConsoleServer(Path directory, Map<String, String> settings, Port port) {
+        super(directory, settings, port);
+        this.port = port;
     }
 
     List<Metric> metrics() {
@@ -98,10 +99,5 @@ final class ConsoleServer implements AutoCloseable {
         Browser browser = new Browser(pages(), Browser.ELSEWHERE);
         browser.post("/console/api/login", "ann:secret");
         return browser;
-    }
-
-    @Override
-    public void close() {
-        server.close();
     }
 }

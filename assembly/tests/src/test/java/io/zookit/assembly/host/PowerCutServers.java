@@ -1,17 +1,14 @@
 package io.zookit.assembly.host;
 
 import static io.zookit.assembly.host.PowerCutScenario.RECORDED;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
-import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.host.PowerCutScenario.Activity;
-import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
+import io.zookit.localserver.LocalServer;
 import io.zookit.ports.Ports;
-import io.zookit.server.ZookitServer;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -22,11 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The servers of a scenario, in the guest or after a cut. They run in this JVM, because a process for each would take many times longer. */
 final class PowerCutServers implements AutoCloseable {
+    /** Automatic repair is off, because it would hide that a cut has damaged a member. */
     private static final String SETTINGS = """
-            clientPortAddress=127.0.0.1
             admin.enableServer=false
             initLimit=30
             syncLimit=30
@@ -34,15 +32,14 @@ final class PowerCutServers implements AutoCloseable {
             snapCount=12
             history.retentionHours=0
             limits.freeSpaceFloorBytes=0
-            # A repair would hide that a cut has damaged a member.
             repair.auto=false
             """;
 
     private final PowerCutScenario scenario;
     private final Path home;
     private final ClassLoader plugins;
-    private final List<String> settings = new ArrayList<>(List.of(SETTINGS));
-    private final Map<Integer, ZookitServer> running = new HashMap<>();
+    private final List<String> settings = new ArrayList<>(SETTINGS.lines().toList());
+    private final Map<Integer, LocalServer> running = new HashMap<>();
 
     /** @param home has the volumes and the directory {@code peers}; stored data records this path */
     PowerCutServers(PowerCutScenario scenario, Path home, ClassLoader plugins) {
@@ -85,18 +82,17 @@ final class PowerCutServers implements AutoCloseable {
             // Like zoo.cfg, this file is the operator's, and is not under test.
             Files.writeString(Files.createDirectories(dataDir(id)).resolve("myid"), Integer.toString(id));
         }
-        List<String> lines = new ArrayList<>(settings);
-        lines.addAll(List.of("dataDir=" + dataDir(id), "dataLogDir=" + dataLogDir(id), "clientPort=" + Ports.free()));
-        lines.addAll(List.of(more));
-        Config config = Config.parse("zoo.cfg", String.join("\n", lines), Map.of());
-        running.put(id, ZookitServer.start(config, PluginSource.services(plugins)));
+        LocalServer server =
+                LocalServer.stopped(dataDir(id), PluginSource.services(plugins)).set("dataLogDir", dataLogDir(id));
+        Stream.concat(settings.stream(), Stream.of(more))
+                .map(line -> line.split("=", 2))
+                .forEach(line -> server.set(line[0], line[1]));
+        running.put(id, server.start());
     }
 
     /** Waits until all running servers serve, and connects to one. */
     Client connect(int id) throws Exception {
-        for (ZookitServer server : running.values()) {
-            assertTrue(server.awaitServing(Running.PATIENCE), "a member does not serve");
-        }
+        running.values().forEach(LocalServer::awaitServing);
         return Client.connect(Objects.requireNonNull(running.get(id)).connectString(), 40_000);
     }
 
@@ -114,7 +110,7 @@ final class PowerCutServers implements AutoCloseable {
     }
 
     void stopAll() {
-        running.values().forEach(ZookitServer::close);
+        running.values().forEach(LocalServer::close);
         running.clear();
     }
 

@@ -48,7 +48,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     String addresses() {
-        return servers.stream().map(Server::address).collect(Collectors.joining(","));
+        return servers.stream().map(Server::connectString).collect(Collectors.joining(","));
     }
 
     void stop() {

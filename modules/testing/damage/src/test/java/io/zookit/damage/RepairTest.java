@@ -153,8 +153,9 @@ class RepairTest {
             String readable =
                     member.tool("force-quorum", "--dry-run").output().replaceFirst("(?s).*up to zxid (0x\\w+).*", "$1");
             member.start().awaitStatus("readable_zxid");
-            assertTrue(
-                    ToolRun.of("status", member.address()).output().contains("readable up to zxid " + readable + ","));
+            assertTrue(ToolRun.of("status", member.connectString())
+                    .output()
+                    .contains("readable up to zxid " + readable + ","));
         }
     }
 

@@ -231,14 +231,14 @@ class RestoreSweepTest {
             if (target == Target.ONE_BESIDE_EMPTY && procedure.othersStartFirst()) {
                 server.awaitStatus("was elected without data");
             }
-            assertTrue(ToolRun.of("status", server.address()).output().contains(COMMAND));
+            assertTrue(ToolRun.of("status", server.connectString()).output().contains(COMMAND));
             assertEquals(List.of(), server.setAside());
         }
         waiting.forEach(RestoreSweepTest::accept);
         waiting.forEach(Server::start);
         // If two restored members elect a leader first, the intact one keeps its newer data and waits for a decision.
         for (Server server : target == Target.TWO_BESIDE_INTACT ? restored : members) {
-            Server.await("the data on " + server.address(), () -> server.servesZnodes(expected));
+            Server.await("the data on " + server.connectString(), () -> server.servesZnodes(expected));
         }
         for (Server server : target == Target.TWO_BESIDE_INTACT ? restored : members) {
             assertTrue(Znodes.countOn(server) >= expected);

@@ -1,6 +1,5 @@
 package io.zookit.damage;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.cli.ToolRun;
 import io.zookit.client.Client;
@@ -11,16 +10,15 @@ import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.localserver.LocalServer;
 import io.zookit.model.Zxid;
 import io.zookit.ports.Ports;
-import io.zookit.server.ZookitServer;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
-import io.zookit.status.FourLetterClient;
 import io.zookit.status.MemberStatus;
 import io.zookit.storage.framed.FramedStorage;
 import java.io.IOException;
@@ -28,34 +26,26 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A server in this JVM, with its configuration file and data. It can be started repeatedly. */
-final class Server implements AutoCloseable {
+/** A server with a storage {@link Layout} on a {@link FailingDisk}, and access to its files and to the tool. */
+final class Server extends LocalServer {
     private static final int BUILT_IN_ZNODES = 4;
 
     final Path dataDir;
-    final int port = Ports.free();
     final FailingDisk disk = new FailingDisk();
-    private PluginSource plugins = StoragePlugins.on(disk);
     private final Path configFile;
-    private final Map<String, String> settings = new LinkedHashMap<>();
-    private @Nullable ZookitServer running;
 
     Server(Path directory, Layout layout) throws IOException {
+        super(directory.resolve("data"), PluginSource.instances());
+        on(disk);
         dataDir = Files.createDirectories(directory.resolve("data"));
         configFile = directory.resolve("zoo.cfg");
-        set("dataDir", dataDir)
-                .set("dataLogDir", dataDir.resolve(layout.logDirectory))
-                .set("clientPort", port)
-                .set("clientPortAddress", "127.0.0.1")
+        set("dataLogDir", dataDir.resolve(layout.logDirectory))
+                .set("clientPort", Ports.free())
                 .set("plugin.transport", "selector")
                 .set("plugin.storage", layout.storage)
                 .set("snapshot.afterRestart", false)
@@ -72,13 +62,13 @@ final class Server implements AutoCloseable {
 
     /** Replaces {@link #disk} from the next start on. */
     Server on(DiskCalls other) {
-        plugins = StoragePlugins.on(other);
+        usePlugins(StoragePlugins.on(other));
         return this;
     }
 
-    /** Sets a key for the next start, or removes it if the value is null. */
-    Server set(String key, @Nullable Object value) {
-        settings.compute(key, (name, old) -> value == null ? null : value.toString());
+    @Override
+    public Server set(String key, @Nullable Object value) {
+        super.set(key, value);
         return this;
     }
 
@@ -90,7 +80,7 @@ final class Server implements AutoCloseable {
     private Path writeSettings(Path file) {
         try {
             return Files.write(
-                    file, settings.entrySet().stream().map(Object::toString).toList());
+                    file, settings().entrySet().stream().map(Object::toString).toList());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -101,44 +91,35 @@ final class Server implements AutoCloseable {
     }
 
     private Config config(Path file) {
-        return settings.containsKey("dynamicConfigFile")
+        return settings().containsKey("dynamicConfigFile")
                 ? Config.read(List.of(writeSettings(file).toString()), Map.of())
-                : Config.of(settings);
+                : super.startupConfig();
     }
 
     /** Returns an unopened storage on this server's files. */
     Storage storage() {
-        return Plugins.loadStorage(config(), plugins, Surroundings.ofMachine("test"));
+        return Plugins.loadStorage(config(), plugins(), Surroundings.ofMachine("test"));
     }
 
-    Server start() {
-        running = ZookitServer.start(config(configFile.resolveSibling("server.cfg")), plugins);
+    @Override
+    protected Config startupConfig() {
+        return config(configFile.resolveSibling("server.cfg"));
+    }
+
+    @Override
+    public Server start() {
+        super.start();
         return this;
     }
 
-    Role role() {
-        return running == null ? Role.LOOKING : running.role();
-    }
-
-    Server awaitServing() {
-        await("server " + port + " to serve", () -> role() != Role.LOOKING);
+    @Override
+    public Server awaitServing() {
+        super.awaitServing();
         return this;
-    }
-
-    String address() {
-        return "127.0.0.1:" + port;
     }
 
     Client connect() {
-        return Client.connect(ClientOptions.of(awaitServing().address()));
-    }
-
-    String command(String name) {
-        try {
-            return FourLetterClient.send("127.0.0.1", port, name);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return Client.connect(ClientOptions.of(awaitServing().connectString()));
     }
 
     long zxid() {
@@ -162,7 +143,7 @@ final class Server implements AutoCloseable {
     /** Runs a command of the tool on this server's configuration. */
     ToolRun tool(String command, String... more) {
         return ToolRun.with(
-                plugins,
+                plugins(),
                 Stream.concat(Stream.of(command, configFile()), Stream.of(more)).toArray());
     }
 
@@ -171,7 +152,7 @@ final class Server implements AutoCloseable {
         Path source = Files.writeString(
                 configFile.resolveSibling("source.cfg"), Files.readString(configFile()) + "plugin.storage=" + storage);
         return ToolRun.with(
-                plugins,
+                plugins(),
                 Stream.concat(Stream.of("convert", source, configFile), Stream.of(options))
                         .toArray());
     }
@@ -200,11 +181,6 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Returns whether the server has stopped by itself. */
-    boolean hasFailed() {
-        return running != null && running.isStopped();
-    }
-
     DirectoryImage image() throws IOException {
         return DirectoryImage.of(dataDir);
     }
@@ -221,7 +197,7 @@ final class Server implements AutoCloseable {
      * committed without waiting for its own disk, and a stop drops the writes that are still queued.
      */
     void awaitStored(long zxid) {
-        await("server " + port + " to store " + Zxid.text(zxid), () -> {
+        await("server " + port() + " to store " + Zxid.text(zxid), () -> {
             long durable = durableZxid();
             return durable >= zxid || (durable > 0 && hasLogged(zxid));
         });
@@ -256,25 +232,5 @@ final class Server implements AutoCloseable {
             values.openForReading();
             return new StoredValues(values.values(), "").durableZxid();
         }
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, "gave up waiting for " + what);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
-    }
-
-    void stop() {
-        if (running != null) {
-            running.close();
-            running = null;
-        }
-    }
-
-    @Override
-    public void close() {
-        stop();
     }
 }

@@ -1,8 +1,11 @@
 package io.zookit.differential;
 
 import io.zookit.apacheserver.ApacheProcess;
+import io.zookit.kernel.PluginSource;
+import io.zookit.localserver.LocalServer;
 import io.zookit.ports.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Two fresh standalone servers with the same configuration: an {@link OwnServer}, and Apache ZooKeeper in a separate process. */
+/**
+ * Two fresh standalone servers with the same configuration: Zookit in this process, and Apache ZooKeeper in a separate one. Zookit keeps its data
+ * in memory, because the storage does not affect responses. The property {@code zookit.distribution} selects a distribution's server instead.
+ */
 final class ServerPair implements AutoCloseable {
     /** The minimum session timeout. */
     static final int SESSION_TIMEOUT_MILLIS_MIN = 100_000;
@@ -22,13 +28,15 @@ final class ServerPair implements AutoCloseable {
     /** The digest identity for {@link #SUPER_CREDENTIALS}. */
     private static final String SUPER_DIGEST = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
-    private final Path directory;
-    private final OwnServer own;
-    private final ApacheProcess apache;
+    private static final String A_DAY_MILLIS = "86400000";
 
-    private ServerPair(Path directory, OwnServer own, ApacheProcess apache) {
+    private final Path directory;
+    private final ApacheProcess apache;
+    private Runnable stopOurs = () -> {};
+    private int port;
+
+    private ServerPair(Path directory, ApacheProcess apache) {
         this.directory = directory;
-        this.own = own;
         this.apache = apache;
     }
 
@@ -44,13 +52,48 @@ final class ServerPair implements AutoCloseable {
                 Ports.free(),
                 lines.toString(),
                 "-Dfile.encoding=UTF-8",
-                "-Dznode.container.checkIntervalMs=86400000");
+                "-Dznode.container.checkIntervalMs=" + A_DAY_MILLIS);
         apache.awaitServing();
+        ServerPair pair = new ServerPair(directory, apache);
         try {
-            return new ServerPair(directory, OwnServer.start(directory, settings), apache);
+            pair.startOurs(settings);
+            return pair;
         } catch (IOException | RuntimeException | Error failure) {
-            apache.close();
+            pair.close();
             throw failure;
+        }
+    }
+
+    private void startOurs(Map<String, String> settings) throws IOException {
+        String distribution = System.getProperty("zookit.distribution");
+        port = Ports.free();
+        settings.put("clientPort", Integer.toString(port));
+        settings.put("znode.container.checkIntervalMs", A_DAY_MILLIS);
+        if (distribution == null) {
+            LocalServer server = LocalServer.stopped(
+                    directory.resolve("zookit"),
+                    PluginSource.services(getClass().getClassLoader()));
+            settings.forEach(server::set);
+            stopOurs = server.set("plugin.storage", "memory")
+                    .set("plugin.transport", "netty")
+                    .start()::close;
+            return;
+        }
+        settings.putAll(Map.of(
+                "dataDir", directory.resolve("zookit").toString(), "forceSync", "no", "admin.enableServer", "false"));
+        Path file = Files.write(
+                directory.resolve("zookit.cfg"),
+                settings.entrySet().stream().map(Object::toString).toList());
+        Path output = directory.resolve("zookit.out");
+        ProcessBuilder builder = new ProcessBuilder(
+                        distribution + "/bin/zkServer.sh", "start-foreground", file.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().put("ZOO_LOG_DIR", directory.resolve("logs").toString());
+        Process process = builder.start();
+        stopOurs = () -> process.destroyForcibly().onExit().join();
+        if (!ApacheProcess.awaitServing(port, process::isAlive)) {
+            throw new IOException(distribution + " did not start:\n" + Files.readString(output));
         }
     }
 
@@ -68,7 +111,7 @@ final class ServerPair implements AutoCloseable {
     }
 
     InetSocketAddress ours() {
-        return own.address();
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     InetSocketAddress theirs() {
@@ -77,7 +120,7 @@ final class ServerPair implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        own.close();
+        stopOurs.run();
         apache.close();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
