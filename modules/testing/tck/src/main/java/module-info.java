@@ -10,6 +10,7 @@ module io.zookit.tck {
     requires static org.jspecify;
 
     exports io.zookit.tck;
+    exports io.zookit.tck.internal;
 
     uses io.zookit.spi.storage.StorageProvider;
     uses io.zookit.spi.auth.AuthSchemeProvider;

@@ -1,5 +1,6 @@
 package io.zookit.assembly.faults;
 
+import io.zookit.tck.internal.FileDamage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -10,8 +11,6 @@ import java.util.Map;
 
 /** Damage to one file of a member. The file is changed in place, because a running member may be appending to it. */
 public record FileFault(Part part, Change change, int choice) {
-    private static final int BLOCK_BYTES = 512;
-
     /** Turns a digit into a letter. An epoch that becomes another number is undetectable. */
     private static final int FLIPPED_BIT = 0x40;
 
@@ -51,10 +50,7 @@ public record FileFault(Part part, Change change, int choice) {
     public String apply(MemberFiles files, Map<Path, byte[]> earlier) throws IOException {
         Path file = select(files);
         byte[] content = Files.readAllBytes(file);
-        int used = content.length;
-        while (used > 1 && content[used - 1] == 0) {
-            used--;
-        }
+        int used = FileDamage.usedLength(content);
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             switch (change) {
                 case FLIP_AT_START -> flip(open, content, 0);
@@ -62,9 +58,9 @@ public record FileFault(Part part, Change change, int choice) {
                 case FLIP_AT_END -> flip(open, content, used - 1);
                 case TRUNCATION -> open.setLength(used / 2);
                 case ZEROED_BLOCK -> {
-                    int start = used / 2 / BLOCK_BYTES * BLOCK_BYTES;
+                    int start = FileDamage.blockStart(used / 2);
                     open.seek(start);
-                    open.write(new byte[Math.min(BLOCK_BYTES, used - start)]);
+                    open.write(new byte[Math.min(FileDamage.BLOCK_BYTES, used - start)]);
                 }
                 case DELETION -> Files.delete(file);
                 case OLDER_COPY -> {

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  *
  * @param harmless whether the other files still hold the whole state, so that the server must simply start
  */
-record Cell(String file, FileDamage damage, byte[] older, boolean harmless) {
+record Cell(String file, DiskFault damage, byte[] older, boolean harmless) {
     void apply(Server server) throws IOException {
         server.disk.recover();
         damage.apply(server, file, older);
@@ -51,8 +51,8 @@ record Cell(String file, FileDamage damage, byte[] older, boolean harmless) {
         List<Cell> cells = new ArrayList<>();
         for (String file : files) {
             byte[] older = older(earlier, image, file);
-            for (FileDamage damage : FileDamage.values()) {
-                if (damage != FileDamage.OLDER_COPY || older.length > 0) {
+            for (DiskFault damage : DiskFault.values()) {
+                if (damage != DiskFault.OLDER_COPY || older.length > 0) {
                     cells.add(new Cell(file, damage, older, harmless.contains(file)));
                 }
             }

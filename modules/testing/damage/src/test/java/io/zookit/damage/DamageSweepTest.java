@@ -117,7 +117,7 @@ class DamageSweepTest {
                     server.tool("doctor").expect(1, "zkTool.sh salvage");
                     server.tool("salvage", "--dry-run").expect(0, "Warning");
                     damaged.assertUnchanged(server.dataDir);
-                    if (cell.damage() == FileDamage.BAD_BLOCK_AT_START) {
+                    if (cell.damage() == DiskFault.BAD_BLOCK_AT_START) {
                         // This error was transient.
                         server.disk.recover();
                         znodes.assertComplete(server.start());

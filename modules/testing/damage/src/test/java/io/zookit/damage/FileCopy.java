@@ -1,5 +1,6 @@
 package io.zookit.damage;
 
+import io.zookit.tck.internal.FileDamage;
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;

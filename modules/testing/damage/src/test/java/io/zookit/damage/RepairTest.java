@@ -55,7 +55,7 @@ class RepairTest {
 
     private static String damage(Server server) throws IOException {
         String log = server.image().newest("log");
-        FileDamage.FLIP_AT_START.apply(server, log, new byte[0]);
+        DiskFault.FLIP_AT_START.apply(server, log, new byte[0]);
         return log;
     }
 
@@ -124,7 +124,7 @@ class RepairTest {
             znodes.write(member, 10);
             member.awaitStored(member.zxid());
             member.stop();
-            FileDamage.FLIP_AT_START.apply(member, "version-2/mapdb-1/" + value, new byte[0]);
+            DiskFault.FLIP_AT_START.apply(member, "version-2/mapdb-1/" + value, new byte[0]);
             znodes.assertComplete(member.start());
             assertEquals(1, member.setAside().size());
         }
@@ -149,7 +149,7 @@ class RepairTest {
     void statusShowsHowFarTheDamagedDataReaches() throws IOException {
         try (Ensemble ensemble = filled(Layout.FILES, 3)) {
             Server member = ensemble.server(1);
-            FileDamage.FLIP_IN_MIDDLE.apply(member, member.image().newest("log"), new byte[0]);
+            DiskFault.FLIP_IN_MIDDLE.apply(member, member.image().newest("log"), new byte[0]);
             String readable =
                     member.tool("force-quorum", "--dry-run").output().replaceFirst("(?s).*up to zxid (0x\\w+).*", "$1");
             member.start().awaitStatus("readable_zxid");
@@ -415,7 +415,7 @@ class RepairTest {
             DirectoryImage killed = server.crashImage();
             server.stop();
             killed.restore(server.dataDir);
-            FileDamage.FLIP_AT_END.apply(server, killed.newest("log"), new byte[0]);
+            DiskFault.FLIP_AT_END.apply(server, killed.newest("log"), new byte[0]);
             DirectoryImage damaged = server.image();
 
             assertThrows(CorruptStorageException.class, server::start);
@@ -427,7 +427,7 @@ class RepairTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FLIP_IN_MIDDLE", "TRUNCATION", "DELETION"})
-    void idleServerKeepsTheHistoryOfAnEngineWhenItLeavesADamagedSegment(FileDamage damage) throws IOException {
+    void idleServerKeepsTheHistoryOfAnEngineWhenItLeavesADamagedSegment(DiskFault damage) throws IOException {
         try (Server server = new Server(directory, Layout.ENGINE)) {
             znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
             server.takeSnapshot();

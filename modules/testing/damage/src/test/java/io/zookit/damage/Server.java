@@ -1,6 +1,5 @@
 package io.zookit.damage;
 
-
 import io.zookit.cli.ToolRun;
 import io.zookit.client.Client;
 import io.zookit.client.ClientOptions;

@@ -1,12 +1,12 @@
 package io.zookit.simulator;
 
 import io.zookit.model.Zxid;
-import io.zookit.simulator.storage.FileDamage;
 import io.zookit.simulator.storage.SimulatedStorageLocation;
 import io.zookit.simulator.storage.StoredDataView;
 import io.zookit.simulator.storage.StoredTxn;
 import io.zookit.simulator.world.RandomStream;
 import io.zookit.tck.SimulatedDisk;
+import io.zookit.tck.internal.FileDamage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ final class DamageInjector {
     void checkDeletions(SimulatedServer server) {
         for (Path file : files(server.disk(), "log")) {
             SimulatedDisk damaged = server.disk().afterKill();
-            FileDamage.DELETION.apply(damaged, file, new byte[0], random);
+            inject(FileDamage.DELETION, damaged, file, new byte[0], random);
             String what = "the deletion of " + file;
             if (losesUnrecordedWrites(server, server.storage(), server.recoveredFromDamage(damaged, what), what)) {
                 world.trace(server.id(), "undetectable deletion", 0, 0);
@@ -68,7 +68,7 @@ final class DamageInjector {
         String suffix = Long.toHexString(server.storage().snapshotZxid());
         for (Path file : files(copy, "snapshot")) {
             if (file.toString().endsWith(suffix) && server.disk().files().contains(file)) {
-                FileDamage.FLIP.apply(copy, file, new byte[0], random);
+                inject(FileDamage.FLIP, copy, file, new byte[0], random);
                 byte[] corrupt = copy.content(file);
                 if (!server.recoveredFromDamage(copy, "FLIP of " + file).awaitsRepair()) {
                     server.overwrite(file, corrupt);
@@ -94,7 +94,7 @@ final class DamageInjector {
         }
         Path file = random.of(files);
         FileDamage damage = random.of(List.of(FileDamage.values()));
-        damage.apply(damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), random);
+        inject(damage, damaged, file, olderCopies.getOrDefault(key(server, file), new byte[0]), random);
         String what = damage + " of " + file;
         world.trace.log("server " + server.id() + ": " + what);
         if (String.valueOf(file.getFileName()).startsWith("log") && hasDamagedMarker(server)) {
@@ -116,6 +116,14 @@ final class DamageInjector {
         }
         world.trace(server.id(), "damage " + damage, 0, 0);
         server.replaceDisk(damaged);
+    }
+
+    /** Damages a file that is not empty, at a random offset. */
+    private static void inject(FileDamage damage, SimulatedDisk disk, Path file, byte[] older, RandomStream random) {
+        int offset = random.below(FileDamage.usedLength(disk.content(file)));
+        int bits = damage == FileDamage.FLIP ? 1 << random.below(Byte.SIZE) : 0;
+        damage.apply(
+                disk, file, damage == FileDamage.ZEROED_BLOCK ? FileDamage.blockStart(offset) : offset, bits, older);
     }
 
     /** Returns whether a crash has come between the two writes of a membership. */

@@ -4,7 +4,7 @@ import static io.zookit.simulator.Seeds.with;
 import static io.zookit.simulator.Seeds.withFaults;
 
 import io.zookit.simulator.SimulationOptions.Fault;
-import io.zookit.simulator.storage.FileDamage;
+import io.zookit.tck.internal.FileDamage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -21,6 +21,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.tck.SimulatedDisk;
+import io.zookit.tck.internal.FileDamage;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -166,18 +167,18 @@ class DamageSweepTest {
     }
 
     private interface Cell {
-        void check(SimulatedDisk damaged, Path file, FileDamage damage) throws IOException;
+        void check(SimulatedDisk damaged, Path file, SweptDamage damage) throws IOException;
     }
 
     private static void sweep(SimulatedDisk intact, List<Path> files, Cell cell) throws IOException {
         for (Path file : files) {
-            for (FileDamage damage : FileDamage.all(intact.content(file))) {
+            for (SweptDamage damage : SweptDamage.all(intact.content(file))) {
                 SimulatedDisk disk = intact.afterKill();
                 damage.apply(disk, file);
                 try {
                     cell.check(disk, file, damage);
                 } catch (RuntimeException | AssertionError failure) {
-                    throw new AssertionError(file + ", " + damage.name() + ": " + failure, failure);
+                    throw new AssertionError(file + ", " + damage + ": " + failure, failure);
                 }
             }
         }
@@ -256,7 +257,8 @@ class DamageSweepTest {
             snapshot(storage, LAST - 2);
         }
         for (int at = 64; at < 1_500; at += 13) {
-            for (FileDamage damage : List.of(FileDamage.flipped(at, 1), FileDamage.zeroed(at, 512))) {
+            for (SweptDamage damage :
+                    List.of(new SweptDamage(FileDamage.FLIP, at), new SweptDamage(FileDamage.ZEROED_BLOCK, at))) {
                 SimulatedDisk disk = intact.afterKill();
                 damage.apply(disk, logs(disk).get(3));
                 try (Storage storage = open(kind, disk)) {
@@ -269,7 +271,7 @@ class DamageSweepTest {
                 try (Storage storage = open(kind, disk)) {
                     assertEquals(after(LAST - 2), read(storage, LAST - 2));
                     Object all = outcome(() -> read(storage, 0));
-                    assertTrue(all.equals(CORRUPT) || all.equals(ZXIDS), damage.name());
+                    assertTrue(all.equals(CORRUPT) || all.equals(ZXIDS), damage::toString);
                 }
             }
         }
@@ -308,7 +310,7 @@ class DamageSweepTest {
         try (Storage storage = running(kind, disk)) {
             for (Path file : disk.files()) {
                 if (file.startsWith("/data")) {
-                    FileDamage.zeroed(0, 512).apply(disk, file);
+                    new SweptDamage(FileDamage.ZEROED_BLOCK, 0).apply(disk, file);
                 }
             }
             snapshot(storage, SNAPSHOT);
@@ -330,7 +332,7 @@ class DamageSweepTest {
         for (int length : new int[] {0, 10, 16, 64, 100, 1_000, 2_048}) {
             SimulatedDisk disk = written(kind, true);
             Path file = logs(disk).get(3);
-            FileDamage.truncated(length).apply(disk, file);
+            new SweptDamage(FileDamage.TRUNCATION, length).apply(disk, file);
             assertEquals(CORRUPT, verdict(create(kind, disk)), "length " + length);
             assertEquals(length, disk.content(file).length);
         }
