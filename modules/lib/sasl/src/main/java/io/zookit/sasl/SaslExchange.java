@@ -26,12 +26,19 @@ public final class SaslExchange {
      * @throws SaslException if authentication fails; {@link SaslFailure#reason} describes the cause
      */
     public byte @Nullable [] step(byte[] token) throws SaslException {
-        if (subject == null) {
-            return server.evaluateResponse(token);
-        }
+        return evaluateAs(subject, () -> server.evaluateResponse(token));
+    }
+
+    /** The evaluation of a token by either side. */
+    interface Evaluation extends PrivilegedExceptionAction<byte[]> {
+        @Override
+        byte[] run() throws SaslException;
+    }
+
+    /** Evaluates a token with the credentials of a Kerberos subject, if there is one. */
+    static byte @Nullable [] evaluateAs(@Nullable Subject subject, Evaluation evaluation) throws SaslException {
         try {
-            PrivilegedExceptionAction<byte[]> evaluate = () -> server.evaluateResponse(token);
-            return Subject.doAs(subject, evaluate);
+            return subject == null ? evaluation.run() : Subject.doAs(subject, evaluation);
         } catch (PrivilegedActionException failure) {
             throw failure.getException() instanceof SaslException refused
                     ? refused

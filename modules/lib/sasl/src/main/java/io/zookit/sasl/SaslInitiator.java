@@ -124,17 +124,7 @@ public final class SaslInitiator {
 
         @Override
         public byte @Nullable [] step(byte[] token) throws SaslException {
-            if (subject == null) {
-                return client.evaluateChallenge(token);
-            }
-            try {
-                PrivilegedExceptionAction<byte[]> evaluate = () -> client.evaluateChallenge(token);
-                return Subject.doAs(subject, evaluate);
-            } catch (PrivilegedActionException failure) {
-                throw failure.getException() instanceof SaslException refused
-                        ? refused
-                        : new SaslException("the token cannot be evaluated", failure.getException());
-            }
+            return SaslExchange.evaluateAs(subject, () -> client.evaluateChallenge(token));
         }
 
         @Override

@@ -106,6 +106,11 @@ public record MembershipText(
 
     /** Returns the ids of the voters. */
     public SortedSet<Long> voters() {
+        return voters(servers);
+    }
+
+    /** Returns the ids of the voters among some servers. */
+    public static SortedSet<Long> voters(SortedMap<Long, ServerLine> servers) {
         SortedSet<Long> voters = new TreeSet<>();
         for (ServerLine server : servers.values()) {
             if (server.voter()) {

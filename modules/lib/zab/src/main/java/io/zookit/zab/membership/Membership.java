@@ -41,10 +41,10 @@ public record Membership(
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
         groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
         weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
-        if (voters(members).isEmpty()) {
+        if (MembershipText.voters(members).isEmpty()) {
             throw new MembershipFormatException("an ensemble needs at least one server.N line of a participant");
         }
-        checkGroups(voters(members), groups, weights);
+        checkGroups(MembershipText.voters(members), groups, weights);
     }
 
     private static void checkGroups(
@@ -129,17 +129,7 @@ public record Membership(
 
     /** Returns the ids of all voters. */
     public SortedSet<Long> voters() {
-        return voters(members);
-    }
-
-    private static SortedSet<Long> voters(SortedMap<Long, ServerLine> members) {
-        SortedSet<Long> voters = new TreeSet<>();
-        for (ServerLine member : members.values()) {
-            if (member.voter()) {
-                voters.add(member.id());
-            }
-        }
-        return voters;
+        return MembershipText.voters(members);
     }
 
     /** Returns whether a server is a voter. */
