@@ -1,7 +1,6 @@
 package io.zookit.server;
 
 import io.zookit.jobs.RunningTask;
-import io.zookit.jobs.Worker;
 import io.zookit.kernel.stall.StallWatchdog;
 import io.zookit.pipeline.thread.ConcurrentTaskTracker;
 import io.zookit.spi.metrics.PageAnswer;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,13 +22,6 @@ import java.util.function.ToLongFunction;
 final class StallMonitor {
     private final ConcurrentTaskTracker pages = new ConcurrentTaskTracker("pages");
     private final ConcurrentTaskTracker metrics = new ConcurrentTaskTracker("metrics");
-    private final Consumer<String> log;
-    private final Worker watchdog = new Worker();
-
-    /** @param log receives the log messages */
-    StallMonitor(Consumer<String> log) {
-        this.log = log;
-    }
 
     /** Wraps the pages so that their request handlers are monitored for stalls. */
     List<PluginPages> track(List<PluginPages> all) {
@@ -57,21 +48,20 @@ final class StallMonitor {
     }
 
     /**
-     * Starts the watchdog thread, unless the server is already closed.
+     * Returns the job that samples the tasks.
      *
      * @param tasks supplies the current tasks of the other server threads
      * @param blockingPlugin returns the plugin that a thread is executing, if there is one
      * @param progress returns a number that changes while a thread makes progress within one task
+     * @param log receives the log messages
      */
-    void start(
+    StallWatchdog watchdog(
             Supplier<Collection<RunningTask>> tasks,
             Function<Thread, Optional<String>> blockingPlugin,
             ToLongFunction<Thread> progress,
-            ThreadFactory threads) {
-        watchdog.start(
-                threads,
-                new StallWatchdog(
-                        StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get(), progress), blockingPlugin, log));
+            Consumer<String> log) {
+        return new StallWatchdog(
+                StallWatchdog.INTERVAL_MILLIS, () -> sample(tasks.get(), progress), blockingPlugin, log);
     }
 
     private List<RunningTask> sample(Collection<RunningTask> others, ToLongFunction<Thread> progress) {
@@ -84,10 +74,5 @@ final class StallMonitor {
                     task.work(), task.thread(), List.of(task.progress(), progress.applyAsLong(task.thread()))));
         }
         return samples;
-    }
-
-    /** Stops the watchdog and waits for its thread to end, if it was started. */
-    void stop() {
-        watchdog.stop();
     }
 }
