@@ -1,6 +1,7 @@
 package io.zookit.kernel;
 
 import io.zookit.config.Config;
+import io.zookit.jobs.Worker;
 import io.zookit.model.Id;
 import io.zookit.spi.PluginProvider;
 import io.zookit.storage.StorageStack;
@@ -36,6 +37,7 @@ final class ServerLayer {
                 place(Config.class),
                 place(Plugins.class),
                 place(StorageStack.class),
+                place(Worker.class),
                 place(Logger.class)));
         Set<String> roots = new HashSet<>(Set.of("io.zookit.kernel", "org.slf4j"));
         for (String type : SHARED_LIBRARIES) {
