@@ -40,6 +40,16 @@ class ExposureSummaryTest {
     }
 
     @Test
+    void aSettingOfTheSelectedTransportOverridesItsStandardKey() throws Exception {
+        String optional = "secureClientPort=2281\ntransport.netty.ssl.clientAuth=want\n";
+        assertEquals(OPEN + "clients need not authenticate" + PAGE, open("0.0.0.0", optional));
+        assertEquals(CLOSED, open("0.0.0.0", optional + "plugin.transport=other\n"));
+        assertEquals(
+                CLOSED,
+                open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=none\ntransport.netty.ssl.clientAuth=need\n"));
+    }
+
+    @Test
     void peerTrafficIsProtectedByTlsOrSasl() throws Exception {
         String clients = "secureClientPort=2281\n" + MEMBERS;
         String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;

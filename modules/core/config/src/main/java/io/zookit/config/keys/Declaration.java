@@ -18,6 +18,9 @@ import java.util.Set;
 public record Declaration(Key key, Set<KeyProperty> properties, List<String> overrides) {
     static final String FOR_TESTS = "it exists only for ZooKeeper's own tests";
 
+    /** In an override, a placeholder for the id of the selected transport plugin. */
+    static final String SELECTED_TRANSPORT = "<transport>";
+
     /**
      * Declares a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a
      * boolean that is neither true nor false.

@@ -31,8 +31,10 @@ public interface DeclaredKey {
     /** Returns the entry that explicitly sets the key. */
     default Optional<ConfigEntry> entry(Config config) {
         for (String override : declaration().overrides()) {
-            if (config.entry(override).isPresent()) {
-                return config.entry(override);
+            String transport = BasicKey.PLUGIN_TRANSPORT.text(config).orElse("");
+            Optional<ConfigEntry> entry = config.entry(override.replace(Declaration.SELECTED_TRANSPORT, transport));
+            if (entry.isPresent()) {
+                return entry;
             }
         }
         return config.entry(key());

@@ -152,7 +152,9 @@ public enum SecurityKey implements DeclaredKey {
             "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's"
                     + " address."),
     SSL_CLIENT_AUTH(
-            prefixed("ssl.clientAuth", TEXT, "need").ofPlugin(),
+            prefixed("ssl.clientAuth", TEXT, "need")
+                    .ofPlugin()
+                    .overriddenBy("transport." + Declaration.SELECTED_TRANSPORT + ".ssl.clientAuth"),
             "Whether clients must present a certificate: need, want or none."),
     SSL_AUTH_PROVIDER(
             prefixed("ssl.authProvider", TEXT, "x509").ofPlugin(),
