@@ -22,9 +22,7 @@
         <zookit.distribution>${project.basedir}/../target/zookit</zookit.distribution>
         <!-- The number of znodes converted between storages; the soak profile uses more. -->
         <zookit.moving.znodes>5000</zookit.moving.znodes>
-        <!-- How often ensemble members are killed or paused, and how often the network is partitioned. -->
-        <zookit.ensembleKills>8</zookit.ensembleKills>
-        <zookit.partitions>5</zookit.partitions>
+        <!-- How often KillIT kills its server. -->
         <zookit.killRounds>8</zookit.killRounds>
         <zookit.endurance.minutes>0</zookit.endurance.minutes>
         <zookit.growth.rounds>2</zookit.growth.rounds>
@@ -331,8 +329,6 @@
                         <zookit.maven>${maven.home}</zookit.maven>
                         <zookit.localRepository>${settings.localRepository}</zookit.localRepository>
                         <zookit.mode>offline=${settings.offline}</zookit.mode>
-                        <zookit.ensembleKills>${zookit.ensembleKills}</zookit.ensembleKills>
-                        <zookit.partitions>${zookit.partitions}</zookit.partitions>
                         <zookit.killRounds>${zookit.killRounds}</zookit.killRounds>
                         <zookit.endurance.minutes>${zookit.endurance.minutes}</zookit.endurance.minutes>
                         <zookit.growth.rounds>${zookit.growth.rounds}</zookit.growth.rounds>
@@ -451,13 +447,11 @@
             <id>soak</id>
             <properties>
                 <zookit.moving.znodes>200000</zookit.moving.znodes>
-                <zookit.ensembleKills>200</zookit.ensembleKills>
-                <zookit.partitions>50</zookit.partitions>
                 <zookit.killRounds>50</zookit.killRounds>
                 <zookit.endurance.minutes>60</zookit.endurance.minutes>
                 <zookit.growth.rounds>10</zookit.growth.rounds>
                 <zookit.apacheVersions>3.6.4,3.7.2,3.8.6,3.9.6,3.10</zookit.apacheVersions>
-                <zookit.faults.freshSeeds>40</zookit.faults.freshSeeds>
+                <zookit.faults.freshSeeds>100</zookit.faults.freshSeeds>
                 <zookit.sweep.all>true</zookit.sweep.all>
             </properties>
         </profile>
