@@ -19,5 +19,10 @@
             <groupId>io.zookit</groupId>
             <artifactId>zookit-status</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-ports</artifactId>
+            <version>${project.version}</version>
+        </dependency>
     </dependencies>
 </project>

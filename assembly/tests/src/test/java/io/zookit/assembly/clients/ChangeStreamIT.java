@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Link;
 import io.zookit.assembly.fixture.Member;
@@ -102,7 +102,7 @@ class ChangeStreamIT {
     /** Apache ZooKeeper does not replay missed changes, so the client reads the znodes again. */
     @Test
     void streamFallsBackToComparisonOnApache() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory)) {
+        try (ApacheProcess server = ApacheProcess.start(directory)) {
             compareAfterCuts(server.port());
         }
     }
@@ -111,7 +111,7 @@ class ChangeStreamIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.6.4", "3.8.6"})
     void streamFallsBackToComparisonOnOlderApacheServers(String version) throws Exception {
-        try (ApacheServer server = ApacheServer.startVersion(version, directory)) {
+        try (ApacheProcess server = ApacheProcess.startVersion(version, directory)) {
             compareAfterCuts(server.port());
         }
     }
@@ -143,7 +143,7 @@ class ChangeStreamIT {
     @Test
     void aServerWithoutRecursiveWatchesEndsTheStream() throws Exception {
         ChangeLedger ledger = new ChangeLedger();
-        try (ApacheServer server = ApacheServer.startVersion("3.4.14", directory);
+        try (ApacheProcess server = ApacheProcess.startVersion("3.4.14", directory);
                 Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             client.changes("/", ledger);
             Waiting.until(() -> ledger.end() != null, () -> "the stream ends");

@@ -3,7 +3,7 @@ package io.zookit.assembly.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.FourLetterWords;
@@ -127,7 +127,7 @@ class KeeperWritesIT {
             server.process().kill();
         }
         assertEquals(expected, history());
-        try (ApacheServer apache = ApacheServer.start(directory, "4lw.commands.whitelist=srvr,mntr");
+        try (ApacheProcess apache = ApacheProcess.start(directory, "4lw.commands.whitelist=srvr,mntr");
                 Client reader = Client.connect(apache.connectString())) {
             assertTrue(tree.containsKey("/k/a/last"));
             assertEquals(tree, Trees.read(reader.zk()));

@@ -2,7 +2,7 @@ package io.zookit.assembly.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Link;
@@ -87,7 +87,7 @@ class MovingClientIT {
 
     @Test
     void theOptionHasNoEffectOnApache() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory);
+        try (ApacheProcess server = ApacheProcess.start(directory);
                 Client client = connect("127.0.0.1:" + server.port(), Map.of())) {
             assertEquals(PATH, Client.await(client.create(PATH, null, CreateMode.EPHEMERAL)));
         }

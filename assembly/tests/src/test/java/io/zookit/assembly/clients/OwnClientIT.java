@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Link;
@@ -70,7 +70,7 @@ class OwnClientIT {
 
     @Test
     void everyRequestWorksOnApache() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory)) {
+        try (ApacheProcess server = ApacheProcess.start(directory)) {
             everyRequest(server.connectString(), 9);
         }
     }
@@ -111,7 +111,7 @@ class OwnClientIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.4.14", "3.5.10", "3.6.4", "3.7.2", "3.8.6", "3.9.6"})
     void clientWorksWithOlderApacheServers(String version) throws Exception {
-        try (ApacheServer server = ApacheServer.startVersion(version, directory)) {
+        try (ApacheProcess server = ApacheProcess.startVersion(version, directory)) {
             everyRequest(server.connectString(), Integer.parseInt(version.substring(2, 3)));
         }
     }
@@ -241,7 +241,7 @@ class OwnClientIT {
 
     @Test
     void watchesAndCredentialsSurviveALostConnectionToApachesServer() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory)) {
+        try (ApacheProcess server = ApacheProcess.start(directory)) {
             surviveALostConnection(server.port());
         }
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
@@ -187,8 +187,8 @@ class ApacheDataIT {
     }
 
     private void runApache(Writes writes, String... lines) throws Exception {
-        try (ApacheServer server = ApacheServer.start(home, withCommonLines(lines))) {
-            checkWriteAndKill(server.connectString(), server.process(), writes);
+        try (ApacheProcess server = ApacheProcess.start(home, withCommonLines(lines))) {
+            checkWriteAndKill(server.connectString(), server, writes);
         }
     }
 
@@ -205,7 +205,7 @@ class ApacheDataIT {
                 .toArray(String[]::new);
     }
 
-    private void checkWriteAndKill(String address, Running server, Writes writes) throws Exception {
+    private void checkWriteAndKill(String address, AutoCloseable server, Writes writes) throws Exception {
         List<ZooKeeper> clients =
                 List.of(connect(address, SESSION_TIMEOUT_MILLIS), connect(address, SESSION_TIMEOUT_MILLIS));
         if (!tree.isEmpty()) {
@@ -216,7 +216,7 @@ class ApacheDataIT {
             tree = TreeReading.of(clients.get(0));
         }
         // Kills the server first, so that the sessions and their ephemerals survive.
-        server.kill();
+        server.close();
         for (ZooKeeper client : clients) {
             // Otherwise close() would first try to reach the dead server.
             client.getTestable().injectSessionExpiration();

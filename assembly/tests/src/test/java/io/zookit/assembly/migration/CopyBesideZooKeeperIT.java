@@ -1,6 +1,6 @@
 package io.zookit.assembly.migration;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ class CopyBesideZooKeeperIT {
 
     @Test
     void theCopyCanBeChangedButNotTheServersFiles() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory, "preAllocSize=64")) {
+        try (ApacheProcess server = ApacheProcess.start(directory, "preAllocSize=64")) {
             convert("data", server).expect(3, "the client port", "is in use");
 
             Client.connect(server.connectString()).close();
@@ -33,7 +33,7 @@ class CopyBesideZooKeeperIT {
         }
     }
 
-    private ToolRun convert(String dataDir, ApacheServer server) throws Exception {
+    private ToolRun convert(String dataDir, ApacheProcess server) throws Exception {
         Files.write(
                 directory.resolve("tool.cfg"),
                 List.of("dataDir=" + directory.resolve(dataDir), "clientPort=" + server.port()));

@@ -39,7 +39,7 @@ class MigrationIT {
     private final Map<Integer, String> storages = new HashMap<>();
 
     @ParameterizedTest
-    @MethodSource("io.zookit.assembly.fixture.ApacheServer#versions")
+    @MethodSource("io.zookit.apacheserver.ApacheProcess#versions")
     @Tag("premerge")
     void rollingRestartMigratesFromApacheAndBack(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)

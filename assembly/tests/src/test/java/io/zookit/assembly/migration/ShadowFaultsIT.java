@@ -27,7 +27,7 @@ class ShadowFaultsIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @MethodSource("io.zookit.assembly.fixture.ApacheServer#versions")
+    @MethodSource("io.zookit.apacheserver.ApacheProcess#versions")
     void ensembleKeepsItsLeaderAndItsSessions(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
                         .ofVersion(version)

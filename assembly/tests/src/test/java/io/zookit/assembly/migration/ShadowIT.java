@@ -39,7 +39,7 @@ class ShadowIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @MethodSource("io.zookit.assembly.fixture.ApacheServer#versions")
+    @MethodSource("io.zookit.apacheserver.ApacheProcess#versions")
     void shadowVerifiesWithoutWritingAndReportsAPlantedDifference(String version) throws Exception {
         try (Ensemble ensemble = Ensemble.of(directory, APACHE, APACHE, APACHE)
                         .ofVersion(version)

@@ -3,7 +3,7 @@ package io.zookit.assembly.migration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
@@ -100,7 +100,7 @@ class SnapshotStreamIT {
             Files.write(data.resolve("snapshot." + header(answer, "last_zxid").substring(2)), answer.body());
             client.close();
         }
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"), "snapshot.trust.empty=true")) {
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("apache"), "snapshot.trust.empty=true")) {
             ZooKeeper client = connect(apache.connectString());
             TreeReading.assertSame(written, TreeReading.of(client));
             client.close();
@@ -110,14 +110,14 @@ class SnapshotStreamIT {
     @Test
     void anApacheSnapshotIsRestoredOnAllZookitMembers() throws Exception {
         Map<String, String> written;
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"), "snapCount=100")) {
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("apache"), "snapCount=100")) {
             ZooKeeper client = connect(apache.connectString());
             Znodes.fill(client, "/one", 800, 1);
             client.create("/one/restored", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             client.close();
         }
         // Apache ZooKeeper writes a full snapshot at the end of its startup.
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"))) {
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("apache"))) {
             ZooKeeper client = connect(apache.connectString());
             written = lasting(client);
             client.close();

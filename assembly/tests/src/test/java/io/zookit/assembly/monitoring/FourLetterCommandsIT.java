@@ -3,7 +3,7 @@ package io.zookit.assembly.monitoring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.FourLetterWords;
@@ -43,14 +43,14 @@ class FourLetterCommandsIT {
     private static final int DIGEST_INTERVAL = 128;
 
     private static Member ours;
-    private static ApacheServer theirs;
+    private static ApacheProcess theirs;
     private static Client ourClient;
     private static Client theirClient;
 
     @BeforeAll
     static void startBoth(@TempDir Path directory) throws Exception {
         ours = Member.standalone(Distribution.built(), directory.resolve("ours"), ALLOW_ALL);
-        theirs = ApacheServer.start(directory.resolve("theirs"), ALLOW_ALL);
+        theirs = ApacheProcess.start(directory.resolve("theirs"), ALLOW_ALL);
         ourClient = Client.connect(ours);
         theirClient = Client.connect(theirs.connectString());
         for (Client client : List.of(ourClient, theirClient)) {

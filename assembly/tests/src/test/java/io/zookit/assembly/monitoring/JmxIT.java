@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.tools.attach.VirtualMachine;
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
@@ -42,8 +42,8 @@ class JmxIT {
     Path directory = Path.of("");
 
     /** Attaches to a local process, as jconsole does. */
-    private static JMXConnector attach(Running process) throws Exception {
-        VirtualMachine machine = VirtualMachine.attach(Long.toString(process.pid()));
+    private static JMXConnector attach(long pid) throws Exception {
+        VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
         try {
             return JMXConnectorFactory.connect(new JMXServiceURL(machine.startLocalManagementAgent()));
         } finally {
@@ -93,12 +93,12 @@ class JmxIT {
 
     @Test
     void aStandaloneServerHasApachesBeans() throws Exception {
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"));
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("apache"));
                 Member server = Member.standalone(Distribution.built(), directory.resolve("ours"));
                 Client theirClient = Client.connect(apache.connectString());
                 Client client = Client.connect(server);
-                JMXConnector theirConnector = attach(apache.process());
-                JMXConnector connector = attach(server.process())) {
+                JMXConnector theirConnector = attach(apache.process().pid());
+                JMXConnector connector = attach(server.process().pid())) {
             theirClient.zk().create("/a", new byte[7], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             client.zk().create("/a", new byte[7], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             MBeanServerConnection theirs = theirConnector.getMBeanServerConnection();
@@ -153,7 +153,7 @@ class JmxIT {
     private static void assertRole(Member member, String role, String state, List<String> attributes) throws Exception {
         String root = "name0=ReplicatedServer_id" + member.id();
         String self = root + ",name1=replica." + member.id();
-        try (JMXConnector connector = attach(member.process())) {
+        try (JMXConnector connector = attach(member.process().pid())) {
             MBeanServerConnection beans = connector.getMBeanServerConnection();
             Set<String> expected = new TreeSet<>(List.of(
                     DOMAIN + root,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.FourLetterWords;
@@ -176,7 +176,7 @@ class ImageEntryIT {
     /** Missing directories in the variables are created, but the configuration's data directory takes precedence. */
     @Test
     void apacheDataInACustomConfigurationIsServed() throws Exception {
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("own"));
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("own"));
                 Client client = Client.connect(apache.connectString())) {
             client.zk().create("/from-apache", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
@@ -233,7 +233,7 @@ class ImageEntryIT {
     void theDataFolderOfBitnamisImageIsServedInPlace() throws Exception {
         int port = Ports.free();
         Path data = directory.resolve("volume/zookeeper/data");
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("volume/zookeeper"));
+        try (ApacheProcess apache = ApacheProcess.start(directory.resolve("volume/zookeeper"));
                 Client client = Client.connect(apache.connectString())) {
             client.zk().create("/from-apache", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
@@ -256,7 +256,7 @@ class ImageEntryIT {
         }
         assertEquals("2\n", Files.readString(data.resolve("myid")));
         assertFalse(Files.exists(data.resolve("version-2/mapdb-1")));
-        try (ApacheServer again = ApacheServer.start(directory.resolve("volume/zookeeper"));
+        try (ApacheProcess again = ApacheProcess.start(directory.resolve("volume/zookeeper"));
                 Client client = Client.connect(again.connectString())) {
             assertTrue(client.zk().exists("/from-zookit", false) != null);
         }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
@@ -66,7 +66,7 @@ class ExistingJobsIT {
     void stopEndsZooKeeperAndAConversionOutOfItsFolderIsReported(boolean outside) throws Exception {
         Path data = directory.resolve("data");
         String file = directory.resolve("zoo.cfg").toString();
-        try (ApacheServer apache = ApacheServer.start(directory)) {
+        try (ApacheProcess apache = ApacheProcess.start(directory)) {
             create(apache.connectString(), "/before");
             for (String verb : List.of("start", "start-foreground")) {
                 ToolRun.of(directory, Map.of(), List.of(distribution.script().toString(), verb, file))
@@ -79,7 +79,7 @@ class ExistingJobsIT {
                     .expect(1, "already running");
             ToolRun.of(directory, Map.of(), List.of(distribution.script().toString(), "stop", file))
                     .expect(0, "STOPPED");
-            assertEquals(143, apache.process().exitCode());
+            assertEquals(143, apache.exitCode());
         }
         String unconverted =
                 ToolRun.tool(directory, Map.of(), "check-config", file).text();
@@ -107,7 +107,7 @@ class ExistingJobsIT {
         }
         ToolRun.tool(directory, Map.of(), "convert", "--set-aside", "mapdb:" + data, "files:" + data)
                 .expect(0);
-        try (ApacheServer apache = ApacheServer.start(directory);
+        try (ApacheProcess apache = ApacheProcess.start(directory);
                 Client client = Client.connect(apache.connectString())) {
             assertNotNull(client.zk().exists("/after", false));
         }

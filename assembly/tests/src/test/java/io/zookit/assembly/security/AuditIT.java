@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
@@ -95,10 +95,14 @@ class AuditIT {
     void theSameRequestsGiveTheLinesOfApachesServer() throws Exception {
         Path theirs = directory.resolve("apache");
         Path log = logback(theirs);
-        try (ApacheServer server = ApacheServer.startLogging(theirs, log, "audit.enable=true")) {
+        try (ApacheProcess server = ApacheProcess.start(
+                theirs,
+                ApacheProcess.logOptions(log.toString()),
+                Distribution.built().logbackJars(),
+                "audit.enable=true")) {
             use(server.connectString());
-            server.process().terminate();
-            server.process().exitCode();
+            server.process().destroy();
+            server.exitCode();
         }
         Path ours = directory.resolve("ours");
         logback(ours);

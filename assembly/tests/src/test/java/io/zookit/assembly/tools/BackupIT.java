@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
@@ -63,7 +63,7 @@ class BackupIT {
 
     @Test
     void backupOfApacheIsConsistentDuringWrites() throws Exception {
-        try (ApacheServer server = ApacheServer.start(directory.resolve("from"))) {
+        try (ApacheProcess server = ApacheProcess.start(directory.resolve("from"))) {
             checkBesideWriter(server.connectString());
         }
     }
@@ -208,7 +208,7 @@ class BackupIT {
         try (Member server = Member.standalone(DISTRIBUTION, files, "plugin.storage=files")) {
             tool(0, "restore", "numbers", server.connectString(), "--epoch-margin", "7", "--version-margin", "50");
         }
-        try (ApacheServer server = ApacheServer.start(files);
+        try (ApacheProcess server = ApacheProcess.start(files);
                 Client client = Client.connect(server.connectString())) {
             assertContinues(client.zk(), 7, 52);
         }
@@ -217,7 +217,7 @@ class BackupIT {
     @Test
     void aRestoreToApacheWarnsThatZxidsAndVersionsMayRepeat() throws Exception {
         backUpNumbers();
-        try (ApacheServer server = ApacheServer.start(directory.resolve("to"));
+        try (ApacheProcess server = ApacheProcess.start(directory.resolve("to"));
                 Client client = Client.connect(server.connectString())) {
             String restored =
                     tool(1, "restore", "numbers", server.connectString()).text();

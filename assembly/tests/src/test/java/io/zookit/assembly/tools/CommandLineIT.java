@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
@@ -54,8 +54,8 @@ class CommandLineIT {
 
     @Test
     void theSameSessionGivesTheSameOutputOnApachesServer() throws Exception {
-        try (ApacheServer one = ApacheServer.start(directory.resolve("one"));
-                ApacheServer other = ApacheServer.start(directory.resolve("other"))) {
+        try (ApacheProcess one = ApacheProcess.start(directory.resolve("one"));
+                ApacheProcess other = ApacheProcess.start(directory.resolve("other"))) {
             assertSame(play(apaches(one.connectString())), play(ours(other.connectString())));
         }
     }
@@ -187,7 +187,7 @@ class CommandLineIT {
     @Test
     void subtreesAreShownSearchedComparedAndCopied() throws Exception {
         try (Member server = startOurs("server");
-                ApacheServer other = ApacheServer.start(directory.resolve("other"))) {
+                ApacheProcess other = ApacheProcess.start(directory.resolve("other"))) {
             List<String> zkCli = ours(server.connectString());
             try (Running prepared = Running.start(directory, Map.of(), zkCli)) {
                 prepared.writeInput(

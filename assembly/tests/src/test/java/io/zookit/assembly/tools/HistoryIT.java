@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.zookit.assembly.fixture.ApacheServer;
+import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
@@ -272,7 +272,8 @@ class HistoryIT {
         Path copy = directory.resolve("copy");
         long zxid;
         int children;
-        try (ApacheServer apache = ApacheServer.start(directory.resolve("apache"), "snapCount=100", "preAllocSize=64");
+        try (ApacheProcess apache =
+                        ApacheProcess.start(directory.resolve("apache"), "snapCount=100", "preAllocSize=64");
                 Client client = Client.connect(apache.connectString());
                 Load load = new Load(client.zk(), "/load")) {
             Waiting.until(() -> load.acknowledged.get() > 300, () -> "writes");

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -44,16 +45,11 @@ final class ServerPair implements AutoCloseable {
     static ServerPair start(boolean extendedTypes) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("zookit-differential-");
         Map<String, String> settings = settings(extendedTypes);
-        StringBuilder lines = new StringBuilder("forceSync=no\n");
-        settings.forEach((key, value) -> lines.append(key + "=" + value + "\n"));
-        ApacheProcess apache = new ApacheProcess(
+        ApacheProcess apache = ApacheProcess.start(
                 directory.resolve("apache"),
-                1,
-                Ports.free(),
-                lines.toString(),
-                "-Dfile.encoding=UTF-8",
-                "-Dznode.container.checkIntervalMs=" + A_DAY_MILLIS);
-        apache.awaitServing();
+                List.of("-Dfile.encoding=UTF-8", "-Dznode.container.checkIntervalMs=" + A_DAY_MILLIS),
+                "",
+                lines(settings));
         ServerPair pair = new ServerPair(directory, apache);
         try {
             pair.startOurs(settings);
@@ -79,11 +75,8 @@ final class ServerPair implements AutoCloseable {
                     .start()::close;
             return;
         }
-        settings.putAll(Map.of(
-                "dataDir", directory.resolve("zookit").toString(), "forceSync", "no", "admin.enableServer", "false"));
-        Path file = Files.write(
-                directory.resolve("zookit.cfg"),
-                settings.entrySet().stream().map(Object::toString).toList());
+        settings.putAll(Map.of("dataDir", directory.resolve("zookit").toString(), "admin.enableServer", "false"));
+        Path file = Files.write(directory.resolve("zookit.cfg"), List.of(lines(settings)));
         Path output = directory.resolve("zookit.out");
         ProcessBuilder builder = new ProcessBuilder(
                         distribution + "/bin/zkServer.sh", "start-foreground", file.toString())
@@ -97,10 +90,15 @@ final class ServerPair implements AutoCloseable {
         }
     }
 
+    private static String[] lines(Map<String, String> settings) {
+        return settings.entrySet().stream().map(Object::toString).toArray(String[]::new);
+    }
+
     /** Returns settings that prevent background changes: no session expires, and no container is removed. */
     private static Map<String, String> settings(boolean extendedTypes) {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("clientPortAddress", "127.0.0.1");
+        settings.put("forceSync", "no");
         settings.put("tickTime", "2000");
         settings.put("minSessionTimeout", Integer.toString(SESSION_TIMEOUT_MILLIS_MIN));
         settings.put("maxSessionTimeout", "200000");
@@ -115,7 +113,7 @@ final class ServerPair implements AutoCloseable {
     }
 
     InetSocketAddress theirs() {
-        return apache.address();
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), apache.port());
     }
 
     @Override
