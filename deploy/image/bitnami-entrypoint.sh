@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The entry point for deployments that were made for Bitnami's image of ZooKeeper: /entrypoint.sh /run.sh, with its variables, and data
-# and log in one folder, /bitnami/zookeeper/data. A zoo.cfg in /opt/bitnami/zookeeper/conf counts before the variables.
+# and log in one directory, /bitnami/zookeeper/data. A zoo.cfg in /opt/bitnami/zookeeper/conf counts before the variables.
 # BITNAMI_VOLUME_DIR and BITNAMI_ROOT_DIR stand for /bitnami and /opt/bitnami.
 #
 # Each variable X can be given as X_FILE, the path of a file that holds the value. ZOO_CFG_a_b=c becomes the line a.b=c.

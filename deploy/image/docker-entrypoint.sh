@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The entry point of the image, with the variables and folders of the official image of ZooKeeper:
+# The entry point of the image, with the variables and directories of the official image of ZooKeeper:
 #
 #   docker-entrypoint.sh zkServer.sh start-foreground
 #

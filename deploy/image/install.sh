@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes an image of a root file system with the distribution in /opt/zookit: the user, folders and entry points that deployments of
+# Makes an image of a root file system with the distribution in /opt/zookit: the user, directories and entry points that deployments of
 # ZooKeeper's official image and of Bitnami's expect. Run as root inside it, by deploy/Containerfile or build.sh.
 set -euo pipefail
 

@@ -7,7 +7,7 @@
 #   member.sh check SIZE    whether the ensemble can be changed to this size; prints the quorum after each step. Exit code 1 when it cannot
 #   member.sh restore [OPTION]...   restores the backup on standard input as the user super; see zkTool.sh help restore
 #
-#   ZOO_MEMBER_CONFIG       a directory with zoo.cfg, without server lines, and with the file members, the size of the ensemble
+#   ZOO_MEMBER_CONFIG       a directory with zoo.cfg, without server.N entries, and with the file members, the size of the ensemble
 #   ZOO_MEMBER_DOMAIN       members are found at NAME-0.DOMAIN, NAME-1.DOMAIN, ...
 #   ZOO_MEMBER_FIRST_ID     the number of the first one (1)
 #   ZOO_MEMBER_NAME         the name of this one (the host name)
@@ -50,7 +50,7 @@ case "$ordinal" in
 esac
 id=$((first + ordinal))
 
-# The server line of a member, by its place and role.
+# The server.N entry of a member, by its ordinal and role.
 line() {
   echo "server.$((first + $1))=${name%-*}-$1.$ZOO_MEMBER_DOMAIN:${ZOO_MEMBER_PORTS:-2888:3888}:$2;$client"
 }
@@ -64,7 +64,7 @@ mode() {
   ask srvr | sed -n 's/^Mode: //p'
 }
 
-# The lines of the voters that this server goes by.
+# The server.N entries of the voters that this server uses.
 voting_lines() {
   ask conf | sed -n '/^server\.[0-9]*=[^;]*:participant/p'
 }
@@ -280,7 +280,7 @@ end_when_others_come() {
 }
 
 # Gives this member a vote, once it has the data. Members of the first start have theirs from the beginning. A rolling restart does not apply
-# edited lines, so a changed client address needs a reconfiguration too.
+# edited entries, so a changed client address needs a reconfiguration too.
 join() {
   local server="$$" counted own
   while kill -0 "$server" 2> /dev/null && [ ! -e "$leaving" ]; do

@@ -45,21 +45,21 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} serves no clients, because its data is damaged, diverged or incomplete."
+          summary: "{{ $labels.instance }} serves no clients, because its data is corrupt, diverged or incomplete."
           runbook: "docs/runbook.md#corruption"
       - alert: ZooKeeperDataAtRisk
         expr: 'data_at_risk > 0'
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has a damaged file that a restart needs."
+          summary: "{{ $labels.instance }} has a corrupt file that a restart needs."
           runbook: "docs/runbook.md#corruption"
       - alert: ZooKeeperDataWasDamaged
         expr: 'data_damage_count + data_repair_count > 0 and (uptime < 86400000 or increase(data_damage_count[1d]) + increase(data_repair_count[1d]) > 0)'
         for: 0m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has found damaged data in the last day. Check its disk."
+          summary: "{{ $labels.instance }} has found corrupt data in the last day. Check its disk."
           runbook: "docs/runbook.md#corruption"
       - alert: ZooKeeperLogHangs
         expr: 'log_hangs_millis > 5000'

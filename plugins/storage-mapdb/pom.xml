@@ -11,7 +11,7 @@
 
     <artifactId>zookit-storage-mapdb</artifactId>
     <name>Zookit plugins: storage-mapdb</name>
-    <description>Keeps the transaction log, the snapshots and the small values in files, on MapDB volumes and sorted tables.</description>
+    <description>Keeps the transaction log, the snapshots and the metadata in files, on MapDB volumes and sorted tables.</description>
 
     <dependencies>
         <dependency>

@@ -52,7 +52,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 {{- substr 1 (int (sub (len $escaped) 1)) $escaped | replace "\\\"" "\"" -}}
 {{- end -}}
 
-{{/* Where clients without TLS connect, for the server lines. */}}
+{{/* Where clients without TLS connect, for the server.N entries. */}}
 {{- define "zookit.clientPort" -}}
 {{- if .Values.tls.clients.only }}127.0.0.1:2181{{ else }}2181{{ end -}}
 {{- end -}}

@@ -89,7 +89,7 @@ securityContext:
   value: /data
 - name: ZOO_DATA_DIR
   value: {{ printf "/data/%s" .Values.persistence.directory | trimSuffix "/" }}
-# The image names a folder that would go with the pod.
+# The image names a directory that would be deleted with the pod.
 - name: ZOO_DATA_LOG_DIR
   value: {{ printf "/data/%s" (default .Values.persistence.directory .Values.persistence.logDirectory) | trimSuffix "/" }}
 - name: ZOO_LOG_DIR

@@ -1,4 +1,4 @@
-# A server reads this at its start; member.sh, which every pod runs, adds the lines of the members.
+# A server reads this at its start; member.sh, which every pod runs, adds the server.N entries.
 apiVersion: v1
 kind: ConfigMap
 metadata:

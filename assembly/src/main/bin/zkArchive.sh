@@ -3,7 +3,7 @@
 #
 # Builds a class data sharing (CDS) archive, which shortens startup. "zkServer.sh start" runs this script after the first start of a
 # distribution and after Java or the jars have changed; run it yourself if the server is started in another way. It records the startup of a
-# server with a standard storage, a temporary data directory and a free loopback port. The new archive replaces the old one once it is
+# server with a standard storage engine, a temporary data directory and a free loopback port. The new archive replaces the old one once it is
 # complete, and zkServer.sh uses it as long as it matches.
 #
 # Exit codes: 0 success, or another process is building the archive; 1 failure; 2 invalid invocation.

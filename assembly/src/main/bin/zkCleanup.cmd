@@ -27,7 +27,7 @@ shift
 goto next
 
 :purge
-rem For the configured directories, zoo.cfg also supplies the storage and the directory that was not named.
+rem For the configured directories, zoo.cfg also supplies the storage engine and the directory that was not named.
 set "CONFIGURED_DATA="
 set "CONFIGURED_LOG="
 if exist "%ZOOCFG%" for /f "usebackq eol=# tokens=1,* delims== " %%A in ("%ZOOCFG%") do call :setting "%%A" "%%B"

@@ -48,7 +48,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-# For the configured directories, zoo.cfg also supplies the storage and the directory that was not named.
+# For the configured directories, zoo.cfg also supplies the storage engine and the directory that was not named.
 data="$ZOOCFG"
 find_data_directory
 for directory in "${directories[@]}"; do

@@ -2,7 +2,7 @@
 # Internal. zkServer-initialize.sh and the entry points of the images use the server's own code to learn what its directories hold.
 #
 #   zkFolders.sh prepare ZOO_CFG                     fails if there is data
-#   zkFolders.sh delete ZOO_CFG                      deletes the data of all storages
+#   zkFolders.sh delete ZOO_CFG                      deletes the data of all storage engines
 #   zkFolders.sh restore-log ZOO_CFG                 creates the empty directory of a lost log
 #   zkFolders.sh has-data DATADIR DATALOGDIR         prints true or false
 #   zkFolders.sh log-directory DATADIR DATALOGDIR    prints dataDir or dataLogDir, whichever has the log

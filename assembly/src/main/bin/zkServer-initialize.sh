@@ -4,7 +4,7 @@
 #
 #   zkServer-initialize.sh [--configfile FILE] [--myid NUMBER] [--force]
 #
-# --force deletes the data that is there, of every storage, but no copy of it under another name. Exit codes: 0 done, 1 not done, also after -h (as in Apache's script), but not after --help.
+# --force deletes the data that is there, of every storage engine, but no copy of it under another name. Exit codes: 0 done, 1 not done, also after -h (as in Apache's script), but not after --help.
 
 # Under "sh SCRIPT", the shell is Bash in POSIX mode, or not Bash at all.
 if [ -n "${BASH_VERSION:-}" ]; then set +o posix; else exec bash "$0" "$@"; fi

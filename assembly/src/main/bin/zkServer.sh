@@ -491,7 +491,7 @@ stop() {
   echo "STOPPED"
 }
 
-# Finds a port that shows that the start has succeeded. Fills address and port from clientPort, else from this server's line (server.N=...;[address:]port[;[address:]securePort]) here or in the dynamic
+# Finds a port that shows that the start has succeeded. Fills address and port from clientPort, else from this server's entry (server.N=...;[address:]port[;[address:]securePort]) here or in the dynamic
 # file, else from secureClientPort.
 find_client_port() {
   local line myid
@@ -559,7 +559,7 @@ case "$verb" in
 esac
 ZOO_DATALOGDIR="$(property dataLogDir)"
 if [ -z "${ZOOPIDFILE:-}" ]; then
-  # A storage in memory needs no dataDir.
+  # The memory storage engine needs no dataDir.
   ZOOPIDFILE="${ZOO_DATADIR:-.}/zookeeper_server.pid"
 else
   pid_file_given=yes

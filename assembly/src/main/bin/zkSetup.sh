@@ -242,7 +242,7 @@ server_line() {
   echo "server.$1=$2:$(port 2888 "$1"):$(port 3888 "$1")${client_ports:+;$(port 2281 "$1")}"
 }
 
-# Arguments: the server id, the host, all server lines.
+# Arguments: the server id, the host, all server.N entries.
 write_member() {
   local home="$directory/server-$1" etc=/etc/zookit var=/var/lib/zookit line other
   mkdir -p "$home"/{conf/tls,data/version-2,log/version-2}
@@ -283,7 +283,7 @@ ensemble() {
   local id host tls client_ports=yes lines="" servers="" digest
   for host in "$@"; do
     check_host "$host"
-    # If the server lines have client ports, Curator before 5.5 connects to IP addresses, which a certificate for a name does not match.
+    # If the server.N entries have client ports, Curator before 5.5 connects to IP addresses, which a certificate for a name does not match.
     matches "$host" 'localhost|[0-9.]+' || client_ports=""
   done
   create_output "$directory"

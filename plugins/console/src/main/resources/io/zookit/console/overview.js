@@ -14,7 +14,7 @@ const STATES = {
   unreachable: {label: 'Unreachable', tone: 'bad'},
 };
 const DATA_STATES = {
-  damaged: {label: 'Damaged', tone: 'bad'},
+  damaged: {label: 'Corrupt', tone: 'bad'},
   diverged: {label: 'Diverged', tone: 'bad'},
   copying: {label: 'Copying data', tone: 'warn'},
 };
@@ -65,7 +65,7 @@ const MEMBER_COLUMNS = [
   numberColumn('Ack p99', 'slowest', millis => `${compact(millis)} ms`, {hint: 'Acknowledgment latency, measured by the leader', optional: 'slowest'}),
   numberColumn('Queue', 'queued', count, {hint: 'Packets that the leader has yet to send', optional: 'queued'}),
   numberColumn('Clients', 'clients'),
-  numberColumn('Heap headroom', 'heap_headroom_bytes', bytes, {hint: 'Room for more data'}),
+  numberColumn('Heap headroom', 'heap_headroom_bytes', bytes, {hint: 'Free space for more data'}),
   numberColumn('Disk headroom', 'disk_headroom_bytes', bytes),
   textColumn('Digest', 'digest', {cell: digest}),
   textColumn('Version', 'version', {cell: member => member.version?.replace(/^.*-zookit-/, 'Zookit ') ?? NONE}),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingEditIT {
     @Test
     void theLogAndTheToolsNameTheRemedy(@TempDir Path directory) throws Exception {
-        String remedy = "edited lines apply only if all members stop";
+        String remedy = "edited server.N entries apply only if all members stop";
         try (Ensemble ensemble =
                 Ensemble.ofOurs(directory, 3).with("reconfigEnabled=true").startAll()) {
             Member edited = ensemble.member(1);

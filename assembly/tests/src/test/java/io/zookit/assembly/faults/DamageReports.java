@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 
 /** Checks that a member reports damage, or sets its data aside, only during a fault that has changed its own files. */
 public final class DamageReports {
-    private static final Pattern REPORT = Pattern.compile("Damaged data:|Ignoring a damaged value|Rewrote the damaged"
-            + "|A file that a restart needs is damaged|The data of this server has diverged|even after a repair"
+    private static final Pattern REPORT = Pattern.compile("Corrupt data:|Ignoring a corrupt value|Rewrote the corrupt"
+            + "|A file that a restart needs is corrupt|The data of this server has diverged|even after a repair"
             + "|Moved the old data");
 
     /** Damage that costs no state stays on the disk, so a member may report it at any later time. */
-    private static final Pattern HISTORY_REPORT = Pattern.compile("An old part of the log is damaged");
+    private static final Pattern HISTORY_REPORT = Pattern.compile("An old part of the log is corrupt");
 
     private static final Pattern COUNTER = Pattern.compile("zk_data_(damage|repair)_count\t[^0]");
 

@@ -154,7 +154,7 @@ final class Operator {
         host.stop();
         if (output.contains("write this server's id to the file")) {
             Files.writeString(member.data().resolve("myid"), id + "\n");
-        } else if (output.contains("correct the server lines")) {
+        } else if (output.contains("correct the server.N entries")) {
             deployment.configure(List.of(id), intended);
         } else {
             assertTrue(salvage.find(), () -> "Server " + id + " has exited without a known remedy");

@@ -158,7 +158,7 @@ class OldNamesIT {
         Path copy = Files.createDirectories(directory.resolve("data/encrypted+mapdb-copy"));
         Path record = Files.writeString(directory.resolve("data/storage-owner"), "owner=own\npaths.own=\n");
         String refused = script(1, "zkServer-initialize.sh", "--force", "--configfile", configuration);
-        assertTrue(refused.contains("belongs to the storage own"), refused);
+        assertTrue(refused.contains("belongs to the storage engine own"), refused);
 
         Files.writeString(record, "owner=encrypted+mapdb\npaths.encrypted+mapdb=absent/encrypted+mapdb\n");
         refused = script(1, "zkServer-initialize.sh", "--configfile", configuration);

@@ -246,7 +246,7 @@ class BackupIT {
             bytes[bytes.length / 2] ^= 1;
             Files.write(directory.resolve("nightly"), bytes);
             String found = tool(1, "verify", "nightly").text();
-            assertTrue(found.contains("INVALID: nightly: is damaged"), found);
+            assertTrue(found.contains("INVALID: nightly: is corrupt"), found);
             tool(3, "restore", "nightly", server.connectString());
             assertNull(client.zk().exists("/app", false));
         }

@@ -74,7 +74,7 @@ class CheckConfigIT {
         lines.addAll(List.of("sslQuorum=true", "initLimit=5", "syncLimit=2", "standaloneEnabled=false"));
         lines.add("server.1=zk1:2888:3888");
         String text = check(1, lines);
-        assertTrue(text.contains("is for localhost, 127.0.0.1, but this server's line names zk1"), text);
+        assertTrue(text.contains("is for localhost, 127.0.0.1, but this server's server.N entry names zk1"), text);
         lines.set(lines.size() - 1, "server.1=localhost:2888:3888");
         check(0, lines);
     }

@@ -122,7 +122,7 @@ final class RelayMoves {
                 && !member.extensions().extendsMultiRead()) {
             return MoveRefusal.permanent("the member lacks a protocol extension that the session uses");
         } else if (move.has(Move.VOLUNTARY) && !hasRoomForWatches(move, connect.connection())) {
-            return MoveRefusal.permanent("the member's limits leave too little room for the watches");
+            return MoveRefusal.permanent("the member's limits leave too little memory for the watches");
         } else if (move.hasWatches() && !hasEvents(move)) {
             return MoveRefusal.permanent("the member does not have the missed events");
         } else if (move.hasWrites() && !history.writes().isCompleteAfter(sessionId, move.cursor())) {

@@ -287,7 +287,7 @@ final class ConfigChecks {
                                 entry -> problems.add(
                                         Problem.error(
                                                 entry,
-                                                "a server with standalone mode disabled needs server lines. Add server.N=... or remove the line.")));
+                                                "a server with standalone mode disabled needs server.N entries. Add server.N=... or remove the line.")));
             }
             return;
         }
@@ -301,7 +301,7 @@ final class ConfigChecks {
                     .map(Member::entry)
                     .findFirst()
                     .orElseThrow();
-            problems.add(Problem.error(observer, "an observer needs at least two voters. Add server lines."));
+            problems.add(Problem.error(observer, "an observer needs at least two voters. Add server.N entries."));
         }
         if (config.mode() == Mode.QUORUM) {
             checkLimit(EnsembleKey.INIT_LIMIT, 10);
@@ -369,7 +369,7 @@ final class ConfigChecks {
                 .isPresent();
         if (!valid) {
             problems.add(Problem.error(
-                    entry, "a shadow needs an observer line with the highest id. Create the file with zkShadow.sh."));
+                    entry, "a shadow needs an observer entry with the highest id. Create the file with zkShadow.sh."));
         }
     }
 }

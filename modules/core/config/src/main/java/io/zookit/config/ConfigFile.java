@@ -76,9 +76,10 @@ final class ConfigFile {
                 problems.add(
                         Problem.error(entry, "the version is taken from the file name's suffix. Remove the line."));
             } else {
-                problems.add(Problem.error(
-                        entry,
-                        "a dynamic file holds only server, group and weight lines. Move the line to the static file."));
+                problems.add(
+                        Problem.error(
+                                entry,
+                                "a dynamic file holds only server, group and weight entries. Move the line to the static file."));
             }
         }
     }

@@ -157,7 +157,7 @@ final class EnsembleReader {
             if (id.isPresent()) {
                 for (long server : groups.getOrDefault(id.getAsLong(), List.of())) {
                     if (!members.containsKey(server)) {
-                        problems.add(Problem.error(entry, "there is no line server." + server + "."));
+                        problems.add(Problem.error(entry, "there is no entry server." + server + "."));
                     } else if (!grouped.add(server)) {
                         problems.add(Problem.error(entry, "server " + server + " is in a group already."));
                     }

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 final class MyidFile {
 
     private static final Origin ORIGIN = new Origin.FileLine("myid", 1);
-    private static final String REMEDY = "; write this server's id to the file: the N of its server.N line.";
+    private static final String REMEDY = "; write this server's id to the file: the N of its server.N entry.";
 
     private MyidFile() {}
 

@@ -33,8 +33,9 @@ final class SecureClientAddress {
         Optional<Member> own =
                 ClientListener.ownLine(ensemble, id, ensemble.members().size() == 1);
         if (id.isEmpty() && ensemble.members().size() > 1 && !entries.containsKey(PORT)) {
-            problems.add(Problem.warning("the server lines have secure client ports, but this server's id is unknown,"
-                    + " so none is opened. Create the myid file, or set secureClientPort."));
+            problems.add(
+                    Problem.warning("the server.N entries have secure client ports, but this server's id is unknown,"
+                            + " so none is opened. Create the myid file, or set secureClientPort."));
         }
         for (ClientAddress secure : own.map(Member::secureClients).orElse(List.of())) {
             ConfigEntry line = own.orElseThrow().entry();

@@ -144,7 +144,7 @@ class EnsembleTest {
                 parse("standaloneEnabled=false\nserver.1=a:2888:3888\n").mode());
         assertEquals(
                 List.of(
-                        "zoo.cfg:5 standaloneEnabled=false: a server with standalone mode disabled needs server lines. Add"
+                        "zoo.cfg:5 standaloneEnabled=false: a server with standalone mode disabled needs server.N entries. Add"
                                 + " server.N=... or remove the line."),
                 errors("standaloneEnabled=false"));
     }
@@ -152,7 +152,8 @@ class EnsembleTest {
     @Test
     void observersNeedVoters() {
         assertEquals(
-                List.of("zoo.cfg:6 server.2=b:1:2:observer: an observer needs at least two voters. Add server lines."),
+                List.of(
+                        "zoo.cfg:6 server.2=b:1:2:observer: an observer needs at least two voters. Add server.N entries."),
                 errors("server.1=a:1:2\nserver.2=b:1:2:observer"));
     }
 
@@ -178,7 +179,7 @@ class EnsembleTest {
         assertEquals(
                 List.of(
                         "zoo.cfg:10 weight.1=x: \"x\" is not a number.",
-                        "zoo.cfg:8 group.1=1:9: there is no line server.9.",
+                        "zoo.cfg:8 group.1=1:9: there is no entry server.9.",
                         "zoo.cfg:9 group.2=1:2:3: server 1 is in a group already."),
                 errors(servers + "group.1=1:9\ngroup.2=1:2:3\nweight.1=x\n"));
     }
@@ -209,7 +210,7 @@ class EnsembleTest {
                         "zoo.cfg:6 server.7=a:1:2: must be in the dynamic file, because zoo.cfg:5 dynamicConfigFile="
                                 + dynamic + ". Move the line there.",
                         "zoo.cfg.dynamic.1a:2 version=***: the version is taken from the file name's suffix. Remove the line.",
-                        "zoo.cfg.dynamic.1a:3 tickTime=1: a dynamic file holds only server, group and weight lines. Move the line"
+                        "zoo.cfg.dynamic.1a:3 tickTime=1: a dynamic file holds only server, group and weight entries. Move the line"
                                 + " to the static file."),
                 Problem.errorsOf(Config.read(List.of(file.toString()), Map.of()).problems())
                         .subList(0, 3));

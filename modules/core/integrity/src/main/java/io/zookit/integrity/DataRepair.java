@@ -96,7 +96,7 @@ public final class DataRepair implements AutoCloseable {
         }
         for (Damage damage : data.findings()) {
             damageCount.incrementAndGet();
-            LOG.warn("Ignoring a damaged value: {}", damage.text());
+            LOG.warn("Ignoring a corrupt value: {}", damage.text());
         }
         storage.replace(activeData(data.storage().orElseThrow(), data.values()));
     }
@@ -203,7 +203,7 @@ public final class DataRepair implements AutoCloseable {
         if (!values.hasPeers(options)) {
             throw new CorruptStorageException(message);
         }
-        LOG.error("Damaged data: {}", message);
+        LOG.error("Corrupt data: {}", message);
         damageCount.incrementAndGet();
         filesDamaged = !values.hasDiverged();
         recheck = new DamageRecheck(values.durableZxid(), checkFindsDamage);

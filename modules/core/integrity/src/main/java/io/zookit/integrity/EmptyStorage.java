@@ -25,7 +25,8 @@ final class EmptyStorage implements Storage, TransactionLog, SnapshotStore, Valu
     }
 
     private StorageException readOnly() {
-        return new StorageException("the data in " + location + " is damaged and has not been set aside yet", null);
+        return new StorageException(
+                "the data in " + location + " is corrupt and has not been moved to data.until-TIME yet", null);
     }
 
     @Override

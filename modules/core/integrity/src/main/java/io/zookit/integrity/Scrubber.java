@@ -57,7 +57,7 @@ public final class Scrubber {
             if (!rewritten.isEmpty()) {
                 repair.damageFound();
                 LOG.warn(
-                        "Rewrote the damaged or missing values {} in {}. Check the disk",
+                        "Rewrote the corrupt or missing values {} in {}. Check the disk",
                         rewritten,
                         storage.location());
             }
@@ -81,7 +81,7 @@ public final class Scrubber {
 
     private boolean replace(Damage damage) {
         repair.damageFound();
-        LOG.warn("A file that a restart needs is damaged: {}. Writing a new snapshot", damage.description());
+        LOG.warn("A file that a restart needs is corrupt: {}. Writing a new snapshot", damage.description());
         damagedLogZxid = damage.cost() == Damage.Cost.STATE ? storage.log().lastZxid() : 0;
         if (damagedLogZxid != 0) {
             showDamageToTheLog();
@@ -91,13 +91,13 @@ public final class Scrubber {
             if ((damagedLogZxid == 0 || attempt == SNAPSHOTS_MAX) && confirm().isEmpty()) {
                 repair.atRisk(false);
                 LOG.warn(
-                        "The snapshot of zxid {} replaces the damaged file, and no data is lost. Check the disk",
+                        "The snapshot of zxid {} replaces the corrupt file, and no data is lost. Check the disk",
                         Zxid.text(zxid));
                 return true;
             }
         }
         LOG.error(
-                "The files in {} are still damaged after {} snapshots. Back up the data before you restart this server",
+                "The files in {} are still corrupt after {} snapshots. Back up the data before you restart this server",
                 storage.location(),
                 SNAPSHOTS_MAX);
         return false;
@@ -130,7 +130,7 @@ public final class Scrubber {
                 checkAborted.run();
             }
         } catch (StorageException expected) {
-            LOG.debug("The open log confirms the damage: {}", expected.getMessage());
+            LOG.debug("The open log confirms the corruption: {}", expected.getMessage());
         }
     }
 

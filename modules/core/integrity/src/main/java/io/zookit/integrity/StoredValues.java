@@ -212,10 +212,10 @@ public final class StoredValues {
         if (hasPeers(options)) {
             return "The member serves no clients and does not vote. "
                     + (options.autoRepair()
-                            ? "Once the other members have a leader that continues its history, it sets its data aside and copies theirs"
+                            ? "Once the other members have a leader that continues its log, it moves its data to data.until-TIME and copies theirs"
                             : "Because repair.auto is false, stop it and run zkTool.sh resync CONFIG");
         }
-        return "Restore the damaged file from a current copy. If there is none, zkTool.sh "
+        return "Restore the corrupt file from a current copy. If there is none, zkTool.sh "
                 + (options.isMember() ? "force-quorum" : "salvage")
                 + " CONFIG continues with the readable data and keeps the old files";
     }

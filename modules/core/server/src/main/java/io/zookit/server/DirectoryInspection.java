@@ -119,7 +119,7 @@ final class DirectoryInspection {
                 return List.of();
             }
             if (staysClosed) {
-                return notCompared("the storage " + selected + " has no read-only view");
+                return notCompared("the storage engine " + selected + " has no read-only view");
             }
             return compare(files) ? warnings() : List.of();
         } catch (StorageException failure) {
@@ -131,7 +131,7 @@ final class DirectoryInspection {
     }
 
     private static List<String> notCompared(String reason) {
-        return List.of("the storages below dataDir were not compared: " + reason);
+        return List.of("the data of the storage engines below dataDir was not compared: " + reason);
     }
 
     /** Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
@@ -193,7 +193,7 @@ final class DirectoryInspection {
                 ? inventory.pathsOf(StoredData.FILES)
                 : new SetAsideDirectories(config).apacheCopies();
         if (!old.isEmpty()) {
-            warnings.add(apache + " is no longer updated, because the storage is " + selected
+            warnings.add(apache + " is no longer updated, because the storage engine is " + selected
                     + ". A backup job that copies it does not save the current data."
                     + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + old
                     + " away; a rollback does not need them");

@@ -26,19 +26,21 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
                 switch (refused.reason()) {
                     case TWO_LAYOUTS ->
                         "mapdb has files both inside and beside version-2: " + foldersOf(storage)
-                                + ". If you were moving these folders, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir.";
+                                + ". If you were moving these directories, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir.";
                     case SEVERAL_STORAGES -> severalStorages(storage);
                     case OTHER_STORAGE ->
                         foldersOf(storage) + " holds the data of "
-                                + (storage.equals(StoredData.FILES) ? "an Apache ZooKeeper server" : "another storage")
-                                + ", and the selected storage " + StorageSelection.name(config)
+                                + (storage.equals(StoredData.FILES)
+                                        ? "an Apache ZooKeeper server"
+                                        : "another storage engine")
+                                + ", and the selected storage engine " + StorageSelection.name(config)
                                 + " has none. Starting would serve an empty tree, so this server does not start."
                                 + " Set plugin.storage=" + storage
                                 + ", or convert the data (zkTool.sh convert " + storage
                                 + ":PATH/zoo.cfg PATH/zoo.cfg), or move it out of the data directories to start empty.";
                     case SOURCE_IN_PLACE ->
                         describe(storage)
-                                + " has been converted to another storage, whose data is missing. If the server has run on that copy, restore it."
+                                + " has been converted to another storage engine, whose data is missing. If the server has run on that copy, restore it."
                                 + " If the conversion was only a trial, set plugin.storage=" + storage
                                 + ". To start empty, move the old data out of the data directories.";
                     case SOURCE_SET_ASIDE -> missingConversion();
@@ -51,7 +53,7 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
     private String severalStorages(String selected) {
         boolean shareFolder =
                 !Collections.disjoint(inventory.pathsOf(StoredData.MAPDB), inventory.pathsOf(StoredData.FILES));
-        return "several storages have data, and the server cannot tell which is current: "
+        return "several storage engines have data, and the server cannot tell which is current: "
                 + Stream.concat(Stream.of(selected), inventory.othersWithData(selected).stream())
                         .map(this::describe)
                         .collect(Collectors.joining("; "))

@@ -174,9 +174,9 @@ final class IntegrityJob implements JobRunner.Job {
                 onDamageGone.run();
             }
         } catch (CancellationException aborted) {
-            LOG.debug("The check of the damaged files has ended: {}", aborted.getMessage());
+            LOG.debug("The check of the corrupt files has ended: {}", aborted.getMessage());
         } catch (RuntimeException failure) {
-            LOG.warn("Cannot check the damaged files again: {}. Retrying later", failure.toString());
+            LOG.warn("Cannot check the corrupt files again: {}. Retrying later", failure.toString());
         }
         long nowMillis = clock.monotonicMillis();
         nextRecheckMillis = nowMillis + Math.max(RECHECK_MILLIS, RECHECK_IDLE_FACTOR * (nowMillis - beganMillis));

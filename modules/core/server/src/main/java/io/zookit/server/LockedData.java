@@ -93,7 +93,8 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
                 return GuardedStorage.of(new InspectionOnly(unwrapped.get()));
             }
         } catch (StorageException failure) {
-            LOG.debug("Cannot inspect the storage without its wrappers; opening them reports any error", failure);
+            LOG.debug(
+                    "Cannot inspect the storage engine without its wrappers; opening them reports any error", failure);
         }
         return GuardedStorage.of(configured);
     }

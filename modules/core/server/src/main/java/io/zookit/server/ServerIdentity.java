@@ -65,7 +65,7 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
             throw new TransportException(
                     "Cannot listen for clients on " + name + ":" + port + ": the host name " + name
                             + " cannot be resolved. Correct the name in clientPortAddress, secureClientPortAddress or this server's"
-                            + " server line, or restart the server once the name resolves.",
+                            + " server.N entry, or restart the server once the name resolves.",
                     new UnknownHostException(name));
         }
         return address;

@@ -121,7 +121,7 @@ public final class ZookitServer implements AutoCloseable {
 
     /** Replaces all components on a new thread. A member that waits for its repair has built them on an empty storage. */
     private void restart(Supplier<Config> config, PluginSource source) {
-        LOG.warn("The files that were damaged are intact again. Restarting the server with them");
+        LOG.warn("The files that were corrupt are intact again. Restarting the server with them");
         Runnable restart = () -> {
             try {
                 RunningServer old = running;

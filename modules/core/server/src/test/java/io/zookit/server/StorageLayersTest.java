@@ -70,7 +70,7 @@ class StorageLayersTest {
         Remote remote = new Remote();
         assertEquals(0, create(start("remote", "", remote)));
         assertRefused("plugin.storage=remote", () -> start("mapdb", "", remote));
-        assertRefused("belongs to the storage remote, which cannot be opened", () -> start("mapdb", ""));
+        assertRefused("belongs to the storage engine remote, which cannot be opened", () -> start("mapdb", ""));
         Files.writeString(directory.resolve(StorageOwnership.FILE), "");
         assertRefused("names no owner", () -> start("mapdb", ""));
         Files.writeString(directory.resolve(StorageOwnership.FILE), "owner=mapdb");

@@ -177,7 +177,7 @@ final class LockedStorage implements ForwardingStorage {
         }
         if (Files.exists(data.resolve(DAMAGE))) {
             throw new CorruptStorageException("the engine has found its files in " + location()
-                    + " damaged during a write, or has lost them; see " + data.resolve(DAMAGE));
+                    + " corrupt during a write, or has lost them; see " + data.resolve(DAMAGE));
         }
     }
 
@@ -190,7 +190,7 @@ final class LockedStorage implements ForwardingStorage {
             }
             Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");
         } catch (IOException failure) {
-            LOG.error("Cannot record the damage in {}: {}. A restart may not notice it", data, failure.toString());
+            LOG.error("Cannot record the corruption in {}: {}. A restart may not notice it", data, failure.toString());
         }
     }
 

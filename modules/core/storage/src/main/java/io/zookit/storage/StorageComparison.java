@@ -106,7 +106,7 @@ public final class StorageComparison {
     /** Estimates the extent of a storage that cannot be opened, and logs a warning. */
     private static StoredExtent extentByFileNames(List<StoredData> folders, RuntimeException failure) {
         LOG.warn(
-                "Cannot open the data in {} to check whether it is newer than the configured storage; comparing by file names instead: {}",
+                "Cannot open the data in {} to check whether it is newer than that of the configured storage engine; comparing by file names instead: {}",
                 folders.get(0).folder(),
                 failure.getMessage());
         long zxid = folders.stream().mapToLong(StoredData::newestName).max().orElse(0);
@@ -116,7 +116,7 @@ public final class StorageComparison {
     private String newerDataMessage(
             String location, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
         String paths = folders.isEmpty()
-                ? "the data of the storage " + storage
+                ? "the data of the storage engine " + storage
                 : folders.stream().map(each -> each.folder().toString()).collect(Collectors.joining(" and "));
         return paths + " (" + other + ") contains a newer version of the data in "
                 + location + " (" + own
@@ -137,7 +137,7 @@ public final class StorageComparison {
     }
 
     private String unreadableOwnerMessage(String owner, RuntimeException failure) {
-        return config.dataDir() + " belongs to the storage " + owner + ", which cannot be opened ("
+        return config.dataDir() + " belongs to the storage engine " + owner + ", which cannot be opened ("
                 + failure.getMessage() + "). To use its data: plugin.storage=" + owner
                 + ". To abandon its data, write owner=" + StorageSelection.name(config) + " into "
                 + config.dataDir().resolve(StorageOwnership.FILE);

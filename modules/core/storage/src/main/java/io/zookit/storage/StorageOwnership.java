@@ -62,7 +62,7 @@ public final class StorageOwnership {
                 ownership.entries.clear();
             } else if (ownership.entries.getOrDefault(OWNER, "").isEmpty()) {
                 throw new IOException(ownership.file
-                        + " names no owner. Add the line owner=STORAGE for the storage with the current data");
+                        + " names no owner. Add the line owner=STORAGE for the storage engine with the current data");
             }
         }
         return ownership;

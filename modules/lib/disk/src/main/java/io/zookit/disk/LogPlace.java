@@ -68,7 +68,7 @@ public final class LogPlace {
     /** Reports a marker that is not a path. It has no checksum, so other corruption looks like a moved log. */
     void reportCorruption(List<String> repairs) {
         if (corrupt) {
-            repairs.add(data.resolve(NAME) + " is damaged: it does not contain a path; using " + configured);
+            repairs.add(data.resolve(NAME) + " is corrupt: it does not contain a path; using " + configured);
         }
     }
 

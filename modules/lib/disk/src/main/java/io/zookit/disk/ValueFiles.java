@@ -131,6 +131,6 @@ public final class ValueFiles implements ValueStore {
     }
 
     private static StorageException damaged(Path path, String problem) {
-        return new CorruptStorageException(path + " is damaged: " + problem);
+        return new CorruptStorageException(path + " is corrupt: " + problem);
     }
 }

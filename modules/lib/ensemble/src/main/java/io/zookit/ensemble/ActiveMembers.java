@@ -63,7 +63,7 @@ final class ActiveMembers {
             List<String> differences = differencesFrom(known);
             if (!differences.isEmpty()) {
                 LOG.warn(
-                        "Using the stored membership (version {}), which is newer than the configured lines: {}. Update the lines from zkCli.sh config, or change the membership with zkTool.sh member",
+                        "Using the stored membership (version {}), which is newer than the configured one: {}. Update the server.N entries from zkCli.sh config, or change the membership with zkTool.sh member",
                         Long.toHexString(known.version()),
                         String.join("; ", differences));
             }
@@ -98,7 +98,7 @@ final class ActiveMembers {
             List<String> differences = stored.overridesEdit() ? differencesFrom(active) : List.of();
             if (!differences.isEmpty() && !editIsUnapplied) {
                 LOG.warn(
-                        "This server's lines do not apply, because other members use another membership: {}. {}",
+                        "This server's configured membership does not apply, because other members use another membership: {}. {}",
                         String.join("; ", differences),
                         MembershipRules.EDIT_REMEDY);
             }

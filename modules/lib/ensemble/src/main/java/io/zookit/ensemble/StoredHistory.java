@@ -372,7 +372,7 @@ public final class StoredHistory {
             // Recovery has read the log after the snapshot, so the damage is in an older part.
             long after = Math.min(baseSnapshot(), last);
             LOG.warn(
-                    "An old part of the log is damaged: {}. The current data is complete; a learner that needs that part gets a snapshot",
+                    "An old part of the log is corrupt: {}. The current data is complete; a learner that needs that part gets a snapshot",
                     damaged.getMessage());
             return new History(after, last, epochEnds(after, last));
         }

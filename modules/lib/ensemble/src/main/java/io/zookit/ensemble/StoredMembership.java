@@ -170,7 +170,7 @@ public final class StoredMembership {
             return recover(newest, snapshotZxid, isUnchanged ? snapshotZxid : settled);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn(
-                    "An old part of the log is damaged: {}. Reading the membership from the snapshot",
+                    "An old part of the log is corrupt: {}. Reading the membership from the snapshot",
                     damaged.getMessage());
             Membership committed = inSnapshot(snapshotZxid, newest);
             if (committed.version() <= newest.version()) {

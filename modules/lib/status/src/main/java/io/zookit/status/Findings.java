@@ -82,7 +82,7 @@ final class Findings {
                 ? ""
                 : ". Its repair is waiting because " + report.text(Field.REPAIR_OBSTACLE)
                         + ". See \"Corruption\" in the runbook";
-        return "has " + integrity + " data"
+        return "has " + (integrity.equals("damaged") ? "corrupt" : integrity) + " data"
                 + (readable == null ? "" : ", readable up to zxid " + Zxid.text(readable) + ",")
                 + " and serves no clients" + obstacle
                 + (integrity.equals("damaged")
@@ -129,13 +129,13 @@ final class Findings {
     private static List<String> serverLines(
             Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
-            return List.of("was started with server lines that do not apply. " + MembershipRules.EDIT_REMEDY);
+            return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_REMEDY);
         }
         List<String> differences = member.inQuorum() ? ServerLineCheck.differences(member, leader, config) : List.of();
         return differences.isEmpty()
                 ? List.of()
-                : List.of("has other server lines than the leader (" + String.join("; ", differences)
-                        + "). Correct the outdated lines, and restart their members");
+                : List.of("has other server.N entries than the leader (" + String.join("; ", differences)
+                        + "). Correct the outdated entries, and restart their members");
     }
 
     static List<String> of(
@@ -157,7 +157,7 @@ final class Findings {
                                     : "does not follow the current leader");
                 } else if (isMissingVoter(member, config)) {
                     found.add(
-                            "follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line");
+                            "follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server.N entry");
                 } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
                     found.add("is " + member.lag() + " transactions behind the leader");
                 }
@@ -178,7 +178,7 @@ final class Findings {
             found.add("did not complete a write in time");
         }
         if (isAtRisk(report)) {
-            found.add("has a damaged file that a restart needs, and has not replaced it yet");
+            found.add("has a corrupt file that a restart needs, and has not replaced it yet");
         }
         warnings(report).ifPresent(found::add);
         long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);

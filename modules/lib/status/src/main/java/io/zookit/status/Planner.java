@@ -205,7 +205,8 @@ final class Planner {
                 .add(RemedyAction.STOP, misconfigured)
                 .add(RemedyAction.ALIGN_SETTINGS, misconfigured)
                 .add(RemedyAction.START, misconfigured);
-        String purpose = "If an address in the lines of server " + leader + " is outdated, correct it on all members.";
+        String purpose = "If an address in the server.N entries of server " + leader
+                + " is outdated, correct it on all members.";
         return List.of(
                 plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + editRule()), List.of()));
     }
@@ -218,7 +219,7 @@ final class Planner {
 
     private String editRule() {
         return members.ids().stream().anyMatch(members::reconfigEnabled)
-                ? " With reconfigEnabled=true, new lines apply only if all members stop first."
+                ? " With reconfigEnabled=true, new entries apply only if all members stop first."
                 : "";
     }
 

@@ -189,7 +189,7 @@ final class RunningMembers {
 
     /** Returns a phrase that helps the operator to compare a member's data with that of others. */
     String describeData(long id) {
-        String size = isDamaged(id) ? "damaged" : znodes(id) + (znodes(id) == 1 ? " znode" : " znodes");
+        String size = isDamaged(id) ? "corrupt" : znodes(id) + (znodes(id) == 1 ? " znode" : " znodes");
         return "server " + id + " (zxid " + Zxid.text(zxid(id)) + ", " + size + ")";
     }
 }

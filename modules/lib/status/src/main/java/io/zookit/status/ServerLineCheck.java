@@ -102,7 +102,7 @@ final class ServerLineCheck {
                 && voter.report().verifiedConfig().isEmpty();
         String command = voter.report().text(MemberStatus.Field.EPOCH) == null ? "conf" : MemberStatus.COMMAND;
         return isUnchecked
-                ? "its server lines were not checked; add " + command + " to its 4lw.commands.whitelist"
+                ? "its server.N entries were not checked; add " + command + " to its 4lw.commands.whitelist"
                 : null;
     }
 }

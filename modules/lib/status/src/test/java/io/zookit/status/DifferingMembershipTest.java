@@ -29,7 +29,7 @@ class DifferingMembershipTest {
     void aVoterThatListsOtherVotersDoesNotCount() {
         EnsembleStatus status = status(zookit(1, "leader", THREE), zookit(3, "follower", FIVE));
         assertEquals(Health.DEGRADED, status.health());
-        assertTrue(status.problems().get(0).startsWith("Server 3 has other server lines"));
+        assertTrue(status.problems().get(0).startsWith("Server 3 has other server.N entries"));
         assertEquals(0, status.faultTolerance());
         assertEquals(Set.of(1L, 2L), status.dependable());
     }
@@ -100,7 +100,7 @@ class DifferingMembershipTest {
         assertEquals(Health.DEGRADED, forced.health());
         assertEquals(
                 List.of(
-                        "Server 2 follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server line."),
+                        "Server 2 follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server.N entry."),
                 forced.problems());
         EnsembleStatus growing = status(zookit(1, "leader", THREE), zookit(4, "follower", THREE));
         assertEquals(List.of(), growing.problems());

@@ -243,7 +243,7 @@ class PlannerTest {
                 "Add server 1 to the ensemble: zkTool.sh member add --server zk4:2181 'server.1=zk1:2888:3888:participant'",
                 step(0, RemedyAction.ADD_MEMBER).text());
         assertEquals(
-                "Set the data aside on server 4: zkTool.sh resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
+                "Move the data to data.until-TIME on server 4: zkTool.sh resync \"$CONFIG\" --server zk1:2181,zk2:2181,zk3:2181",
                 step(1, RemedyAction.RESYNC).text());
     }
 
@@ -438,7 +438,7 @@ class PlannerTest {
         serving(1, 10, 2, 3);
         waiting(1, CONFLICT_WITH_LEADER);
         assertEquals(List.of(1L), step(1, RemedyAction.FORCE_QUORUM).servers());
-        assertTrue(step(1, RemedyAction.SET_LINES).text().contains("in place of the server, group and weight lines"));
+        assertTrue(step(1, RemedyAction.SET_LINES).text().contains("in place of the server, group and weight entries"));
 
         reports.clear();
         waiting(1, VOTERS_ABSTAIN);

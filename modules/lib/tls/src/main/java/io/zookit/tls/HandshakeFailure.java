@@ -64,7 +64,7 @@ public final class HandshakeFailure {
             if (cause instanceof OtherNameException name) {
                 return other + "'s certificate is for " + name.found() + ", and not for " + name.expected()
                         + "; issue a certificate with that name, or correct "
-                        + (other.equals("the client") ? "the client's entry in reverse DNS" : "the server lines");
+                        + (other.equals("the client") ? "the client's entry in reverse DNS" : "the server.N entries");
             }
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
                 return other + "'s certificate is not valid now (" + cause.getMessage() + "); renew the certificate";

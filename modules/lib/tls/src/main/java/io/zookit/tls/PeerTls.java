@@ -187,8 +187,8 @@ public final class PeerTls {
         if (found.isForAny(hosts) || (looksUp && found.isForAny(resolved(hosts)))) {
             return Optional.empty();
         }
-        return Optional.of("is for " + found + ", but this server's line names " + String.join(", ", hosts)
-                + ", so the other members will reject it. Use a name from the certificate in the server lines, or issue"
+        return Optional.of("is for " + found + ", but this server's server.N entry names " + String.join(", ", hosts)
+                + ", so the other members will reject it. Use a name from the certificate in the server.N entries, or issue"
                 + " a certificate for " + String.join(", ", hosts) + "."
                 + (looksUp
                         ? ""

@@ -146,7 +146,7 @@ class PeerTlsTest {
     void aShortNameInTheServerLineIsReportedWithTheFixes() throws Exception {
         X509Bundle full = named("zk1.example.org");
         String mismatch = member(full).check(List.of("zk1")).orElseThrow();
-        assertTrue(mismatch.contains("is for zk1.example.org, but this server's line names zk1,"), mismatch);
+        assertTrue(mismatch.contains("is for zk1.example.org, but this server's server.N entry names zk1,"), mismatch);
         assertTrue(mismatch.contains("ssl.quorum.allowReverseDnsLookup=true"), mismatch);
         for (String host : List.of("ZK1.example.org", "0.0.0.0", "::")) {
             assertEquals(Optional.empty(), member(full).check(List.of(host)), host);

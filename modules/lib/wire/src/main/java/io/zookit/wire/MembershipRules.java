@@ -36,7 +36,7 @@ public final class MembershipRules {
 
     /** How to make edited lines take effect, as a sentence without the final period. */
     public static final String EDIT_REMEDY =
-            "With reconfigEnabled=true, edited lines apply only if all members stop and then start with them. To change a running ensemble, use zkTool.sh member";
+            "With reconfigEnabled=true, edited server.N entries apply only if all members stop and then start with them. To change a running ensemble, use zkTool.sh member";
 
     private static final String LINES = "#lines=";
 

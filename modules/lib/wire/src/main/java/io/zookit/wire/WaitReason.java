@@ -13,16 +13,17 @@ public enum WaitReason {
     ELECTING("An election is in progress"),
     SYNCHRONIZING("A leader is elected, and the data is being synchronized"),
     NO_QUORUM("No quorum"),
-    NO_PREVIOUS_QUORUM("The edited server lines have no quorum of the previous voters, which may have later writes"),
+    NO_PREVIOUS_QUORUM(
+            "The edited server.N entries have no quorum of the previous voters, which may have later writes"),
     VOTERS_ABSTAIN("Too few of the running voters take part in the election"),
     CANNOT_JOIN("Enough voters respond, but this server can neither lead nor follow"),
     MISSING_DATA("Not voting in leader elections, because this server's data is missing or incomplete"),
     STORAGE_STALLED("Not voting in leader elections, because this server's storage does not complete writes"),
-    CONFLICT_WITH_LEADER("Conflicting data in the ensemble, whose leader does not continue this server's history"),
+    CONFLICT_WITH_LEADER("Conflicting data in the ensemble, whose leader does not continue this server's log"),
     CONFLICT_WITHOUT_LEADER("Conflicting data in the ensemble, which has no leader"),
     REPAIR_NEEDS_LEADER("The repair of this server's data needs a leader"),
     REPAIR_NOT_AUTOMATIC("The repair of this server's data needs an operator"),
-    REPAIR_BLOCKED("The repair cannot set this server's data aside"),
+    REPAIR_BLOCKED("The repair cannot move this server's data to data.until-TIME"),
     REPAIR_WOULD_LOSE_DATA("Conflicting data in the ensemble, so a repair could lose the only copy"),
     SHADOW_WITHOUT_LEADER("This shadow follows no leader");
 

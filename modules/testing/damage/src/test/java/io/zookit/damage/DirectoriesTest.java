@@ -174,7 +174,7 @@ class DirectoriesTest {
         RollbackMarker.writeGuards(server.config());
 
         for (String storage : Arrays.asList("files", "mapdb", null)) {
-            assertRefused(server.set(KEY, storage), "several storages have data");
+            assertRefused(server.set(KEY, storage), "several storage engines have data");
         }
         server.convertFrom("files", "--set-aside").expect(3, "has newer data");
         rename(server, folder, "unwanted-1");

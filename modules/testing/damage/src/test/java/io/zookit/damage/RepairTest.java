@@ -66,14 +66,14 @@ class RepairTest {
             String log = damage(member);
             byte[] damaged = Files.readAllBytes(member.dataDir.resolve(log));
             Files.createFile(member.dataDir.resolve("initialize"));
-            member.tool("check-config").expect(0, "it sets its data aside");
+            member.tool("check-config").expect(0, "it moves its data to data.until-TIME");
             member.tool("salvage", "--yes").expect(1, "member of an ensemble");
             member.start();
             // The intact server shows that the time before read-only mode has passed, and that no quorum has formed.
             Server intact = ensemble.server(2).set("readonlymode.enabled", true).start();
             Server.await("read-only mode", () -> intact.command("isro").equals("ro"));
             assertEquals("null", member.command("isro"));
-            assertTrue(ToolRun.of("status", ensemble.addresses()).output().contains("Server 1 has damaged data"));
+            assertTrue(ToolRun.of("status", ensemble.addresses()).output().contains("Server 1 has corrupt data"));
             assertEquals(List.of(), member.setAside());
 
             ensemble.start(3);
@@ -180,7 +180,7 @@ class RepairTest {
             member.set("server.2", "127.0.0.1:" + Ports.free() + ":" + Ports.free() + ":observer")
                     .tool("check-config")
                     .expect(2, "force-quorum");
-            member.tool("force-quorum", "--yes").expect(0, "is damaged");
+            member.tool("force-quorum", "--yes").expect(0, "is corrupt");
             member.start().awaitServing();
         }
     }
@@ -389,7 +389,7 @@ class RepairTest {
             Server leader = ensemble.server(ensemble.server(2).role() == Role.LEADING ? 2 : 3);
             znodes.write(leader, 1);
             Server.await("the member to stop", member::hasFailed);
-            member.tool("doctor").expect(1, "damaged during a write");
+            member.tool("doctor").expect(1, "corrupt during a write");
             znodes.assertComplete(member.start());
             assertEquals(2, member.setAside().size());
         }

@@ -221,7 +221,7 @@ public abstract class ByteStorageContract {
                         + " so the disk would fill up. Implement reclaimSpace() to compact the engine's files");
         LOG.log(
                 System.Logger.Level.WARNING,
-                "The storage " + provider().id()
+                "The storage engine " + provider().id()
                         + " reuses the space of deleted blobs, but does not shrink its files."
                         + " A purge therefore cannot end a shortage of disk space. Implement reclaimSpace() if the engine can shrink them");
     }
@@ -276,10 +276,10 @@ public abstract class ByteStorageContract {
      * another kind of failure.
      */
     @Test
-    @Remedy("In isCorruption(), recognize each exception that the engine throws for a damaged file.")
+    @Remedy("In isCorruption(), recognize each exception that the engine throws for a corrupt file.")
     void damageOfTheEnginesFilesIsReportedAsDamage() throws IOException {
         if (crashesOnDamage()) {
-            String untested = "NOT TESTED: damaged files of the storage "
+            String untested = "NOT TESTED: corrupt files of the storage engine "
                     + provider().id() + ". A member that crashes on them cannot repair itself";
             LOG.log(System.Logger.Level.WARNING, untested);
             abort(untested);
@@ -287,7 +287,7 @@ public abstract class ByteStorageContract {
         // After a crash in native code, nothing can be reported.
         LOG.log(
                 System.Logger.Level.INFO,
-                "Calling open() and read() on damaged files. If the JVM crashes now, enable the engine's checksums,"
+                "Calling open() and read() on corrupt files. If the JVM crashes now, enable the engine's checksums,"
                         + " or override crashesOnDamage() in this test");
         Path intact = subdirectory("intact");
         try (Storage storage = framed(intact)) {
@@ -340,7 +340,7 @@ public abstract class ByteStorageContract {
             byte[] value = storage.values().get("position");
             assertTrue(
                     value == null || Arrays.equals(value, LogRecords.record(0, 20)),
-                    "a wrong value after damage of " + where);
+                    "a wrong value after corruption of " + where);
             for (long zxid : storage.snapshots().zxids()) {
                 storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
             }
@@ -352,8 +352,8 @@ public abstract class ByteStorageContract {
         } catch (StorageException failure) {
             if (!failure.isDamage()) {
                 throw new AssertionError(
-                        "isCorruption must return true for damage of " + where + ", or a member cannot repair itself: "
-                                + failure,
+                        "isCorruption must return true for corruption of " + where
+                                + ", or a member cannot repair itself: " + failure,
                         failure);
             }
         }

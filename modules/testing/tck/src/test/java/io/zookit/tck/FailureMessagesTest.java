@@ -75,7 +75,7 @@ class FailureMessagesTest {
         };
         String message = assertThrows(TestAbortedException.class, contract::damageOfTheEnginesFilesIsReportedAsDamage)
                 .toString();
-        assertTrue(message.contains("NOT TESTED: damaged files"), message);
+        assertTrue(message.contains("NOT TESTED: corrupt files"), message);
     }
 
     @Test

@@ -237,7 +237,7 @@ public final class BackupReader implements AutoCloseable {
             }
             checksum.update(end);
             if (!Arrays.equals(checksum.digest(), file.readNBytes(BackupFormat.CHECKSUM_BYTES))) {
-                throw new DamagedBackupException(path, "is damaged: checksum mismatch");
+                throw new DamagedBackupException(path, "is corrupt: checksum mismatch");
             }
         }
     }

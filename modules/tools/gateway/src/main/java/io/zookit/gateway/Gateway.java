@@ -132,7 +132,8 @@ final class Gateway implements ConnectionHandler {
         } else if (!client.admit()) {
             client.close(
                     "connection_limit",
-                    "the heap has no room for more than " + (clients.size() - 1) + " connections. Increase the heap");
+                    "the heap has no free space for more than " + (clients.size() - 1)
+                            + " connections. Increase the heap");
         }
         return client;
     }

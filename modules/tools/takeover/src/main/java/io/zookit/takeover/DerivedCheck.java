@@ -69,7 +69,7 @@ final class DerivedCheck {
                 "count=$(" + prefix + "grep -cF -e server. -e dynamicConfigFile " + quote + "$config/zoo.cfg)",
                 "[ \"$count\" != 0 ] || { echo \"" + CheckResult.VERDICT
                         + "start standalone: the unit zookit reads $config/zoo.cfg, which has"
-                        + " no server lines. See docs/operate/migrating-from-apache.md#switch-the-service\"; exit 2; }",
+                        + " no server.N entries. See docs/operate/migrating-from-apache.md#switch-the-service\"; exit 2; }",
                 prefix + "/opt/zookit/bin/zkTool.sh --config " + quote + "$config" + quote
                         + " check-config --config-only" + quote);
     }

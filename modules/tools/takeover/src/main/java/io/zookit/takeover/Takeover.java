@@ -132,7 +132,8 @@ final class Takeover {
         for (Endpoint address : target == ServerKind.APACHE ? members : List.<Endpoint>of()) {
             Optional<String> storage = environment.storage(address);
             if (storage.isEmpty()) {
-                environment.print("Warning: " + address + " does not report its storage. Make sure that it is files.");
+                environment.print(
+                        "Warning: " + address + " does not report its storage engine. Make sure that it is files.");
             } else if (!storage.get().equals("files")) {
                 unreadable.add(address + " (" + storage.get() + ")");
             }
@@ -140,7 +141,7 @@ final class Takeover {
         return unreadable.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "Apache ZooKeeper cannot read the storage of " + String.join(", ", unreadable)
+                        "Apache ZooKeeper cannot read the storage format of " + String.join(", ", unreadable)
                                 + ". Stop one member at a time, run zkTool.sh convert --set-aside PATH/zoo.cfg files:PATH/zoo.cfg, and start it with plugin.storage=files");
     }
 

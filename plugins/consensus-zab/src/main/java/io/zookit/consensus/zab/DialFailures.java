@@ -37,7 +37,7 @@ final class DialFailures {
                             .map(target -> new Endpoint(target.host(), target.port()).toString())
                             .collect(Collectors.joining(" or "))
                     + ": " + failure
-                    + ". Check that server, its server line and the firewall");
+                    + ". Check that server, its server.N entry and the firewall");
         }
     }
 

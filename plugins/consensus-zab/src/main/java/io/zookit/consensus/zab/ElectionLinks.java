@@ -157,7 +157,7 @@ final class ElectionLinks implements MemberLinks.Votes {
             if (unresolved.add(serverId)) {
                 LOG.warn(
                         "Cannot resolve the host name of server {}: {}. The lookup is repeated on each"
-                                + " attempt; correct the server.{} line or the DNS entry",
+                                + " attempt; correct the server.{} entry or the DNS record",
                         serverId,
                         e.getMessage(),
                         serverId);

@@ -135,9 +135,9 @@ record EnsembleSettings(
         if (self == null) {
             throw settings.invalid(
                     MEMBERS.name(),
-                    "there is no line server." + serverId + ", and " + serverId
-                            + " is this server's id (myid); correct the server lines or the id. A server that was"
-                            + " removed from the ensemble needs its own server line to rejoin");
+                    "there is no entry server." + serverId + ", and " + serverId
+                            + " is this server's id (myid); correct the server.N entries or the id. A server that was"
+                            + " removed from the ensemble needs its own server.N entry to rejoin");
         }
         warnAboutPeerType(settings, self);
         if (settings.flag(SHADOW.name())) {
@@ -205,7 +205,7 @@ record EnsembleSettings(
 
     private static Membership membership(Settings settings) {
         String text = settings.text(MEMBERS.name())
-                .orElseThrow(() -> settings.invalid(MEMBERS.name(), "an ensemble needs server.N lines"));
+                .orElseThrow(() -> settings.invalid(MEMBERS.name(), "an ensemble needs server.N entries"));
         String groups = settings.text(GROUPS.name()).orElse("");
         String weights = settings.text(WEIGHTS.name()).orElse("");
         try {
@@ -232,7 +232,7 @@ record EnsembleSettings(
         String written = settings.text(PEER_TYPE.name()).orElse("").strip().toLowerCase(Locale.ROOT);
         if (!written.isEmpty() && written.equals("observer") == self.voter()) {
             LOG.warn(
-                    "peerType={} has no effect: the line server.{} makes this server {}",
+                    "peerType={} has no effect: the entry server.{} makes this server {}",
                     written,
                     self.id(),
                     self.voter() ? "a participant" : "an observer");

@@ -40,7 +40,7 @@ final class MemberComparison {
                         serverId,
                         "Membership configuration of server " + serverId + " differs from this server's: "
                                 + String.join("; ", differences)
-                                + ". Give all servers the same server, group and weight lines");
+                                + ". Give all servers the same server, group and weight entries");
             }
         } catch (MembershipFormatException e) {
             logOnce(serverId, "Cannot parse the membership received from server " + serverId + ": " + e.getMessage());

@@ -103,7 +103,7 @@ final class MembershipFiles {
                 .toList();
         // A program that is still writing the file in place would write the rest to a deleted file.
         if (old.isEmpty() || (hasMembership(keysAtStartup.stringPropertyNames()) && !hasMembership(keys))) {
-            throw new IOException("the file is incomplete, or its server lines have been removed");
+            throw new IOException("the file is incomplete, or its server.N entries have been removed");
         }
         String changed = pointingTo(dynamic, old, ownClientPort);
         if (changed.equals(old)) {

@@ -170,7 +170,7 @@ final class PeerSasl {
             byte[] answer = exchange.step(token);
             if (exchange.isComplete()) {
                 if (exchange.isKerberos() && !isMember(exchange.name(), hosts)) {
-                    throw new SaslException(exchange.name() + " matches none of the hosts in the server lines: "
+                    throw new SaslException(exchange.name() + " matches none of the hosts in the server.N entries: "
                             + String.join(", ", hosts));
                 }
                 send(stream, SUCCESS, answer);

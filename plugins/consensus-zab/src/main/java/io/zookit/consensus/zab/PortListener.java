@@ -99,7 +99,7 @@ final class PortListener {
                 }
                 String reason = "the " + what + " port " + wanted + " cannot be opened: " + e.getMessage()
                         + ". Free the port (check whether this server is already running), or correct"
-                        + " this server's server line";
+                        + " this server's server.N entry";
                 if (outOfTries && givesUp.test(reason)) {
                     return null;
                 }
@@ -120,7 +120,7 @@ final class PortListener {
             }
             if (!logged) {
                 LOG.warn(
-                        "Cannot resolve the host name {} in this server's own server line, so the {} port"
+                        "Cannot resolve the host name {} in this server's own server.N entry, so the {} port"
                                 + " is not open yet; retrying every second",
                         wanted.getHostString(),
                         what);

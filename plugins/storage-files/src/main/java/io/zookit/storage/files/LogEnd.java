@@ -109,7 +109,7 @@ record LogEnd(long firstStray) {
 
     /** Creates the exception for a corrupt log file. */
     static CorruptStorageException damaged(Path path, long offset, String problem) {
-        return new CorruptStorageException(path + " is damaged at offset " + offset + ": " + problem);
+        return new CorruptStorageException(path + " is corrupt at offset " + offset + ": " + problem);
     }
 
     /** Scans the data after the last valid entry for non-zero bytes and for further valid entries. */

@@ -54,7 +54,7 @@ final class SnapshotFileReader {
             new SnapshotReader(in, zxid, sink).read();
         } catch (SnapshotFormatException | EOFException | ZipException e) {
             String place = in == null ? "its beginning" : "offset " + in.offset();
-            throw new CorruptStorageException(path + " is damaged at " + place + ": " + e.getMessage(), e);
+            throw new CorruptStorageException(path + " is corrupt at " + place + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw DiskFailure.ofRead("read", path, e);
         }

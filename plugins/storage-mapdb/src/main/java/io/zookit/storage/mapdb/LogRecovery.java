@@ -270,7 +270,7 @@ final class LogRecovery {
 
     /** Creates the exception for a corrupt segment. */
     static CorruptStorageException damaged(LogSegment segment, long offset, String problem) {
-        return new CorruptStorageException(segment.path() + " is damaged at offset " + offset + ": " + problem);
+        return new CorruptStorageException(segment.path() + " is corrupt at offset " + offset + ": " + problem);
     }
 
     /**

@@ -27,7 +27,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             SnapshotFormat.NAME,
             null,
             "The format of new snapshots: table, blocks or records. Every release reads records, but the others are faster."
-                    + " If unset, a data directory keeps its format, and a new one uses table unless the storage has a codec.");
+                    + " If unset, a data directory keeps its format, and a new one uses table unless the storage engine has a codec.");
 
     private static final int GROWTH_KILOBYTES_MIN = 4;
     private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;
@@ -93,7 +93,8 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 if (!codecs.isEmpty()) {
                     throw settings.invalid(
                             SnapshotFormat.NAME,
-                            "a storage with the codec " + codecs.get(0) + " cannot use this format. Remove the key");
+                            "a storage engine with the codec " + codecs.get(0)
+                                    + " cannot use this format. Remove the key");
                 }
                 yield name.equals("table") ? SnapshotFormat.TABLE : SnapshotFormat.BLOCKS;
             }

@@ -66,7 +66,7 @@ record SegmentHeader(
         volume.getData(0, array, 0, BYTES);
         ByteBuffer bytes = ByteBuffer.wrap(array);
         if (bytes.getLong(0) != MAGIC || bytes.getInt(CRC_OFFSET) != crc(array)) {
-            throw new CorruptStorageException(path + " is damaged at offset 0: its header fails the checksum");
+            throw new CorruptStorageException(path + " is corrupt at offset 0: its header fails the checksum");
         }
         int version = bytes.getInt(8);
         if (version != VERSION) {

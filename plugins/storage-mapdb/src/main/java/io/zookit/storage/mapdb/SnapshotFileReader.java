@@ -234,6 +234,6 @@ final class SnapshotFileReader {
     }
 
     private CorruptStorageException damaged(String problem, @Nullable Throwable cause) {
-        return new CorruptStorageException(volume.path() + " is damaged at block " + sequence + ": " + problem, cause);
+        return new CorruptStorageException(volume.path() + " is corrupt at block " + sequence + ": " + problem, cause);
     }
 }

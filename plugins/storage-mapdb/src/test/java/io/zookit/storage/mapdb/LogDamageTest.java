@@ -124,7 +124,7 @@ final class LogDamageTest {
         CorruptStorageException e = assertThrows(CorruptStorageException.class, storage::open);
         storage.close();
         assertTrue(
-                e.getMessage().contains("log.0000000000000007 is damaged at offset " + offset + ":"), e.getMessage());
+                e.getMessage().contains("log.0000000000000007 is corrupt at offset " + offset + ":"), e.getMessage());
         assertTrue(e.getMessage().endsWith("shows that it was synced"), e.getMessage());
     }
 

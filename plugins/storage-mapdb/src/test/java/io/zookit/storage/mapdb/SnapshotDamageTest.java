@@ -94,7 +94,7 @@ class SnapshotDamageTest {
                 assertEquals(whole, read(), "a changed byte at " + offset + " was served");
             } catch (CorruptStorageException e) {
                 found++;
-                assertTrue(e.getMessage().contains(FILE + " is damaged at block "), e.getMessage());
+                assertTrue(e.getMessage().contains(FILE + " is corrupt at block "), e.getMessage());
             }
             disk.flip(FILE, offset);
         }

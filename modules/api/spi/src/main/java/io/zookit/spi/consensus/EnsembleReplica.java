@@ -302,7 +302,7 @@ public interface EnsembleReplica extends Replica {
      * files cannot be replaced, the storage is empty too, but keeps the sync mark {@code damaged} until a later call succeeds.
      */
     default void setDataAside() {
-        throw new IllegalStateException("this replica cannot set its data aside");
+        throw new IllegalStateException("this replica cannot move its data away for a repair");
     }
 
     /**

@@ -61,7 +61,7 @@ public interface ForwardingStorage extends Storage {
             boolean forwards = getClass().getMethod("usableBytes").getDeclaringClass() == ForwardingStorage.class;
             return forwards ? wrapped().freeSpace() : Storage.super.freeSpace();
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("every storage has usableBytes", e);
+            throw new IllegalStateException("every storage engine has usableBytes", e);
         }
     }
 

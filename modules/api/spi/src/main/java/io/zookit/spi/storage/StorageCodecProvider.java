@@ -20,6 +20,7 @@ public interface StorageCodecProvider extends StorageProvider {
     @Override
     default Storage create(PluginContext context) {
         throw new SettingException("the plugin " + id()
-                + " is a storage codec. Select it together with a storage, as in plugin.storage=" + id() + "+mapdb.");
+                + " is a storage codec. Select it together with a storage engine, as in plugin.storage=" + id()
+                + "+mapdb.");
     }
 }

@@ -20,7 +20,7 @@ public interface StorageWrapperProvider extends StorageProvider {
     /** Fails, because a wrapper stores nothing by itself. */
     @Override
     default Storage create(PluginContext context) {
-        throw new SettingException(
-                "the plugin " + id() + " wraps another storage. Select it with plugin.storageWrappers=" + id() + ".");
+        throw new SettingException("the plugin " + id()
+                + " wraps another storage engine. Select it with plugin.storageWrappers=" + id() + ".");
     }
 }

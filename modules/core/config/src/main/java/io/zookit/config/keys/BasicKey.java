@@ -138,7 +138,7 @@ public enum BasicKey implements DeclaredKey {
     PLUGIN_TRANSPORT(file("plugin.transport", TEXT, "netty", OWN), "The transport plugin."),
     PLUGIN_CONSENSUS(
             file("plugin.consensus", TEXT, "", OWN),
-            "The consensus plugin. The default is zab if the server lines form an ensemble, and otherwise single."),
+            "The consensus plugin. The default is zab if the server.N entries form an ensemble, and otherwise single."),
     PLUGIN_STORAGE(
             file("plugin.storage", TEXT, "mapdb", OWN, COMMON),
             "The storage plugin: mapdb, files (ZooKeeper's file formats), memory, or one that you have installed."
@@ -146,7 +146,7 @@ public enum BasicKey implements DeclaredKey {
                     + " files."),
     PLUGIN_STORAGE_WRAPPERS(
             file("plugin.storageWrappers", textOf("ids, separated by commas"), "", OWN),
-            "The storage plugins that wrap the storage without changing its format, outermost first."),
+            "The storage plugins that wrap the storage engine without changing its format, outermost first."),
     PLUGIN_SESSION(file("plugin.session", TEXT, "buckets", OWN), "The session expiry plugin."),
     AUTH_TIMEOUT_MILLIS(
             file("auth.timeoutMillis", range(1, 600_000, "ms"), 5_000, OWN),

@@ -33,7 +33,7 @@ public enum EnsembleKey implements DeclaredKey {
                             "host:quorumPort:electionPort[:role][|more addresses][;[host:]clientPort[;[host:]securePort]]"),
                     "",
                     COMMON),
-            "The member with id N. Every member needs the lines of all members."),
+            "The member with id N. Every member needs the entries of all members."),
     GROUP(
             file("group.N", textOf("server ids, separated by colons"), ""),
             "The members of group N in a hierarchical quorum."),
@@ -46,15 +46,15 @@ public enum EnsembleKey implements DeclaredKey {
             "The time that a member may take to respond before it is disconnected. Required in an ensemble."),
     STANDALONE_ENABLED(
             file("standaloneEnabled", SWITCH, true),
-            "Starts a standalone server if there is only one server line. With false, one server forms an ensemble"
+            "Starts a standalone server if there is only one server.N entry. With false, one server forms an ensemble"
                     + " that can grow. With true, a reconfiguration must leave at least two voters."),
     DYNAMIC_CONFIG_FILE(
             file("dynamicConfigFile", PATH, ""),
-            "The file that holds the server, group and weight lines. A reconfiguration updates this key. The"
+            "The file that holds the server, group and weight entries. A reconfiguration updates this key. The"
                     + " hexadecimal suffix is the configuration version."),
     PEER_TYPE(
             file("peerType", textOf("participant or observer"), "participant"),
-            "The role of this server. Its server line takes precedence."),
+            "The role of this server. Its server.N entry takes precedence."),
     ELECTION_ALG(file("electionAlg", range(3, 3, ""), 3), "The election algorithm. Only 3 is supported."),
     CONNECT_TO_LEARNER_MASTER_LIMIT(
             file("connectToLearnerMasterLimit", TICKS, 0).ignored("initLimit covers both connecting and synchronizing"),
@@ -84,9 +84,9 @@ public enum EnsembleKey implements DeclaredKey {
             "The file that breaks the tie in an ensemble of two."),
     QUORUM_LISTEN_ON_ALL_IPS(
             file("quorumListenOnAllIPs", SWITCH, false).ofPlugin().overriddenBy("consensus.zab.quorumListenOnAllIPs"),
-            "Binds the election and quorum ports to all addresses instead of the host in the server line."),
+            "Binds the election and quorum ports to all addresses instead of the host in the server.N entry."),
     MULTI_ADDRESS_ENABLED(
-            prefixed("multiAddress.enabled", STRICT_SWITCH, false), "Allows several addresses in a server line."),
+            prefixed("multiAddress.enabled", STRICT_SWITCH, false), "Allows several addresses in a server.N entry."),
     MULTI_ADDRESS_REACHABILITY_CHECK_TIMEOUT_MS(
             prefixed("multiAddress.reachabilityCheckTimeoutMs", MILLIS, 1000)
                     .ignored("addresses are tried by connecting to them"),

@@ -22,7 +22,7 @@ public enum PeerSecurityKey implements DeclaredKey {
             "The accepted TLS versions, separated by commas, if enabledProtocols is not set."),
     SSL_QUORUM_HOSTNAME_VERIFICATION(
             prefixed("ssl.quorum.hostnameVerification", SWITCH, true).ofPlugin(),
-            "Requires a member's certificate to match the host in its server line."),
+            "Requires a member's certificate to match the host in its server.N entry."),
     SSL_QUORUM_CLIENT_HOSTNAME_VERIFICATION(
             prefixed("ssl.quorum.clientHostnameVerification", SWITCH, true).ofPlugin(),
             "Also verifies the host name of members that connect to this server."),
@@ -48,7 +48,7 @@ public enum PeerSecurityKey implements DeclaredKey {
     QUORUM_AUTH_KERBEROS_SERVICE_PRINCIPAL(
             file("quorum.auth.kerberos.servicePrincipal", TEXT, "zkquorum/localhost")
                     .ofPlugin(),
-            "The Kerberos principal of the other members. _HOST is replaced by the host in the server line.");
+            "The Kerberos principal of the other members. _HOST is replaced by the host in the server.N entry.");
 
     private final Declaration declaration;
 

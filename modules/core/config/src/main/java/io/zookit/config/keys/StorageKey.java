@@ -36,10 +36,10 @@ public enum StorageKey implements DeclaredKey {
             prefixed("snapCount", ANY_COUNT, 100_000),
             "The maximum number of transactions between snapshots; at least 2. If it is not set, a snapshot also"
                     + " waits until the log has grown by 256 MB and by twice the size of the data, or until its"
-                    + " replay would take too long. The storage files does not wait."),
+                    + " replay would take too long. The files storage engine does not wait."),
     SNAPSHOT_AFTER_RESTART(
             prefixed("snapshot.afterRestart", SWITCH, true, OWN),
-            "With the storage files, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs"
+            "With the files storage engine, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs"
                     + " that keep only the newest files rely on it."),
     SNAP_SIZE_LIMIT_IN_KB(
             prefixed("snapSizeLimitInKb", range(0, Long.MAX_VALUE / 1024, "KB"), 4_194_304)
@@ -63,10 +63,10 @@ public enum StorageKey implements DeclaredKey {
     SNAPSHOT_COMPRESSION_METHOD(
             prefixed("snapshot.compression.method", textOf("gz or snappy"), "none")
                     .ofPlugin(),
-            "The compression of new snapshots with the files storage. All formats are always readable."),
+            "The compression of new snapshots with the files storage engine. All formats are always readable."),
     SNAPSHOT_TRUST_EMPTY(
             prefixed("snapshot.trust.empty", SWITCH, false)
-                    .ignored("the storage detects by itself whether a log is complete"),
+                    .ignored("the storage engine detects by itself whether a log is complete"),
             "Allows startup from a log without a snapshot."),
     DATA_DIR_AUTOCREATE(
             prefixed("datadir.autocreate", SWITCH, true),
@@ -77,7 +77,7 @@ public enum StorageKey implements DeclaredKey {
                     + " dataDir contains the file initialize."),
     REPAIR_AUTO(
             prefixed("repair.auto", SWITCH, true, OWN),
-            "Lets a member with damaged or diverged data set it aside and copy the leader's. With false, such a"
+            "Lets a member with corrupt or diverged data move it to data.until-TIME and copy the leader's. With false, such a"
                     + " member serves no clients until you run zkTool.sh resync."),
     REPAIR_MAX_PER_DAY(
             prefixed("repair.maxPerDay", range(1, 1_000, ""), 3, OWN),

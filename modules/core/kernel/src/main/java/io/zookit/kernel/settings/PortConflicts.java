@@ -77,7 +77,7 @@ public final class PortConflicts {
 
     private void addClientPorts() {
         listeners.add(new Listener(
-                source("the client port", BasicKey.CLIENT_PORT.entry(config), "this server's line"),
+                source("the client port", BasicKey.CLIENT_PORT.entry(config), "this server's server.N entry"),
                 config.clientPortAddress().orElse(ANY),
                 config.clientPort().orElse(0),
                 true));

@@ -111,7 +111,7 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
         boolean hasRoom = purges || diskSpace.snapshotBytesBeforeFloor() / SPARE_SNAPSHOTS >= state.snapshotBytes();
         if (!hasRoom && !warnedOfRoom) {
             LOG.warn(
-                    "Taking fewer snapshots because {} has room for fewer than {} more snapshots and purging is"
+                    "Taking fewer snapshots because {} has free space for fewer than {} more snapshots and purging is"
                             + " disabled. Recovery after a crash will take longer. Set autopurge.purgeInterval or free"
                             + " disk space",
                     storage.location(),

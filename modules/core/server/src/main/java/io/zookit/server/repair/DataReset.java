@@ -55,7 +55,7 @@ public final class DataReset {
         }
         Optional<String> owner = ownership.owner();
         if (owner.isPresent() && Collections.disjoint(paths, ownership.paths(owner.get()))) {
-            throw refusal(config.dataDir() + " belongs to the storage " + owner.get()
+            throw refusal(config.dataDir() + " belongs to the storage engine " + owner.get()
                     + ", whose files are unknown. Delete its data and "
                     + config.dataDir().resolve(StorageOwnership.FILE) + " first");
         }

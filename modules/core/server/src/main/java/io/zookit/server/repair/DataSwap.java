@@ -97,9 +97,9 @@ public final class DataSwap {
                 Optional<String> obstacle =
                         paths.contains(path) || (StoredData.isStandardFolder(path) && Files.isDirectory(path))
                                 ? FolderMoves.obstacle(path)
-                                : Optional.of("it is in the way, and the storage has not declared it");
+                                : Optional.of("it is in the way, and the storage engine has not declared it");
                 if (obstacle.isPresent()) {
-                    throw new IOException(path + " cannot be set aside: " + obstacle.get());
+                    throw new IOException(path + " cannot be moved to data.until-TIME: " + obstacle.get());
                 }
                 old.add(path);
                 entries.append(roots.indexOf(root) + "/" + path.getFileName() + "\n");

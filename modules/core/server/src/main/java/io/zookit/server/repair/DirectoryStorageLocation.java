@@ -147,7 +147,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
                 return Optional.of("the files cannot be replaced");
             }
             if (!hasAllDirectories()) {
-                return Optional.of("a directory of its storage has disappeared, which requires a restart");
+                return Optional.of("a directory of its storage engine has disappeared, which requires a restart");
             }
             if (aside.ownPaths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
@@ -262,6 +262,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
     }
 
     private StorageException failure(IOException cause) {
-        return new StorageException("cannot set the data in " + config.dataDir() + " aside: " + cause, cause);
+        return new StorageException(
+                "cannot move the data in " + config.dataDir() + " to data.until-TIME: " + cause, cause);
     }
 }

@@ -98,7 +98,7 @@ final class FolderMoves {
             return Optional.empty();
         }
         if (!Files.isDirectory(path)) {
-            return Optional.of("a file of the storage is a symbolic link");
+            return Optional.of("a file of the storage engine is a symbolic link");
         }
         return DirectoryStorageLocation.lackOfSpace(
                 "the parent of the storage directory", path.resolveSibling(""), bytesIn(path));

@@ -38,7 +38,7 @@ record Blobs(BlobStore store, PluginCalls calls, Tombstones tombstones, AtomicBo
             } else if (name.startsWith(prefix) && !name.matches(form.pattern() + "[^0-9A-Za-z].*")) {
                 throw new StorageException(
                         describe(name)
-                                + " was not written by this storage. Use the plugin that wrote it, or move it away",
+                                + " was not written by this storage engine. Use the plugin that wrote it, or move it away",
                         null);
             }
         }

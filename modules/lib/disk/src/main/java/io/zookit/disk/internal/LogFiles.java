@@ -140,7 +140,7 @@ public final class LogFiles<F extends LogFiles.Metadata> {
         try (DiskFile zeros = disk.open(file, DiskCalls.Access.CREATE)) {
             zeros.write(ByteBuffer.allocate(RESERVE_BYTES), 0);
         } catch (IOException e) {
-            LOGGER.warn("Cannot reserve space for the next log file in {}: {}", directory, e.toString());
+            LOGGER.warn("Cannot preallocate space for the next log file in {}: {}", directory, e.toString());
         }
     }
 

@@ -42,7 +42,7 @@ public record Membership(
         groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
         weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
         if (MembershipText.voters(members).isEmpty()) {
-            throw new MembershipFormatException("an ensemble needs at least one server.N line of a participant");
+            throw new MembershipFormatException("an ensemble needs at least one server.N entry of a participant");
         }
         checkGroups(MembershipText.voters(members), groups, weights);
     }
@@ -59,7 +59,7 @@ public record Membership(
             }
         });
         if (!groups.isEmpty() && !grouped.equals(voters)) {
-            throw new MembershipFormatException("the group.N lines hold the servers " + grouped
+            throw new MembershipFormatException("the group.N entries hold the servers " + grouped
                     + ", the participants are " + voters + "; every participant belongs to one group");
         }
         weights.forEach((id, weight) -> {

@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
         name = "purge",
         description = {
             "Delete old snapshots, and the transaction logs that only they need.",
-            "Works on the local files in PLACE, or else on all members, which requires the superuser. Without"
+            "Works on the local files in LOCATION, or else on all members, which requires the superuser. Without"
                     + " -n and --reclaim, the members apply their configured retention. Both options delete history."
                     + " --reclaim takes a snapshot and deletes everything before it."
         },
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "Members purge one after another, even if their automatic purging is off. The command exits with"
                     + " 1 if one is missing or fails. While there are fewer than COUNT valid snapshots, the whole log is"
                     + " kept, because recovery from a corrupt snapshot needs it.",
-            "With PLACE, --reclaim requests the snapshot through the file snapshot-request in dataDir, and"
+            "With LOCATION, --reclaim requests the snapshot through the file snapshot-request in dataDir, and"
                     + " needs no superuser. If none is taken, it keeps the newest valid snapshot and its log, and exits"
                     + " with 1."
         },
@@ -74,7 +74,7 @@ public final class PurgeCommand extends ToolCommand {
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "PLACE",
+            paramLabel = "LOCATION",
             description = "The local files, whose server may be running: " + DataLocation.HELP)
     private @Nullable String place;
 
@@ -83,7 +83,7 @@ public final class PurgeCommand extends ToolCommand {
             paramLabel = "COUNT",
             defaultValue = "3",
             description =
-                    "The number of snapshots to keep, at least 3. Default: 3 with PLACE, and otherwise the snapshots and the history that the servers' own purging keeps.")
+                    "The number of snapshots to keep, at least 3. Default: 3 with LOCATION, and otherwise the snapshots and the history that the servers' own purging keeps.")
     private int count = RETAINED_MIN;
 
     @Option(names = "--quiet", description = "Print only which files were removed.")
@@ -95,13 +95,14 @@ public final class PurgeCommand extends ToolCommand {
                     + " before it, including the history. Cannot be combined with -n.")
     private boolean reclaim;
 
-    @Option(names = "--member", paramLabel = "ID", description = "Without PLACE: purge only this member.")
+    @Option(names = "--member", paramLabel = "ID", description = "Without LOCATION: purge only this member.")
     private @Nullable Long member;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Without PLACE: confirm the deletion of the history of all members. Required for --reclaim on"
-                    + " several members, and for -n or --reclaim with neither --server nor --member.")
+            description =
+                    "Without LOCATION: confirm the deletion of the history of all members. Required for --reclaim on"
+                            + " several members, and for -n or --reclaim with neither --server nor --member.")
     private boolean yes;
 
     @Mixin
@@ -184,7 +185,7 @@ public final class PurgeCommand extends ToolCommand {
             throw invalid("--reclaim cannot be combined with -n");
         }
         if (place != null && member != null) {
-            throw invalid("--member cannot be combined with PLACE");
+            throw invalid("--member cannot be combined with LOCATION");
         }
         if (count < RETAINED_MIN) {
             throw new ToolException("-n " + count + ": at least " + RETAINED_MIN + " snapshots must be kept");

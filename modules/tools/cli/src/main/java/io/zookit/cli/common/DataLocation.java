@@ -258,10 +258,12 @@ public record DataLocation(String text, Config config, Config server) {
     }
 
     public ToolException noData() {
-        return new ToolException(text + ": there is no data of this storage in "
-                + String.join(
-                        " and ", directories().stream().map(Path::toString).toList())
-                + "; specify the storage, for example files: for Apache's version-2, or set plugin.storage in zoo.cfg");
+        return new ToolException(
+                text + ": there is no data of this storage engine in "
+                        + String.join(
+                                " and ",
+                                directories().stream().map(Path::toString).toList())
+                        + "; specify the storage engine, for example files: for Apache's version-2, or set plugin.storage in zoo.cfg");
     }
 
     /**

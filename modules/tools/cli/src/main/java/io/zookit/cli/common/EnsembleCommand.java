@@ -46,7 +46,7 @@ public abstract class EnsembleCommand extends ToolCommand {
     protected final long serverId(List<String> arguments) {
         String text = arguments.get(arguments.size() - 1);
         if (!isServerId(text)) {
-            throw invalid("Invalid server id \"" + text + "\": expected the number N of a server.N line");
+            throw invalid("Invalid server id \"" + text + "\": expected the number N of a server.N entry");
         }
         return Long.parseLong(text);
     }

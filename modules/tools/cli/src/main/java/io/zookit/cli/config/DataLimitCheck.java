@@ -58,7 +58,7 @@ final class DataLimitCheck {
                 return Result.FITS;
             }
             if (LocalServer.of(place).isPresent()) {
-                return Result.notCompared(", because a running server has this storage open");
+                return Result.notCompared(", because a running server has this data open");
             }
             if (!ServerMemory.fitsTwice() && RunningServerGuard.isClientPortInUse(place.config())) {
                 return Result.notCompared(

@@ -37,9 +37,11 @@ final class ListenAddressCheck {
         }
         for (String host : clientHosts) {
             bindFailure(new InetSocketAddress(host, 0))
-                    .ifPresent(reason -> problems.add(
-                            Problem.error("the client address " + host + " cannot be bound on this machine (" + reason
-                                    + "). Correct clientPortAddress, secureClientPortAddress or this server's line.")));
+                    .ifPresent(
+                            reason -> problems.add(
+                                    Problem.error(
+                                            "the client address " + host + " cannot be bound on this machine (" + reason
+                                                    + "). Correct clientPortAddress, secureClientPortAddress or this server's server.N entry.")));
         }
         if (self != null && !EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config)) {
             self.addresses().forEach(address -> checkMemberHost(config, self, address.host())

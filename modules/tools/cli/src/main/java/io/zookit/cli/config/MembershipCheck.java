@@ -41,7 +41,7 @@ final class MembershipCheck {
                             .orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
                 return Optional.of(Problem.warning(WaitReason.CONFLICT_WITH_LEADER
-                                .with("this server's history has forked, so it does not vote")
+                                .with("this server's log has forked, so it does not vote")
                                 .ofObserver(
                                         !ConfiguredLines.parse(config).voters().contains(serverId))
                                 .text()
@@ -82,7 +82,7 @@ final class MembershipCheck {
             return Optional.empty();
         }
         String differences = String.join("; ", MembershipDifferences.forServer(serverId, lines, committed));
-        String event = "the server lines differ from the stored membership (" + differences + "). ";
+        String event = "the server.N entries differ from the stored membership (" + differences + "). ";
         MembershipRules.Source source =
                 MembershipRules.source(serverId, true, lines, committed, MembershipRules.linesCommentIn(stored));
         if (source == MembershipRules.Source.STORED) {
@@ -90,7 +90,7 @@ final class MembershipCheck {
                     ? Optional.empty()
                     : Optional.of(
                             event
-                                    + "That membership is newer and applies, but Apache ZooKeeper would ignore it after a rollback. Update the lines from zkCli.sh config");
+                                    + "That membership is newer and applies, but Apache ZooKeeper would ignore it after a rollback. Update the server.N entries from zkCli.sh config");
         }
         boolean needsFullRestart = source == MembershipRules.Source.PROVISIONAL_LINES && !differences.isEmpty();
         return MembershipRules.missingQuorum(lines.voters(), known)

@@ -71,7 +71,7 @@ final class MigrationNotes {
             protocols("ssl.quorum.", "members");
             if (PeerSecurityKey.SSL_QUORUM_HOSTNAME_VERIFICATION.flag(config)) {
                 add(
-                        "each member's certificate must name its host as the server lines do. Run check-config on every member");
+                        "each member's certificate must name its host as the server.N entries do. Run check-config on every member");
             }
         }
     }

@@ -118,7 +118,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
                 .orElseThrow(() -> new ToolException(
                         server + " has not reported a membership (\""
                                 + Escapes.controls(text.lines().findFirst().orElse(""))
-                                + "\"). Specify a member's zoo.cfg, or its address from a server line, such as "
+                                + "\"). Specify a member's zoo.cfg, or its address from a server.N entry, such as "
                                 + server.bracketedHost() + ":2888:3888. A standalone server accepts no shadow.",
                         ExitCodes.INVALID));
         List<String> lines = new ArrayList<>(List.of(

@@ -30,7 +30,7 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
         boolean inPlace = origin.isBeside(target);
         if (inPlace && origin.storage().equals(target.storage())) {
             throw new ToolException(
-                    origin.text() + " already has the storage " + target.storage() + "; nothing was changed");
+                    origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }
         StorageOwnership ownership = target.ownership();
         StoredExtent own = StoredExtent.of(source);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "convert",
         description = {
-            "Copy data from one storage to another, which must be empty.",
+            "Copy data from one storage engine to another, which must be empty.",
             "The copy has the latest state, the sessions, the epochs and the session secret, but no older history. It"
                     + " is read back and compared, and removed if a step fails. The source is preserved. If both are in"
                     + " one data directory, the source is moved to data.until-TIME. Repeat an interrupted command."
@@ -53,7 +53,7 @@ public final class ConvertCommand extends ToolCommand {
             names = "--snapshot-format",
             paramLabel = "FORMAT",
             description =
-                    "The snapshot format of a mapdb storage: table, blocks or records. Without TO, convert the snapshots"
+                    "The snapshot format of the mapdb storage engine: table, blocks or records. Without TO, convert the snapshots"
                             + " of FROM in place and keep its log.")
     private @Nullable String format;
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
  * command.
  */
 abstract class DataCommand extends ToolCommand {
-    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + DataLocation.HELP)
+    @Parameters(index = "0", paramLabel = "LOCATION", description = "The data location: " + DataLocation.HELP)
     private String place = "";
 
     /**

@@ -98,7 +98,8 @@ final class DataReplacement {
                 && Directories.list(staging.config().dataDir()).stream()
                         .allMatch(entry -> entry.endsWith(StorageOwnership.FILE));
         if (hasNoFiles && !place.holdsData(context)) {
-            throw new ToolException("the storage " + place.storage() + " has not kept the data; nothing was changed");
+            throw new ToolException(
+                    "the storage engine " + place.storage() + " has not kept the data; nothing was changed");
         }
     }
 

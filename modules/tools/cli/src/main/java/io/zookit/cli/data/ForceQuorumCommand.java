@@ -66,8 +66,8 @@ public final class ForceQuorumCommand extends RebuildCommand {
                 + ", then add members with empty data directories.");
         out().println(
                         data.config().reconfigEnabled()
-                                ? "Start them one at a time. Each new member votes only after zkTool.sh member add, even if you restore the old server lines."
-                                : "Restart this server with their server lines before you start them. They could otherwise form an empty ensemble.");
+                                ? "Start them one at a time. Each new member votes only after zkTool.sh member add, even if you restore the old server.N entries."
+                                : "Restart this server with their server.N entries before you start them. They could otherwise form an empty ensemble.");
         return exitCode;
     }
 

@@ -70,7 +70,7 @@ final class ForcedConfiguration {
         if (!writable) {
             out.println(file + " is read-only. "
                     + (overridden
-                            ? "The membership stored with the data will override its server lines, so keep reconfigEnabled=true."
+                            ? "The membership stored with the data will override its server.N entries, so keep reconfigEnabled=true."
                             : "Its owner will have to install a new version before the server starts."));
         }
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         aliases = "members",
         description = {
             "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
-            "With reconfigEnabled=true, edited lines need a quorum of the stored voters. Exits with 1 if their"
+            "With reconfigEnabled=true, edited server.N entries need a quorum of the stored voters. Exits with 1 if their"
                     + " addresses differ, or if --replace changes nothing."
         },
         mixinStandardHelpOptions = true)
@@ -60,7 +60,7 @@ public final class MembersCommand extends DataCommand {
         reconfigEnabled = data.config().reconfigEnabled();
         if (replace && configured.isEmpty()) {
             out.println(place()
-                    + " has no server.N lines, and nothing was changed. Specify a zoo.cfg with the new members");
+                    + " has no server.N entries, and nothing was changed. Specify a zoo.cfg with the new members");
             return ExitCodes.INVALID;
         }
         return null;
@@ -97,7 +97,7 @@ public final class MembersCommand extends DataCommand {
         }
         out.println(
                 "they differ. " + MembershipRules.EDIT_REMEDY
-                        + ". Use --replace only if the lines keep no quorum of the stored voters, or to undo a reconfiguration");
+                        + ". Use --replace only if the server.N entries keep no quorum of the stored voters, or to undo a reconfiguration");
         return ExitCodes.FINDINGS;
     }
 

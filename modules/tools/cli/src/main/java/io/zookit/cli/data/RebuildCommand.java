@@ -136,8 +136,8 @@ abstract class RebuildCommand extends ToolCommand {
             @Nullable StatMargins margins,
             long nowMillis) {
         if (!place.hasFolder()) {
-            throw new ToolException(place.text() + " cannot be set aside: the storage " + place.storage()
-                    + " has no directory of its own there");
+            throw new ToolException(place.text() + " cannot be moved to data.until-TIME: the storage engine "
+                    + place.storage() + " has no directory of its own there");
         }
         DataReplacement replacement = new DataReplacement(place);
         data.whileUnchanged(

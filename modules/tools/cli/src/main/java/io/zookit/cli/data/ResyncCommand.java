@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "resync",
         description = {
-            "Set a stopped member's data aside, so that it copies the leader's data when it starts.",
+            "Move a stopped member's data to data.until-TIME, so that it copies the leader's data when it starts.",
             "Refuses unless a quorum of the other voters is serving and has the same data. Nothing is deleted."
         },
         mixinStandardHelpOptions = true)
@@ -53,7 +53,7 @@ public final class ResyncCommand extends EnsembleCommand {
         if (!options.isMember()) {
             throw refusal(
                     file
-                            + " names no ensemble. Specify a member's zoo.cfg, without a storage before it. Nothing was changed.");
+                            + " names no ensemble. Specify a member's zoo.cfg, without a storage engine before it. Nothing was changed.");
         }
         EnsembleAccess ensemble = ensemble(data.config());
         DirectoryStorageLocation location =
@@ -79,7 +79,7 @@ public final class ResyncCommand extends EnsembleCommand {
                                         + " Keep the old data until you have checked the new copy.");
             }
             location.obstacle().ifPresent(obstacle -> {
-                throw refusal("Cannot set the data aside: " + obstacle
+                throw refusal("Cannot move the data to data.until-TIME: " + obstacle
                         + ". Nothing was changed; see \"Corruption\" in the runbook.");
             });
             repair.resync(Math.min(values.highestEpoch(), target.epoch()), target.storedMembership(values.membership()))
@@ -141,7 +141,7 @@ public final class ResyncCommand extends EnsembleCommand {
                         .anyMatch(own -> running.servers().values().stream()
                                 .anyMatch(theirs -> theirs.quorumAddress().equals(own.quorumAddress())));
         if (!sharesMember) {
-            throw refusal("Refusing to set the data aside: the ensemble in " + ToolTarget.VARIABLE
+            throw refusal("Refusing to move the data: the ensemble in " + ToolTarget.VARIABLE
                     + " has no member in common with this server's membership. If it is the right one, specify it with"
                     + " --server. Nothing was changed.");
         }

@@ -62,12 +62,11 @@ record ResyncTarget(
                 .forEach(member -> agreeing.remove(member.id()));
         EnsembleConfig running = status.config();
         if (running == null || running.faultTolerance(agreeing).isEmpty()) {
-            throw refusal(
-                    "Refusing to set the data aside: no quorum of the other voters has completed a test write with"
-                            + " a digest that matches the leader's, so this may be the last good copy. "
-                            + EnsembleCommand.describe(status)
-                            + missingDigests(status)
-                            + " Nothing was changed. Start the server again.");
+            throw refusal("Refusing to move the data: no quorum of the other voters has completed a test write with"
+                    + " a digest that matches the leader's, so this may be the last good copy. "
+                    + EnsembleCommand.describe(status)
+                    + missingDigests(status)
+                    + " Nothing was changed. Start the server again.");
         }
         Set<Long> confirmed = new HashSet<>(agreeing);
         status.members().stream()
@@ -93,7 +92,7 @@ record ResyncTarget(
             return epoch;
         }
         if (zxid == null) {
-            throw refusal("Refusing to set the data aside: the leader reports no epoch. Nothing was changed.");
+            throw refusal("Refusing to move the data: the leader reports no epoch. Nothing was changed.");
         }
         return Zxid.epoch(zxid);
     }
@@ -109,7 +108,7 @@ record ResyncTarget(
                 : " The servers " + ids
                         + " report no digest. That requires digest.enabled. Members older than 1.0.0 also need memb in"
                         + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
-                        + " A damaged member with repair.auto=true needs neither.";
+                        + " A corrupt member with repair.auto=true needs neither.";
     }
 
     /** Returns whether another voter may be a candidate that still counts the stopped member's promise of an epoch. */
@@ -134,11 +133,11 @@ record ResyncTarget(
 
     private void printLines(String file, PrintWriter out) {
         if (!isVerified) {
-            out.println("The server lines in " + file + " differ from /zookeeper/config, which may be outdated."
+            out.println("The server.N entries in " + file + " differ from /zookeeper/config, which may be outdated."
                     + " Compare them with those in the leader's configuration.");
             return;
         }
-        out.println("The server lines in " + file + " do not match the ensemble. Replace them with these:");
+        out.println("The server.N entries in " + file + " do not match the ensemble. Replace them with these:");
         members.lines().forEach(line -> out.println("    " + line));
         for (ServerLine line : otherVoters(members).servers().values()) {
             if (line.quorumAddress().isWildcard()) {

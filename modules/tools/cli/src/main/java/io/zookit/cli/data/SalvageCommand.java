@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "salvage",
         description = {
-            "Keep what is readable of a stopped standalone server's damaged data, so that it can start.",
-            "Writes after the damage are lost, and all sessions expire. The old files are kept."
+            "Keep what is readable of a stopped standalone server's corrupt data, so that it can start.",
+            "Writes after the corruption are lost, and all sessions expire. The old files are kept."
         },
         mixinStandardHelpOptions = true)
 public final class SalvageCommand extends RebuildCommand {

@@ -46,7 +46,7 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
     static DataLocation withFormat(DataLocation place, String format) {
         if (!place.storage().equals(STORAGE)) {
             throw new ToolException(
-                    "--snapshot-format requires the storage mapdb, not " + place.storage(), ExitCodes.INVALID);
+                    "--snapshot-format requires the storage engine mapdb, not " + place.storage(), ExitCodes.INVALID);
         }
         place.config()
                 .entry(KEY)

@@ -33,7 +33,7 @@ record Survivor(ServerLine self, List<ServerLine> others) {
                 .filter(line -> line.id() == id)
                 .findFirst()
                 .orElseThrow(
-                        () -> new ToolException("The configuration has no line server." + id + " for this server."));
+                        () -> new ToolException("The configuration has no entry server." + id + " for this server."));
         Znode logged = data.state().tree().find(ZnodePath.CONFIG);
         List<ServerLine> others = Stream.of(
                         configured,

@@ -30,12 +30,12 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Verify the checksums of all snapshots and the log, then check whether a server would start.",
-            "Changes nothing, and exits with 1 for any damage. If PLACE is a backup file, or - for standard"
+            "Changes nothing, and exits with 1 for any corruption. If LOCATION is a backup file, or - for standard"
                     + " input, verifies and summarizes the backup."
         },
         mixinStandardHelpOptions = true)
 public final class VerifyCommand extends ToolCommand {
-    @Parameters(index = "0", paramLabel = "PLACE", description = "The data location: " + DataLocation.HELP)
+    @Parameters(index = "0", paramLabel = "LOCATION", description = "The data location: " + DataLocation.HELP)
     private String place = "";
 
     private int damagedFiles;

@@ -87,7 +87,7 @@ public final class MemberCommand {
                 arity = "1..2",
                 paramLabel = "LINE",
                 hideParamSyntax = true,
-                description = {"'" + FORM + "'", "Omit the client port if the other lines do."})
+                description = {"'" + FORM + "'", "Omit the client port if the other entries do."})
         private List<String> arguments = new ArrayList<>();
 
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
@@ -98,10 +98,10 @@ public final class MemberCommand {
             try {
                 line = ServerLine.parse(text.startsWith("server.") ? text : "server." + text);
             } catch (MembershipFormatException malformed) {
-                throw invalid("Invalid server line " + malformed.getMessage());
+                throw invalid("Invalid server.N entry " + malformed.getMessage());
             }
             if (text.contains(",")) {
-                throw invalid("Invalid server line \"" + text + "\": expected '" + FORM + "'");
+                throw invalid("Invalid server.N entry \"" + text + "\": expected '" + FORM + "'");
             }
             return line;
         }

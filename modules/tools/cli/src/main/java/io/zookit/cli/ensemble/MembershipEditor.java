@@ -52,15 +52,15 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                 && config.servers().values().stream()
                         .allMatch(other -> clientAddress(other).isPresent())) {
             throw new ToolException(
-                    "The line of server " + id + " has no client port, but those of all members have one. Add it, and"
-                            + " put the line in quotes because of the semicolon.",
+                    "The entry of server " + id + " has no client port, but those of all members have one. Add it, and"
+                            + " put the entry in quotes because of the semicolon.",
                     ExitCodes.INVALID);
         }
         if (ensemble.isSecure()
                 && !line.client().isEmpty()
                 && config.servers().values().stream()
                         .allMatch(other -> other.client().isEmpty())) {
-            out.println("Warning: only this line has a client port, so Curator will connect only to server " + id
+            out.println("Warning: only this entry has a client port, so Curator will connect only to server " + id
                     + ". To avoid that, repeat the command with --replace and without the client port.");
         }
         // Compute the new membership first, so that a missing group is reported before anything is changed.

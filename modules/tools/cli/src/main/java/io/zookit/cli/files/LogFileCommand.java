@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log",
         description = "Print one transaction log file, or write a truncated or checksum-repaired copy.",
-        footer = "-r and -c support only Apache's format; for other storages, use export or recover. If there is"
+        footer = "-r and -c support only Apache's format; for other storage engines, use export or recover. If there is"
                 + " nothing to truncate, -c exits with 1, whereas Apache's script exits with 0.",
         exitCodeOnInvalidInput = ExitCodes.FINDINGS,
         mixinStandardHelpOptions = true)
@@ -134,7 +134,7 @@ public final class LogFileCommand extends ToolCommand {
                 LoggedTxn logged = entry.txn();
                 if (logged == null || !entry.isSound()) {
                     throw new ToolException(
-                            path + ": the entry after " + count[0] + " others is damaged: cut before it",
+                            path + ": the entry after " + count[0] + " others is corrupt: cut before it",
                             ExitCodes.FINDINGS);
                 }
                 if (logged.header().zxid() > last) {
@@ -243,7 +243,7 @@ public final class LogFileCommand extends ToolCommand {
     private int ofOtherStorage(StoredFile file, PrintWriter out) throws IOException {
         if (recover || chop) {
             throw new ToolException(
-                    path + " is a log of the storage " + file.storage()
+                    path + " is a log of the storage engine " + file.storage()
                             + ", and -r and -c work only on files of Apache's format. " + advice(),
                     ExitCodes.FINDINGS);
         }

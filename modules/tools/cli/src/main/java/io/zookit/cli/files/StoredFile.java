@@ -51,7 +51,7 @@ record StoredFile(Path path, String storage, String folder) {
         if (folder == null || storage.isEmpty() || storage.equals(DataLocation.APACHE_STORAGE)) {
             throw new ToolException(
                     "Invalid magic number for " + path.getFileName()
-                            + ": not a log or snapshot in Apache's format. A file of another storage must be in that storage's"
+                            + ": not a log or snapshot in Apache's format. A file of another storage engine must be in that engine's"
                             + " directory, such as mapdb-1",
                     ExitCodes.INVALID);
         }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = "Write a subtree as it was at a zxid or time to a backup file for the restore command.",
-        footer = "MOMENT is " + Moment.FORMS + ".",
+        footer = "TIME is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class ExportCommand extends HistoryQueryCommand {
     @Parameters(
@@ -39,7 +39,7 @@ public final class ExportCommand extends HistoryQueryCommand {
     @Parameters(index = "1", paramLabel = "FILE", description = "The backup to write. It must not exist.")
     private Path file = Path.of("");
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "The state to export (default: the end of the log).")
+    @Option(names = "--at", paramLabel = "TIME", description = "The state to export (default: the end of the log).")
     private @Nullable String at;
 
     @Override

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = "Print each change of a znode and its descendants, with a diff of the data.",
-        footer = "MOMENT is " + Moment.FORMS + ".",
+        footer = "TIME is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class HistoryCommand extends HistoryQueryCommand {
     private static final int DIFF_LINES = 40;
@@ -46,10 +46,10 @@ public final class HistoryCommand extends HistoryQueryCommand {
     @Option(names = "--no-children", description = "Omit the changes of descendants.")
     private boolean withoutChildren;
 
-    @Option(names = "--since", paramLabel = "MOMENT", description = "Omit earlier changes.")
+    @Option(names = "--since", paramLabel = "TIME", description = "Omit earlier changes.")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "MOMENT", description = "Omit later changes.")
+    @Option(names = "--until", paramLabel = "TIME", description = "Omit later changes.")
     private @Nullable String until;
 
     @Option(

@@ -49,7 +49,7 @@ final class HistoryOptions {
 
     @Option(
             names = "--data",
-            paramLabel = "PLACE",
+            paramLabel = "LOCATION",
             description = "Read the history from local files: " + DataLocation.HELP
                     + " (default without --server and ZK_SERVER: the zoo.cfg that zkServer.sh uses).")
     private @Nullable String data;
@@ -80,7 +80,7 @@ final class HistoryOptions {
                     && (StorageOwnership.isStandard(place.storage())
                             || !storage.paths().isEmpty())) {
                 throw new ToolException(
-                        place.text() + " has no data of the storage " + place.storage() + ". " + ADVICE);
+                        place.text() + " has no data of the storage engine " + place.storage() + ". " + ADVICE);
             }
             return run(archive.get(), withoutIndex ? null : indexes(context, place, archive.get(), err), err, query);
         } finally {

@@ -24,13 +24,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "read",
         description = "Print a znode and its descendants as they were at a zxid or time.",
-        footer = "MOMENT is " + Moment.FORMS + ".",
+        footer = "TIME is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class ReadCommand extends HistoryQueryCommand {
     @Parameters(paramLabel = "PATH", converter = Converters.Znode.class, description = "The znode.")
     private String path = "";
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "The state to read (default: the end of the log).")
+    @Option(names = "--at", paramLabel = "TIME", description = "The state to read (default: the end of the log).")
     private @Nullable String at;
 
     @Option(names = "--no-children", description = "Omit the descendants.")

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "recover",
         description = "Restore a subtree of a running ensemble to its state at a zxid or time, after a dry run.",
-        footer = "MOMENT is " + Moment.FORMS + ".",
+        footer = "TIME is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class RecoverCommand extends LiveRestoreCommand {
     private static final int CLOCK_SKEW_SECONDS_MAX = 60;
@@ -36,18 +36,18 @@ public final class RecoverCommand extends LiveRestoreCommand {
     @Parameters(paramLabel = "PATH", converter = Converters.Znode.class, description = "The root of the subtree.")
     private String path = "";
 
-    @Option(names = "--at", paramLabel = "MOMENT", description = "The state to restore.")
+    @Option(names = "--at", paramLabel = "TIME", description = "The state to restore.")
     private @Nullable String at;
 
     @Option(
             names = "--before",
-            paramLabel = "MOMENT",
+            paramLabel = "TIME",
             description = "Instead of --at: the state just before this moment, such as the zxid of a mistake.")
     private @Nullable String before;
 
     @Option(
             names = "--deleted-since",
-            paramLabel = "MOMENT",
+            paramLabel = "TIME",
             description = "Instead of --at: recreate every znode that clients have deleted from this moment on.")
     private @Nullable String deletedSince;
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "undelete",
         description = "Find the last deletion of a subtree and recreate its znodes, after a dry run.",
-        footer = "MOMENT is " + Moment.FORMS + ".",
+        footer = "TIME is " + Moment.FORMS + ".",
         mixinStandardHelpOptions = true)
 public final class UndeleteCommand extends LiveRestoreCommand {
     @Parameters(
@@ -56,7 +56,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
             description = "Undo this deletion, as --list identifies it.")
     private @Nullable Long chosen;
 
-    @Option(names = "--before", paramLabel = "MOMENT", description = "Ignore deletions from this moment on.")
+    @Option(names = "--before", paramLabel = "TIME", description = "Ignore deletions from this moment on.")
     private @Nullable String before;
 
     @Option(

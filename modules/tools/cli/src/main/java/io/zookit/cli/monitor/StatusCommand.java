@@ -21,14 +21,14 @@ import picocli.CommandLine.Parameters;
             "Show the members, health and fault tolerance of an ensemble.",
             "A member needs attention if it is not serving, is drained, fails a test write, lags by more than"
                     + " 10,000 transactions, or differs in its data, a setting, its auth schemes, or its authorization or"
-                    + " protocol plugins. The same applies to a damaged file,"
+                    + " protocol plugins. The same applies to a corrupt file,"
                     + " a stalled log, an expiring certificate, less than 64 MiB of disk space, and less than a tenth of"
                     + " the data limit left.",
             "The fault tolerance is the number of further voters that can fail in the worst case."
         },
         footer = {
             "A voter does not count toward the fault tolerance if it has diverged, is too slow to respond or"
-                    + " to write, or has an expired quorum certificate, a damaged file, a stalled log, a full disk or"
+                    + " to write, or has an expired quorum certificate, a corrupt file, a stalled log, a full disk or"
                     + " too small a heap. The test write waits for twice --timeout, and --watch repeats a successful one"
                     + " once a minute.",
             "If a member's client address is unknown, the command tries the port of the first server on that"

@@ -104,7 +104,7 @@ final class StatusText {
         byStorage.forEach((storage, names) -> groups.add(storage + " on " + String.join(", ", names)));
         return groups.size() < 2
                 ? Optional.empty()
-                : Optional.of("  Note: the storages differ: " + String.join("; ", groups)
+                : Optional.of("  Note: the storage engines differ: " + String.join("; ", groups)
                         + ". Apache ZooKeeper can read only files.");
     }
 

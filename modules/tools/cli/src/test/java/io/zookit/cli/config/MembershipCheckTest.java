@@ -16,7 +16,7 @@ class MembershipCheckTest {
         assertEquals("", warning(TWO, TWO + "version=100000000"));
         assertTrue(warning(TWO, ONE + "version=100000000").contains("only if all members stop"));
         assertTrue(warning(ONE, TWO + "version=100000000").contains("the voters [1] are too few of [1, 2]"));
-        assertTrue(warning(ONE, TWO + "version=100000005").contains("Update the lines"));
+        assertTrue(warning(ONE, TWO + "version=100000005").contains("Update the server.N entries"));
     }
 
     @Test

@@ -50,7 +50,7 @@ class ResyncTargetTest {
     void linesWithTheSameIdsButOtherHostsMustBeReplaced() throws IOException {
         assertEquals(
                 List.of(
-                        "The server lines in zoo.cfg do not match the ensemble. Replace them with these:",
+                        "The server.N entries in zoo.cfg do not match the ensemble. Replace them with these:",
                         "    server.1=a:2888:3888:participant",
                         "    server.2=0.0.0.0:2888:3888:participant",
                         "    server.3=c:2888:3888:participant",
@@ -96,7 +96,7 @@ class ResyncTargetTest {
     void linesFromAnOldSnapshotAreNotRecommended() throws IOException {
         assertEquals(
                 List.of(
-                        "The server lines in zoo.cfg differ from /zookeeper/config, which may be outdated."
+                        "The server.N entries in zoo.cfg differ from /zookeeper/config, which may be outdated."
                                 + " Compare them with those in the leader's configuration.",
                         START),
                 nextSteps(lines("a", "b", "c"), lines("v", "w", "x", "y", "z"), false));

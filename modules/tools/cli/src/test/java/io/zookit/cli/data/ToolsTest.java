@@ -249,7 +249,7 @@ final class ToolsTest {
                 new String[] {"dump", source})) {
             Run refused = run(tool);
             assertEquals(3, refused.exitCode(), refused.text());
-            assertTrue(refused.text().contains("log.1") && refused.text().contains("damaged"), refused.text());
+            assertTrue(refused.text().contains("log.1") && refused.text().contains("is corrupt"), refused.text());
         }
         assertEquals(before, content(directory));
     }
@@ -339,7 +339,9 @@ final class ToolsTest {
 
         Run salvage = salvageWith(new SplitProvider(), "plugin.storage=split");
 
-        assertTrue(salvage.exitCode() != 0 && salvage.text().contains("cannot be set aside"), salvage.text());
+        assertTrue(
+                salvage.exitCode() != 0 && salvage.text().contains("cannot be moved to data.until-TIME"),
+                salvage.text());
         assertTrue(Files.exists(snapshots.resolve("snapshot.0")));
     }
 

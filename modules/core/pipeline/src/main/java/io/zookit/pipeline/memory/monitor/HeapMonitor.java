@@ -113,7 +113,7 @@ public final class HeapMonitor implements TimedTask, MetricRegistry.Source {
             nextWarningMillis = nowMillis + WARNING_INTERVAL_MILLIS;
             LOG.warn(
                     "Data limit {}: znodes and sessions take {} bytes of heap, and the limit is {} (limits.dataBytes, less the"
-                            + " memory of watches and connections, on the voter with the least room). Writes that add data fail above the limit. Delete znodes, or increase the heap of every voter",
+                            + " memory of watches and connections, on the voter with the least free memory). Writes that add data fail above the limit. Delete znodes, or increase the heap of every voter",
                     used > limitBytes ? "reached" : "nearly reached",
                     used,
                     limitBytes);

@@ -213,7 +213,7 @@ public final class AcceptStage implements ConnectionHandler {
             }
             client.input().phase(Phase.ENDED);
             client.closeDeliberately(
-                    refuse(Limit.CONNECTION_RESOURCES, "the heap has no room for another TLS connection"));
+                    refuse(Limit.CONNECTION_RESOURCES, "the heap has no free space for another TLS connection"));
             return false;
         }
 

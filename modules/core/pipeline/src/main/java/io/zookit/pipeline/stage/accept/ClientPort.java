@@ -154,7 +154,7 @@ public final class ClientPort implements AutoCloseable {
         if (bound.isUnresolved()) {
             LOG.error(
                     "Not listening for plaintext clients on {} as the membership requires, because this server is configured for"
-                            + " TLS only. Put its TLS port into its server line with zkTool.sh member add --replace",
+                            + " TLS only. Put its TLS port into its server.N entry with zkTool.sh member add --replace",
                     text);
             return true;
         }
