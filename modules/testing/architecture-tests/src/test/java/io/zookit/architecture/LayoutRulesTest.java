@@ -3,6 +3,9 @@ package io.zookit.architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.nio.file.Files;
@@ -409,6 +412,7 @@ class LayoutRulesTest {
 
     /** Reason: the contracts specify what a server relies on, so every bundled plugin must pass their tests. */
     @Test
+    @Tag("slow")
     void everyPluginRunsTheContractTestsOfItsKind() {
         Map<String, List<String>> contracts = Map.of(
                 "StorageProvider",
@@ -434,16 +438,19 @@ class LayoutRulesTest {
                 List.of());
         List<String> violations = new ArrayList<>();
         for (SourceModule plugin : SOURCE_TREE.plugins()) {
-            String tests = SourceTree.filesBelow(plugin.folder().resolve("src/test/java"), ".java").stream()
-                    .map(SourceTree::textOf)
-                    .collect(Collectors.joining());
+            Set<String> extended = new ClassFileImporter()
+                    .importPath(plugin.folder().resolve("target/test-classes")).stream()
+                            .filter(test -> !test.getModifiers().contains(JavaModifier.ABSTRACT))
+                            .flatMap(test -> test.getAllRawSuperclasses().stream())
+                            .map(JavaClass::getName)
+                            .collect(Collectors.toSet());
             List<String> wanted = new ArrayList<>(List.of("PluginPackagingContract"));
             for (ModuleDescriptor.Provides provides : plugin.descriptor().provides()) {
                 String service = provides.service();
                 wanted.addAll(contracts.get(service.substring(service.lastIndexOf('.') + 1)));
             }
             wanted.stream()
-                    .filter(contract -> !tests.contains(" extends " + contract + " {"))
+                    .filter(contract -> !extended.contains("io.zookit.tck." + contract))
                     .forEach(contract -> violations.add(plugin + " has no test that extends " + contract));
         }
         assertNone(violations);
