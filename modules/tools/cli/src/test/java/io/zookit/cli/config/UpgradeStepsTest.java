@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 class UpgradeStepsTest {
+    private static final String MARKER = "<!-- Generated from upgrade-steps.txt by UpgradeStepsTest. -->\n\n";
+
     private final UpgradeSteps steps = UpgradeSteps.load();
 
     private String report(int oldBuild, String lines, Map<String, String> properties) {
@@ -66,15 +69,19 @@ class UpgradeStepsTest {
     }
 
     @Test
-    void thePageHasTheBlockingStepsSinceTheLastRelease() throws IOException {
-        String page = Files.readString(Path.of("../../../docs/reference/upgrade-steps.md"))
-                .replace("`", "")
-                .replaceAll("\\s+", " ");
-        for (UpgradeSteps.Step step : steps.steps()) {
-            if (step.kind() == UpgradeSteps.Kind.BLOCKING && step.last() == steps.currentBuild() - 1) {
-                assertTrue(page.contains(step.change()), step::change);
-            }
-        }
+    void theBlockingStepsOnThePageAreGenerated() throws IOException {
+        String section = steps.steps().stream()
+                .filter(step -> step.kind() == UpgradeSteps.Kind.BLOCKING && step.last() == steps.currentBuild() - 1)
+                .map(step -> "- " + step.change() + ".\n  " + step.action() + ".\n")
+                .collect(Collectors.joining())
+                .replaceAll("[*<]", "\\\\$0");
+        String page = Files.readString(Path.of("../../../docs/reference/upgrade-steps.md"));
+        int start = page.indexOf(MARKER) + MARKER.length();
+        String generated = page.substring(0, start) + section + page.substring(page.indexOf("\n## ", start));
+        Files.writeString(Path.of("target/upgrade-steps.md"), generated);
+        assertTrue(
+                page.equals(generated),
+                "The page is out of date. Run: cp modules/tools/cli/target/upgrade-steps.md docs/reference");
     }
 
     @ParameterizedTest
