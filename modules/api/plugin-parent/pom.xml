@@ -74,6 +74,26 @@
                         <artifactId>maven-clean-plugin</artifactId>
                         <version>3.5.0</version>
                         <executions>
+                            <!-- The server reports the version in module-info.class, which the compiler keeps if only the POM has changed. -->
+                            <execution>
+                                <?m2e ignore?>
+                                <id>renew-module-version</id>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>clean</goal>
+                                </goals>
+                                <configuration>
+                                    <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                                    <filesets>
+                                        <fileset>
+                                            <directory>${project.build.outputDirectory}</directory>
+                                            <includes>
+                                                <include>module-info.class</include>
+                                            </includes>
+                                        </fileset>
+                                    </filesets>
+                                </configuration>
+                            </execution>
                             <!-- Removes the jars of earlier builds, which may have other names. -->
                             <execution>
                                 <id>empty-plugin</id>

@@ -86,7 +86,6 @@ class PluginRolloutIT {
 
         Path pom = project.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replace("<version>1.0.0<", "<version>1.1.0<"));
-        Distribution.delete(project.resolve("target"));
         maven.run(0, project, "package", "-Dmaven.test.skip");
         deploy(1, project);
         awaitStatus(HEALTHY, "1.1.0", "1.0.0", "1.0.0");
