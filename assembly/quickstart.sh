@@ -165,6 +165,8 @@ if [ ! -d "$home/bin" ] && [ -d "$home/zookit" ]; then
   fail "An installation was moved to $home/zookit instead of $home. Run this command, and then this script again:
   (cd $(printf %q "$root/run") && mv zookit unused && mv unused/zookit .)"
 fi
+# Maven handles Ctrl-C and exits with an error, which would otherwise be reported as a failed build.
+trap 'fail "Interrupted. Run this script again to continue."' INT
 create_config
 lock
 cd "$home"

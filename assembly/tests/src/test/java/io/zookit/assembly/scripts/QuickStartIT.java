@@ -158,6 +158,16 @@ class QuickStartIT {
     }
 
     @Test
+    void anInterruptIsNotReportedAsAFailedBuild() throws Exception {
+        replaceMavenWithACopyOfTheBuild();
+        // A test that runs in the background inherits an ignored SIGINT, which a shell cannot trap.
+        ToolRun interrupted = run("DURING_BUILD='xargs -a run/quickstart.pid kill -INT' BREAK=yes"
+                + " env --default-signal=INT assembly/quickstart.sh");
+        assertFalse(interrupted.expect(1, "Interrupted").text().contains("failed"), interrupted::text);
+        run(QUICK_START).expect(0, "Building", "Started");
+    }
+
+    @Test
     void aMissingProgramOrABusyPortIsNamed() throws Exception {
         replaceMavenWithACopyOfTheBuild();
         run("JAVA_HOME=/nowhere assembly/quickstart.sh").expect(1, "There is no JDK in /nowhere");
