@@ -50,6 +50,13 @@ class ExposureSummaryTest {
     }
 
     @Test
+    void anEmptyPluginSettingRestoresTheDefault() throws Exception {
+        assertEquals(
+                CLOSED,
+                open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=none\ntransport.netty.ssl.clientAuth=\n"));
+    }
+
+    @Test
     void peerTrafficIsProtectedByTlsOrSasl() throws Exception {
         String clients = "secureClientPort=2281\n" + MEMBERS;
         String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;

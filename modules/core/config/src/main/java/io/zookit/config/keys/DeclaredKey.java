@@ -51,7 +51,10 @@ public interface DeclaredKey {
 
     /** Returns whether a text key has a value, ignoring case. An empty value means the default. */
     default boolean is(Config config, String value) {
-        return text(config).orElse(defaultValue()).equalsIgnoreCase(value);
+        return entry(config)
+                .flatMap(entry -> config.text(entry.key()))
+                .orElse(defaultValue())
+                .equalsIgnoreCase(value);
     }
 
     /** Returns the value of a boolean key. The default replaces an invalid value. */
