@@ -94,6 +94,11 @@ class AdminPagesTest {
 
     private final AdminPages pages = new AdminPages(SERVER, COMMANDS, GUARD, "/a\"<&", () -> true);
 
+    static Map<String, List<String>> singleValued(Map<String, String> parameters) {
+        return parameters.keySet().stream()
+                .collect(Collectors.toMap(name -> name, name -> List.of(parameters.get(name))));
+    }
+
     private static HttpRequest request(
             String method, String path, Map<String, String> parameters, Map<String, String> headers) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
@@ -101,6 +106,7 @@ class AdminPagesTest {
                 method,
                 path,
                 parameters,
+                singleValued(parameters),
                 headers,
                 new PeerFacts(address, address, List.of()),
                 false,

@@ -109,6 +109,7 @@ class StateCommandsTest {
                 method,
                 "/commands/" + name,
                 parameters,
+                AdminPagesTest.singleValued(parameters),
                 authorization == null ? Map.of() : Map.of("authorization", authorization),
                 new PeerFacts(address, address, List.of()),
                 false,
@@ -244,6 +245,7 @@ class StateCommandsTest {
         HttpRequest request = new HttpRequest(
                 "POST",
                 "/commands/shed",
+                Map.of(),
                 Map.of(),
                 Map.of("authorization", "ip", "x-forwarded-for", header),
                 new PeerFacts(proxy, proxy, List.of()),

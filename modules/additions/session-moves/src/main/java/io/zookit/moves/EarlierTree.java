@@ -36,7 +36,7 @@ final class EarlierTree implements TreeReader {
     public @Nullable Znode find(String path) {
         // Most reads look up one znode, for which a search is faster than building the index.
         Version version = searched
-                ? changedIn(parent(path)).get(name(path))
+                ? changedIn(parent(path)).get(ZnodePath.name(path))
                 : tree.recentVersions().before(laterZxid, path);
         searched = true;
         return version == null ? tree.find(path) : version.toZnode(() -> childNames(path));
@@ -80,7 +80,7 @@ final class EarlierTree implements TreeReader {
     @Override
     public Collection<String> ephemerals(long sessionId) {
         List<String> paths = new ArrayList<>(tree.ephemerals(sessionId));
-        paths.removeIf(path -> changedIn(parent(path)).containsKey(name(path)));
+        paths.removeIf(path -> changedIn(parent(path)).containsKey(ZnodePath.name(path)));
         for (Version version : changed()) {
             Stat stat = version.stat();
             if (stat != null && stat.ephemeralOwner() == sessionId) {
@@ -107,7 +107,7 @@ final class EarlierTree implements TreeReader {
                     break;
                 }
                 index.computeIfAbsent(parent(version.path()), unused -> new HashMap<>())
-                        .put(name(version.path()), version);
+                        .put(ZnodePath.name(version.path()), version);
             }
         }
         return index;
@@ -120,9 +120,5 @@ final class EarlierTree implements TreeReader {
 
     private static String asParent(String path) {
         return path.equals(ZnodePath.ROOT) ? path : path + '/';
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
     }
 }

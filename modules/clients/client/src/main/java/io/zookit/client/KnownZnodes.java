@@ -36,7 +36,7 @@ final class KnownZnodes {
             boolean isNew = true;
             for (String at = path; isNew && !at.equals(ZnodePath.ROOT); at = ZnodePath.parent(at)) {
                 isNew = children.computeIfAbsent(ZnodePath.parent(at), parent -> new HashSet<>())
-                        .add(name(at));
+                        .add(ZnodePath.name(at));
             }
         }
     }
@@ -75,15 +75,11 @@ final class KnownZnodes {
         while (!at.equals(ZnodePath.ROOT) && !byPath.containsKey(at) && !children.containsKey(at)) {
             String parent = ZnodePath.parent(at);
             Set<String> names = children.get(parent);
-            if (names == null || !names.remove(name(at)) || !names.isEmpty()) {
+            if (names == null || !names.remove(ZnodePath.name(at)) || !names.isEmpty()) {
                 return;
             }
             children.remove(parent);
             at = parent;
         }
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
     }
 }

@@ -251,7 +251,7 @@ public final class AccessCheck {
         return request == null || matcher.matches(identity.id(), expression.id(), request);
     }
 
-    /** Validates and normalizes a requested ACL, as {@link AccessControl#complete(List, List)} does. */
+    /** Validates and normalizes a requested ACL, as {@link AccessControl#complete(List, List, AccessCheck)} does. */
     @Nullable
     List<Acl> complete(List<Acl> requested, List<Id> identities) {
         return access.complete(requested, identities, this);

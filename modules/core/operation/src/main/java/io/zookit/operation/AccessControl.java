@@ -33,11 +33,6 @@ public final class AccessControl {
     private final boolean dependsOnRequest;
     private final boolean skip;
 
-    /** Creates an access checker without authorization plugins. */
-    public AccessControl(Map<String, AuthScheme> schemes, boolean skip) {
-        this(schemes, Map.of(), skip);
-    }
-
     /**
      * Creates an access checker.
      *
@@ -144,7 +139,8 @@ public final class AccessControl {
         return acl == Acl.OPEN_UNSAFE || skip || acl.isEmpty();
     }
 
-    static boolean isSuper(List<Id> identities) {
+    /** Returns whether one of the identities is the superuser. */
+    public static boolean isSuper(List<Id> identities) {
         for (Id identity : identities) {
             if (identity.isSuper()) {
                 return true;
@@ -165,10 +161,6 @@ public final class AccessControl {
      *
      * @return the ACL to store, or {@code null} if the requested one is invalid (INVALID_ACL)
      */
-    public @Nullable List<Acl> complete(List<Acl> wished, List<Id> identities) {
-        return complete(wished, identities, singleCheck());
-    }
-
     @Nullable
     List<Acl> complete(List<Acl> wished, List<Id> identities, AccessCheck check) {
         if (wished == Acl.OPEN_UNSAFE || wished.equals(Acl.OPEN_UNSAFE)) {

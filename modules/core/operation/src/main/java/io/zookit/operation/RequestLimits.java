@@ -25,18 +25,6 @@ public record RequestLimits(
         MultiReadLimits multiRead,
         LimitListener listener) {
 
-    /** Creates limits that restrict neither watch memory nor multiRead. */
-    public RequestLimits(
-            int watchesPerConnection, int ephemeralsPerSession, boolean enforceQuota, LimitListener listener) {
-        this(
-                watchesPerConnection,
-                ephemeralsPerSession,
-                enforceQuota,
-                WatchLimits.UNLIMITED,
-                MultiReadLimits.UNLIMITED,
-                listener);
-    }
-
     /**
      * Checks whether a client may set a watch. Setting an existing watch is always allowed. Returns OK or the error
      * code.

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class AccessCheckTest {
     private final List<Limit> violations = new ArrayList<>();
-    private final AccessControl access = new AccessControl(Map.of("name", new CountingScheme()), false);
+    private final AccessControl access = new AccessControl(Map.of("name", new CountingScheme()), Map.of(), false);
     private final AccessCheck check = new AccessCheck(access, (limit, message) -> violations.add(limit));
     private long comparisons;
 
@@ -133,7 +133,7 @@ class AccessCheckTest {
             }
         };
         return new AccessCheck(
-                new AccessControl(Map.of("name", scheme), false), (limit, message) -> violations.add(limit));
+                new AccessControl(Map.of("name", scheme), Map.of(), false), (limit, message) -> violations.add(limit));
     }
 
     @Test

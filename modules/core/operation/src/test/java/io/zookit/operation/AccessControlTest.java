@@ -20,7 +20,8 @@ class AccessControlTest {
     private static final Id BOB = new Id("name", "bob");
     private static final Id SUPER = new Id("super", "");
 
-    private final AccessControl access = new AccessControl(Map.of("name", new NameScheme()), false);
+    private final AccessControl access = new AccessControl(Map.of("name", new NameScheme()), Map.of(), false);
+    private final AccessCheck check = new AccessCheck(access, (limit, message) -> {});
 
     @Test
     void entryGrantsItsPermissionsToMatchingIdentities() {
@@ -42,26 +43,26 @@ class AccessControlTest {
     @Test
     void aMissingSchemeDenies() {
         assertFalse(access.allows("/a", List.of(new Acl(31, new Id("gone", "x"))), 1, List.of(new Id("gone", "x"))));
-        assertNull(access.complete(List.of(new Acl(31, new Id("gone", "x"))), List.of()));
+        assertNull(check.complete(List.of(new Acl(31, new Id("gone", "x"))), List.of()));
     }
 
     @Test
     void authSchemeExpandsToTheClientsAuthenticatedIdentities() {
         List<Acl> wish = List.of(new Acl(Permissions.ALL, new Id("auth", "")));
-        assertEquals(List.of(new Acl(Permissions.ALL, ALICE)), access.complete(wish, List.of(ALICE, SUPER)));
-        assertNull(access.complete(wish, List.of()));
+        assertEquals(List.of(new Acl(Permissions.ALL, ALICE)), check.complete(wish, List.of(ALICE, SUPER)));
+        assertNull(check.complete(wish, List.of()));
     }
 
     @Test
     void duplicateEntriesAreRemovedAndInvalidAclsRejected() {
         Acl twice = new Acl(Permissions.READ, ALICE);
-        assertEquals(List.of(twice), access.complete(List.of(twice, twice), List.of()));
+        assertEquals(List.of(twice), check.complete(List.of(twice, twice), List.of()));
         List<Acl> proved = List.of(new Acl(Permissions.READ, new Id("auth", "")), twice);
         assertEquals(
-                List.of(twice, twice), access.complete(proved, List.of(ALICE)), "what auth brings in is not compared");
-        assertNull(access.complete(List.of(), List.of()));
-        assertNull(access.complete(List.of(new Acl(1, new Id("name", ""))), List.of()));
-        assertNull(access.complete(List.of(new Acl(1, new Id("world", "nobody"))), List.of()));
+                List.of(twice, twice), check.complete(proved, List.of(ALICE)), "what auth brings in is not compared");
+        assertNull(check.complete(List.of(), List.of()));
+        assertNull(check.complete(List.of(new Acl(1, new Id("name", ""))), List.of()));
+        assertNull(check.complete(List.of(new Acl(1, new Id("world", "nobody"))), List.of()));
     }
 
     @Test
@@ -70,7 +71,7 @@ class AccessControlTest {
         Acl second = new Acl(Permissions.READ, new Id("name", "Aa"));
         assertEquals(first.hashCode(), second.hashCode());
 
-        assertEquals(List.of(first, second), access.complete(List.of(first, second, first), List.of()));
+        assertEquals(List.of(first, second), check.complete(List.of(first, second, first), List.of()));
     }
 
     /** Matches equal names, and authenticates no client. */

@@ -153,7 +153,7 @@ class AuthorizerRoutesTest {
         AccessControl readOnly = with((identities, request) -> request.permission() == Permissions.READ);
         AccessControl operator = with((identities, request) -> request.path().equals(ZnodePath.CONFIG));
         for (Case each : List.of(CASES.get("RECONFIG"), CASES.get("member control"), epoch)) {
-            String unrestricted = run(each, openTree(), new AccessControl(Map.of(), false));
+            String unrestricted = run(each, openTree(), new AccessControl(Map.of(), Map.of(), false));
             assertEquals(unrestricted, run(each, openTree(), operator));
             assertNotEquals(unrestricted, run(each, openTree(), readOnly));
         }
@@ -201,7 +201,7 @@ class AuthorizerRoutesTest {
                 new WatchTable<>(0),
                 with(granting(SECRET, 0)),
                 caller,
-                new RequestLimits(0, 0, false, IGNORED));
+                new RequestLimits(0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, IGNORED));
         WatchReplay replay = new WatchReplay(2, 0);
         assertTrue(
                 replay.add(decode(plain(OpCode.SET_WATCHES2.code(), fields(2L, 0, 0, 1, SECRET, 0, 1, "/"))), context));

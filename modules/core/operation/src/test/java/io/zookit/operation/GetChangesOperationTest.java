@@ -67,9 +67,9 @@ class GetChangesOperationTest {
                 tree,
                 new ChildListCache(0, 0),
                 new WatchTable<>(0),
-                new AccessControl(Map.of(), false),
+                new AccessControl(Map.of(), Map.of(), false),
                 new Reader(),
-                new RequestLimits(0, 0, false, (limit, what) -> {}));
+                new RequestLimits(0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {}));
         assertEquals(
                 ErrorCode.OK,
                 operation.respond(operation.decode(JuteReader.of(request.toByteArray())), context, response));

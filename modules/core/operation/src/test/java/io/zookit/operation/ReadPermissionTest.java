@@ -233,7 +233,10 @@ class ReadPermissionTest {
 
     /** Runs a request against a new tree, and returns everything that the caller receives. */
     static String run(Case each, int permissions, boolean changed) {
-        return run(each, tree(List.of(new Acl(permissions, Id.ANYONE)), changed), new AccessControl(Map.of(), false));
+        return run(
+                each,
+                tree(List.of(new Acl(permissions, Id.ANYONE)), changed),
+                new AccessControl(Map.of(), Map.of(), false));
     }
 
     static Request decode(Case each) {
@@ -250,7 +253,8 @@ class ReadPermissionTest {
 
     static String run(Case each, DataTree tree, AccessControl access) {
         Request request = decode(each);
-        RequestLimits limits = new RequestLimits(0, 0, false, (limit, what) -> {});
+        RequestLimits limits =
+                new RequestLimits(0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {});
         RecordingCaller caller = new RecordingCaller();
         JuteWriter response = new JuteWriter(64);
         ErrorCode result;

@@ -24,7 +24,8 @@ class SetWatchesOperationTest {
     private static final int WATCHES_MAX = 3;
 
     private final DataTree tree = new DataTree(new TreeOptions(false, false));
-    private final RequestLimits limits = new RequestLimits(WATCHES_MAX, 0, false, (limit, what) -> {});
+    private final RequestLimits limits = new RequestLimits(
+            WATCHES_MAX, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {});
     private final WatchTable<Caller> watches = new WatchTable<>(0);
     private final List<String> events = new ArrayList<>();
     private final Caller caller = new Caller() {
@@ -56,7 +57,12 @@ class SetWatchesOperationTest {
         return operation.respond(
                 operation.decode(JuteReader.of(request.toByteArray())),
                 new ReadContext(
-                        tree, new ChildListCache(0, 0), watches, new AccessControl(Map.of(), false), caller, limits),
+                        tree,
+                        new ChildListCache(0, 0),
+                        watches,
+                        new AccessControl(Map.of(), Map.of(), false),
+                        caller,
+                        limits),
                 new JuteWriter(64));
     }
 

@@ -94,13 +94,14 @@ class StoredStateTest {
                 new PrepareContext(
                         new TxnHeader(SESSION, 1, zxid + 1, 1_000),
                         pending,
-                        new AccessControl(Map.of(), true),
+                        new AccessControl(Map.of(), Map.of(), true),
                         List.of(),
                         true,
                         false,
                         (request, at) -> {
                             throw new AssertionError("the members are not to be changed");
                         },
-                        new RequestLimits(0, 0, false, (limit, what) -> {})));
+                        new RequestLimits(
+                                0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {})));
     }
 }

@@ -23,11 +23,7 @@ final class DirectorySize extends SimpleFileVisitor<Path> {
 
     private DirectorySize() {}
 
-    /** Returns the size in bytes. Follows symbolic links, which often point data directories to other disks. */
-    static long of(Path directory) throws IOException {
-        return measure(directory).bytes;
-    }
-
+    /** Follows symbolic links, which often point data directories to other disks. */
     private static DirectorySize measure(Path directory) throws IOException {
         DirectorySize size = new DirectorySize();
         Files.walkFileTree(directory, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, size);

@@ -194,13 +194,15 @@ class FourLetterCommandServerTest {
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {
             Path files = directory.resolve("1/version-2/mapdb-1").toAbsolutePath();
-            long sizeBefore = DirectorySize.of(files);
+            long sizeBefore = new DirectorySize.Cache(() -> 0).bytes(files);
             String response = sendCommand(server, "conf");
             assertTrue(response.contains("\ndataDir=" + files + "\n"), response);
             assertTrue(response.contains("\ndataLogDir=" + files + "\n"), response);
             // The next log file is being preallocated, so the directory grows.
             long size = Long.parseLong(response.replaceFirst("(?s).*\ndataDirSize=(\\d+)\n.*", "$1"));
-            assertTrue(sizeBefore > 0 && sizeBefore <= size && size <= DirectorySize.of(files), response);
+            assertTrue(
+                    sizeBefore > 0 && sizeBefore <= size && size <= new DirectorySize.Cache(() -> 0).bytes(files),
+                    response);
         }
         try (TestServer server = TestServer.start(directory.resolve("2"), "plugin.storage", "memory")) {
             String response = sendCommand(server, "conf");

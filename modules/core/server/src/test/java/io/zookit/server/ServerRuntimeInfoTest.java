@@ -25,8 +25,8 @@ class ServerRuntimeInfoTest {
         Files.createSymbolicLink(data.resolve("linked"), elsewhere);
         Files.createSymbolicLink(data.resolve("loop"), data);
         Files.createSymbolicLink(data.resolve("broken"), directory.resolve("nowhere"));
-        assertEquals(120, DirectorySize.of(directory.resolve("data")));
-        assertEquals(0, DirectorySize.of(directory.resolve("nowhere")));
+        assertEquals(120, new DirectorySize.Cache(() -> 0).bytes(directory.resolve("data")));
+        assertEquals(0, new DirectorySize.Cache(() -> 0).bytes(directory.resolve("nowhere")));
     }
 
     /** An exception would end the monitoring thread just when the descriptors are exhausted. */

@@ -46,7 +46,6 @@ public final class SnapshotWalk {
     private final ZnodeStore znodes;
     private final NodeCapture capture;
     private final long zxid;
-    private final long digest;
 
     /** The mark of a znode that has been captured, although its children may not have been. */
     private final int captured;
@@ -79,7 +78,6 @@ public final class SnapshotWalk {
         this.znodes = znodes;
         this.capture = capture;
         this.zxid = zxid;
-        digest = znodes.digest();
         captured = 2 * number;
         entered = 2 * number + 1;
     }
@@ -87,11 +85,6 @@ public final class SnapshotWalk {
     /** Returns the zxid of the captured state. */
     public long zxid() {
         return zxid;
-    }
-
-    /** Returns the digest of the captured state. */
-    public long digest() {
-        return digest;
     }
 
     /** Returns whether every znode has been captured. */

@@ -85,7 +85,6 @@ class SnapshotWalkTest {
             }
             if (walk.isComplete()) {
                 assertEquals(atStart.nodes, collected.model.nodes);
-                assertEquals(digest, walk.digest());
                 assertEquals(digest, collected.model.digest());
             }
             walk.abort();

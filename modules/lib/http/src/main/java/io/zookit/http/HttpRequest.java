@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A validated request.
@@ -28,26 +27,6 @@ public record HttpRequest(
         PeerFacts client,
         boolean encrypted,
         InputStream body) {
-    /** Creates a request in which no query parameter is repeated. */
-    public HttpRequest(
-            String method,
-            String path,
-            Map<String, String> parameters,
-            Map<String, String> headers,
-            PeerFacts client,
-            boolean encrypted,
-            InputStream body) {
-        this(
-                method,
-                path,
-                parameters,
-                parameters.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, entry -> List.of(entry.getValue()))),
-                headers,
-                client,
-                encrypted,
-                body);
-    }
 
     /**
      * Returns the first value of a header.

@@ -357,12 +357,11 @@ public final class SessionRelay<M> {
 
     // ---- moves
 
-    /** Moves the session once the outstanding responses have arrived. Does nothing if it cannot be moved, or if they take too long. */
-    public void move(long now) {
-        move(null, now);
-    }
-
-    /** Like {@link #move(long)}, but tries only the given member, if any, unless the current one fails. */
+    /**
+     * Moves the session once the outstanding responses have arrived. Does nothing if it cannot be moved, or if they take too long.
+     *
+     * @param target the only member to try unless the current one fails, or {@code null} for any member
+     */
     public void move(@Nullable M target, long now) {
         if (phase == Phase.SERVING && !search.isActive()) {
             startMove(MoveCause.REQUESTED, now);

@@ -50,7 +50,7 @@ class FailedMoveTest extends RelayFixture {
         call(0, OpCode.GET_DATA, "/a", true);
         call(0, OpCode.GET_CHILDREN, "/a", true);
         call(0, OpCode.GET_DATA, "/bc", true);
-        relay.move(now);
+        relay.move(null, now);
 
         RelayConnect.Move move = accept().move();
 

@@ -102,7 +102,7 @@ class RelayHandshakeTest extends RelayFixture {
 
     @Test
     void aRejectionIsFinalOnceTheMemberHasClosedItsConnection() {
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         relay.memberClosed(now);
         relay.candidateFrame(noticeFrame(Kind.CLOSE, 0, 0), now);
@@ -111,7 +111,7 @@ class RelayHandshakeTest extends RelayFixture {
 
     @Test
     void aCloseOfTheMemberDuringAFailedAttemptStartsTheNextOne() {
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         relay.memberClosed(now);
         relay.candidateClosed(now);
@@ -121,7 +121,7 @@ class RelayHandshakeTest extends RelayFixture {
 
     @Test
     void aMemberThatSendsTooMuchDuringAnAttemptKeepsTheSession() {
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         event(11, "/" + "a".repeat(250 << 10));
         assertXids(toClient);

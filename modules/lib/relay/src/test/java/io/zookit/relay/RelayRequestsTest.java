@@ -199,7 +199,7 @@ class RelayRequestsTest extends RelayFixture {
         relay.clientActive(now);
         assertXids(toMember);
 
-        relay.move(now);
+        relay.move(null, now);
         client(1, OpCode.SASL, "token");
         now += TIMEOUT / 4;
         relay.clientActive(now);

@@ -41,13 +41,13 @@ class RelayStatusTest extends RelayFixture {
     @Test
     void aMoveInProgressDeclinesAnotherOneAndKeepsItsState() {
         call(0, OpCode.GET_DATA, "/a", true);
-        relay.move(now);
+        relay.move(null, now);
         assertFalse(relay.isMovable());
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         assertFalse(relay.releaseRetained("during the handshake"));
         candidate(0, TIMEOUT, 7L, "password", false);
-        relay.move(now);
+        relay.move(null, now);
         assertFalse(relay.releaseRetained("during the replay"));
 
         assertEquals(List.of(1, 2), attempts);
@@ -57,7 +57,7 @@ class RelayStatusTest extends RelayFixture {
     @Test
     void aRebalanceIsGivenUpWhileReadingIsPaused() {
         relay.memberReadPaused(true, now);
-        relay.move(now);
+        relay.move(null, now);
         assertEquals(List.of(1), attempts);
     }
 
@@ -111,7 +111,7 @@ class RelayStatusTest extends RelayFixture {
     void aMoveWaitsForTheLastOutstandingResponse() {
         client(1, OpCode.SYNC);
         client(2, OpCode.SYNC);
-        relay.move(now);
+        relay.move(null, now);
         member(1, 10L, 0);
         assertEquals(List.of(1), attempts);
         member(2, 10L, 0);
@@ -132,7 +132,7 @@ class RelayStatusTest extends RelayFixture {
     void aMemberThatReplaysReadsMeansItsCloseEvenAfterAnAbandonedAttempt() {
         flags |= RelayNotice.REPLAYS_READS;
         notice(Kind.HEARTBEAT, 10);
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         relay.candidateClosed(now);
         notice(Kind.CLOSE, 0);

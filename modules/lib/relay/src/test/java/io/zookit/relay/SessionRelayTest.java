@@ -233,7 +233,7 @@ class SessionRelayTest extends RelayFixture {
     @Test
     void leavesASilentMemberThroughTheOnlyAddress() {
         addresses = 1;
-        relay.move(now);
+        relay.move(null, now);
         assertEquals(List.of(1), attempts, "rebalancing needs another address");
         tickAt(SILENCE);
         assertEquals(List.of(1, 1), attempts);
@@ -255,7 +255,7 @@ class SessionRelayTest extends RelayFixture {
     void aRebalanceHoldsAPingForAtMostASixthOfTheSessionTimeout() {
         timeoutMillis = 1_200;
         openSession();
-        relay.move(now);
+        relay.move(null, now);
         client(Xid.PING, OpCode.PING);
         tickAt(150);
         relay.candidateConnected(now);
@@ -269,7 +269,7 @@ class SessionRelayTest extends RelayFixture {
     void aRebalanceThatHasFencedTheMemberGetsTheWholeAttemptTimeout() {
         timeoutMillis = 1_200;
         openSession();
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         relay.memberClosed(now);
         tickAt(SILENCE - 1);
@@ -289,7 +289,7 @@ class SessionRelayTest extends RelayFixture {
 
     @Test
     void aFailedRebalanceCostsNothing() {
-        relay.move(now);
+        relay.move(null, now);
         client(1, OpCode.SET_DATA);
         assertXids(toMember);
         refuse(Kind.LEAVE, 0);
@@ -346,7 +346,7 @@ class SessionRelayTest extends RelayFixture {
 
     @Test
     void anEarlierBuildThatIsFencedByAnAbandonedAttemptDoesNotEndTheSession() {
-        relay.move(now);
+        relay.move(null, now);
         relay.candidateConnected(now);
         relay.candidateClosed(now);
         notice(Kind.CLOSE, 0);

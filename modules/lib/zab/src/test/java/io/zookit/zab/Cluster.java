@@ -131,7 +131,13 @@ final class Cluster {
             served = PeerState.LOOKING;
             long last = durableLog.isEmpty() ? snapshotZxid : durableLog.lastKey();
             applied = 0;
-            ZabSettings settings = template.withServerId(id)
+            ZabSettings settings = new ZabSettings(
+                            id,
+                            template.timing(),
+                            template.limits(),
+                            template.reconfigEnabled(),
+                            template.observerMasters(),
+                            template.observerLimits())
                     .withHeartbeatTimeout(
                             heartbeatTimeouts.getOrDefault(id, template.timing().heartbeat()));
             // The operator confirms an empty start only once.

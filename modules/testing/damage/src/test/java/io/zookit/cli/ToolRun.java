@@ -13,12 +13,12 @@ import picocli.CommandLine;
 /** The result of a {@code zkTool.sh} command that has run in this JVM. */
 public record ToolRun(int exitCode, String output) {
     public static ToolRun of(Object... arguments) {
-        return run(Main.commandLine(Map.of()), arguments);
+        return run(new Main(Map.of()).commandLine(), arguments);
     }
 
     /** Runs a command with {@code ZK_SERVER}. */
     public static ToolRun withServers(String servers, Object... arguments) {
-        return run(Main.commandLine(Map.of("ZK_SERVER", servers)), arguments);
+        return run(new Main(Map.of("ZK_SERVER", servers)).commandLine(), arguments);
     }
 
     /** Runs a command with other plugins than those on the class path. */

@@ -43,11 +43,6 @@ public record ConnectionSettings(
         Client.checkServers(servers);
     }
 
-    /** A connection without TLS. */
-    public ConnectionSettings(String servers, List<Credentials> credentials) {
-        this(servers, credentials, Map.of(), null);
-    }
-
     /**
      * Returns the connection of a command line. Without credentials, it uses the property {@link #AUTH_VARIABLE}.
      *

@@ -8,9 +8,6 @@ import java.util.List;
 
 /** The uncompressed header of a backup file. */
 record Header(long zxid, long timeMillis, String source, String top, AncestorAcls ancestors) {
-    Header(long zxid, long timeMillis, String source, String top) {
-        this(zxid, timeMillis, source, top, AncestorAcls.NONE);
-    }
 
     byte[] toBytes() {
         JuteWriter writer = new JuteWriter(128);

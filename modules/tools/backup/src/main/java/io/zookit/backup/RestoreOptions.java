@@ -36,10 +36,4 @@ public record RestoreOptions(
             throw new IllegalArgumentException("--epoch-margin and --version-margin must not be negative");
         }
     }
-
-    /** Creates options with the default margins. */
-    public RestoreOptions(
-            @Nullable String place, @Nullable String only, boolean withAcls, boolean overwriting, long numbersMax) {
-        this(place, only, withAcls, overwriting, numbersMax, null, VERSION_MARGIN);
-    }
 }

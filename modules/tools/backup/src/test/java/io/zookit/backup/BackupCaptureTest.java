@@ -70,7 +70,7 @@ class BackupCaptureTest {
                     "/",
                     Set.of(),
                     spool,
-                    zxid -> new BackupWriter(file, new Header(zxid, 0, "test", "/")),
+                    zxid -> new BackupWriter(file, new Header(zxid, 0, "test", "/", AncestorAcls.NONE)),
                     new SilentProgress(),
                     taken::set));
             capture.get().begin();

@@ -49,7 +49,8 @@ class BackupFileTest {
     @BeforeEach
     void write() throws IOException {
         file = directory.resolve("backup");
-        try (BackupWriter writer = new BackupWriter(file, new Header(0x5_0000_0003L, 1_000, "host:1/app", "/"))) {
+        try (BackupWriter writer =
+                new BackupWriter(file, new Header(0x5_0000_0003L, 1_000, "host:1/app", "/", AncestorAcls.NONE))) {
             for (SavedZnode znode : ZNODES) {
                 writer.write(znode);
             }
@@ -109,7 +110,7 @@ class BackupFileTest {
     @Test
     void aPathThatIsInvalidOrOutsideTheTopIsRefused() throws IOException {
         for (String path : List.of("-prod/planted", "/app-prod/planted", "/", "/app/../etc", "/app/a\nb", "")) {
-            try (BackupWriter writer = new BackupWriter(file, new Header(1, 1, "host", "/app"))) {
+            try (BackupWriter writer = new BackupWriter(file, new Header(1, 1, "host", "/app", AncestorAcls.NONE))) {
                 writer.write(new SavedZnode(path, null, Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, 0, 0));
                 writer.finish();
             }
@@ -119,7 +120,7 @@ class BackupFileTest {
 
     @Test
     void aWrongLengthIsRefusedEvenWithACorrectChecksum() throws IOException {
-        byte[] header = new Header(1, 1, "host", "/").toBytes();
+        byte[] header = new Header(1, 1, "host", "/", AncestorAcls.NONE).toBytes();
         byte[] record = BackupFormat.encode(ZNODES.get(0));
         byte[] znodes = ByteBuffer.allocate(record.length + 24)
                 .putInt(record.length)
@@ -171,7 +172,7 @@ class BackupFileTest {
     @Test
     void anUnfinishedBackupLeavesTheOldOneAndNothingElse() throws IOException {
         byte[] old = Files.readAllBytes(file);
-        try (BackupWriter writer = new BackupWriter(file, new Header(1, 1, "host", "/"))) {
+        try (BackupWriter writer = new BackupWriter(file, new Header(1, 1, "host", "/", AncestorAcls.NONE))) {
             writer.write(ZNODES.get(0));
         }
         assertArrayEquals(old, Files.readAllBytes(file));

@@ -70,7 +70,7 @@ class ChildStatsBackupTest {
                             i -> new Change.Create("/app/e" + i, null, CreateMode.EPHEMERAL, Acl.OPEN_UNSAFE, 0))
                     .toList());
             Backup backup = new Backup(
-                    new ConnectionSettings(server.connectString() + "/team", List.of()),
+                    new ConnectionSettings(server.connectString() + "/team", List.of(), Map.of(), null),
                     Clock.systemUTC(),
                     RestoreTest.SILENT);
             long before = server.requests();

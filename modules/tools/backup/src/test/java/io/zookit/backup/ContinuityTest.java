@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import static io.zookit.backup.RestoreOptions.VERSION_MARGIN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -41,8 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sequence counters, data versions, zxids, quota usage and node types after a restore. */
 @Tag("slow")
 class ContinuityTest {
-    private static final RestoreOptions DEFAULTS = new RestoreOptions(null, null, true, false, 1_000);
-    private static final RestoreOptions OVERWRITE = new RestoreOptions(null, null, true, true, 1_000);
+    private static final RestoreOptions DEFAULTS =
+            new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN);
+    private static final RestoreOptions OVERWRITE =
+            new RestoreOptions(null, null, true, true, 1_000, null, VERSION_MARGIN);
     private static final List<Acl> WITHOUT_ADMIN = List.of(new Acl(Permissions.ALL & ~Permissions.ADMIN, Id.ANYONE));
     private static final String USAGE = "/zookeeper/quota/app/zookeeper_stats";
 
@@ -74,7 +77,7 @@ class ContinuityTest {
     }
 
     private void write(long zxid, SavedZnode... saved) throws IOException {
-        try (BackupWriter writer = new BackupWriter(file, new Header(zxid, 0, "old:2181", "/"))) {
+        try (BackupWriter writer = new BackupWriter(file, new Header(zxid, 0, "old:2181", "/", AncestorAcls.NONE))) {
             writer.write(znode("/", 0, 0));
             for (SavedZnode each : saved) {
                 writer.write(each);
@@ -84,11 +87,13 @@ class ContinuityTest {
     }
 
     private void backUp(String servers) {
-        new Backup(new ConnectionSettings(servers, List.of()), Clock.systemUTC(), RestoreTest.SILENT).take("/", file);
+        new Backup(new ConnectionSettings(servers, List.of(), Map.of(), null), Clock.systemUTC(), RestoreTest.SILENT)
+                .take("/", file);
     }
 
     private RestoreSummary restore(String servers, RestoreOptions options) throws IOException {
-        return new Restore(new ConnectionSettings(servers, List.of()), RestoreTest.SILENT).run(file, options);
+        return new Restore(new ConnectionSettings(servers, List.of(), Map.of(), null), RestoreTest.SILENT)
+                .run(file, options);
     }
 
     private RestoreSummary restore(RestoreOptions options) throws IOException {
@@ -131,7 +136,7 @@ class ContinuityTest {
     void restoringOneChildRaisesTheCounterOfItsExistingParent() throws IOException {
         znodes.create("/queue", null, CreateMode.PERSISTENT);
         write(1, znode("/queue", 9, 0), znode("/queue/item-0000000008", 0, 0));
-        restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0));
+        restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0, null, VERSION_MARGIN));
         assertEquals(9, counter("/queue"));
     }
 
@@ -237,7 +242,7 @@ class ContinuityTest {
 
     private void writeProtectedQuotas() throws IOException {
         List<Acl> readOnly = List.of(new Acl(Permissions.READ, Id.ANYONE));
-        try (BackupWriter writer = new BackupWriter(file, new Header(0, 0, "old:2181", "/"))) {
+        try (BackupWriter writer = new BackupWriter(file, new Header(0, 0, "old:2181", "/", AncestorAcls.NONE))) {
             writer.write(SavedZnode.persistent("/", new byte[0], Acl.OPEN_UNSAFE, 0));
             writer.write(SavedZnode.persistent("/zookeeper", new byte[0], readOnly, 0));
             writer.write(SavedZnode.persistent("/zookeeper/quota", new byte[0], readOnly, 0));
@@ -287,7 +292,7 @@ class ContinuityTest {
         backUp(server.connectString() + "/a/b/config");
         List.of("/a/b/config", "/a/b", "/a").forEach(path -> znodes.delete(path, Client.ANY_VERSION));
 
-        RestoreSummary summary = restore(new RestoreOptions("/a/b/config", null, true, false, 0));
+        RestoreSummary summary = restore(new RestoreOptions("/a/b/config", null, true, false, 0, null, VERSION_MARGIN));
         assertEquals(List.of(), summary.warnings());
         assertTrue(summary.marginsApplied());
         assertEquals(
@@ -323,11 +328,15 @@ class ContinuityTest {
     @Test
     void aSubtreeThatTheBackupLacksIsRefused() throws IOException {
         write(Zxid.of(7, 99), znode("/app", 0, 0));
-        BackupException refused =
-                assertThrows(BackupException.class, () -> restore(new RestoreOptions(null, "/ap", true, true, 0)));
+        BackupException refused = assertThrows(
+                BackupException.class,
+                () -> restore(new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN)));
         assertOne("/ap is not in the backup", List.of(refused.getMessage()));
         assertEquals(0, epoch());
-        assertEquals(1, restore(new RestoreOptions(null, "/app", true, true, 0)).created());
+        assertEquals(
+                1,
+                restore(new RestoreOptions(null, "/app", true, true, 0, null, VERSION_MARGIN))
+                        .created());
     }
 
     @Test
@@ -376,7 +385,8 @@ class ContinuityTest {
         znodes.create("/app/a", bytes("12345"), CreateMode.PERSISTENT);
         znodes.create("/app/b", bytes("12"), CreateMode.PERSISTENT);
 
-        for (RestoreOptions options : List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0))) {
+        for (RestoreOptions options :
+                List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0, null, VERSION_MARGIN))) {
             restore(options);
             assertArrayEquals(bytes("count=3,bytes=7"), znodes.get(USAGE).bytes());
             assertEquals(ErrorCode.QUOTA_EXCEEDED, refusal(new Change.Create("/app/c", null)));
@@ -450,7 +460,7 @@ class ContinuityTest {
             znodes.create(parent + "/" + i, null, CreateMode.PERSISTENT);
         }
         backUp(server.connectString());
-        restore(new RestoreOptions("/copy", null, true, false, 0));
+        restore(new RestoreOptions("/copy", null, true, false, 0, null, VERSION_MARGIN));
         assertEquals(150, znodes.children("/copy" + parent).size());
     }
 

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,7 @@ class KeeperSourceTest {
                 Client client = Client.connect(ClientOptions.of(server.connectString()))) {
             client.blocking().createWithParents("/clickhouse/tables/t", new byte[3], CreateMode.PERSISTENT);
             BackupSummary taken = new Backup(
-                            new ConnectionSettings(keeper.connectString(), List.of()),
+                            new ConnectionSettings(keeper.connectString(), List.of(), Map.of(), null),
                             Clock.systemUTC(),
                             RestoreTest.SILENT)
                     .take("/clickhouse", directory.resolve("backup"));

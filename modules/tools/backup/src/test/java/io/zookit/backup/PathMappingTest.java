@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import static io.zookit.backup.RestoreOptions.VERSION_MARGIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -60,8 +62,8 @@ class PathMappingTest {
     private static PathMapping placement(
             String source, String top, @Nullable String place, @Nullable String only, String target) {
         return PathMapping.of(
-                new Header(1, 1, source, top),
-                new RestoreOptions(place, only, true, false, 0),
-                new ConnectionSettings(target, List.of()));
+                new Header(1, 1, source, top, AncestorAcls.NONE),
+                new RestoreOptions(place, only, true, false, 0, null, VERSION_MARGIN),
+                new ConnectionSettings(target, List.of(), Map.of(), null));
     }
 }

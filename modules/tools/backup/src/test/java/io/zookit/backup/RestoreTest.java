@@ -1,5 +1,6 @@
 package io.zookit.backup;
 
+import static io.zookit.backup.RestoreOptions.VERSION_MARGIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -55,13 +56,17 @@ class RestoreTest {
                     bytes("count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=2"),
                     CreateMode.PERSISTENT);
             znodes.create("/zookeeper/quota/queue/zookeeper_stats", bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
-            new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), SILENT)
+            new Backup(
+                            new ConnectionSettings(from.connectString(), List.of(), Map.of(), null),
+                            Clock.systemUTC(),
+                            SILENT)
                     .take("/", file);
         }
         try (LocalServer to = new LocalServer(directory.resolve("to"), Map.of("enforceQuota", "true"));
                 Client client = Client.connect(ClientOptions.of(to.connectString()))) {
-            RestoreSummary summary = new Restore(new ConnectionSettings(to.connectString(), List.of()), SILENT)
-                    .run(file, new RestoreOptions(null, null, true, false, 1_000));
+            RestoreSummary summary = new Restore(
+                            new ConnectionSettings(to.connectString(), List.of(), Map.of(), null), SILENT)
+                    .run(file, new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN));
             assertEquals(List.of(), summary.notes());
 
             BlockingClient znodes = client.blocking();
@@ -95,8 +100,10 @@ class RestoreTest {
                 @Override
                 public void beginsAgain(String why) {}
             };
-            Backup backup =
-                    new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), creating);
+            Backup backup = new Backup(
+                    new ConnectionSettings(from.connectString(), List.of(), Map.of(), null),
+                    Clock.systemUTC(),
+                    creating);
             Path file = directory.resolve("backup");
             BackupException gap = assertThrows(BackupException.class, () -> backup.take("/a", file));
             assertTrue(String.valueOf(gap.getMessage()).startsWith("/a/hidden: "), gap::toString);
@@ -109,8 +116,8 @@ class RestoreTest {
         Path disk = Files.createDirectories(directory.resolve("disk"));
         Path link = Files.createSymbolicLink(directory.resolve("nightly.zkb"), Path.of("disk/nightly.zkb"));
         try (LocalServer from = new LocalServer(directory.resolve("from"), Map.of("enforceQuota", "true"))) {
-            Backup backup =
-                    new Backup(new ConnectionSettings(from.connectString(), List.of()), Clock.systemUTC(), SILENT);
+            Backup backup = new Backup(
+                    new ConnectionSettings(from.connectString(), List.of(), Map.of(), null), Clock.systemUTC(), SILENT);
             for (int night = 0; night < 2; night++) {
                 BackupSummary taken = backup.take("/", link);
                 assertTrue(Files.isSymbolicLink(link));

@@ -181,11 +181,6 @@ public final class Main implements ToolContext {
         return COMMANDS;
     }
 
-    /** Creates the command line parser for the given system properties. */
-    static CommandLine commandLine(Map<String, String> properties) {
-        return new Main(properties).commandLine();
-    }
-
     /** Creates the command line parser, with exceptions mapped to exit codes. */
     CommandLine commandLine() {
         return commandLine(COMMANDS);

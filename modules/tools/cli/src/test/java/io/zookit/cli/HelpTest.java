@@ -17,7 +17,7 @@ class HelpTest {
         PrintWriter writer = new PrintWriter(text);
         assertEquals(
                 exitCode,
-                Main.commandLine(Map.of()).setOut(writer).setErr(writer).execute(arguments),
+                TestTools.commandLine(Map.of()).setOut(writer).setErr(writer).execute(arguments),
                 text::toString);
         return text.toString().lines().toList();
     }
@@ -25,7 +25,7 @@ class HelpTest {
     @Test
     void theHelpFitsOneScreenAndNamesOnlyCommandsThatExist() {
         List<String> lines = run(0, "--help");
-        Map<String, CommandLine> commands = Main.commandLine(Map.of()).getSubcommands();
+        Map<String, CommandLine> commands = TestTools.commandLine(Map.of()).getSubcommands();
 
         assertTrue(lines.size() < 24 && lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
         lines.stream()

@@ -10,7 +10,7 @@ public final class TestTools {
     private TestTools() {}
 
     public static CommandLine commandLine(Map<String, String> properties) {
-        return Main.commandLine(properties);
+        return new Main(properties).commandLine();
     }
 
     public static CommandLine commandLine(PluginSource plugins) {

@@ -30,7 +30,7 @@ class ToolsPageTest {
     void thePageMatchesTheHelp() throws IOException {
         String actual = Files.readString(Path.of("../../../docs/reference/tools.md"));
         page.append(actual, 0, actual.indexOf(MARKER)).append(MARKER);
-        Map<String, CommandLine> commands = Main.commandLine(Map.of()).getSubcommands();
+        Map<String, CommandLine> commands = TestTools.commandLine(Map.of()).getSubcommands();
         for (CommandGroups.Group group : CommandGroups.GROUPS) {
             page.append("\n## " + group.heading() + "\n");
             for (String name : group.commands()) {

@@ -17,9 +17,4 @@ record Settings(
         boolean colour,
         String editor,
         @Nullable Path history,
-        String credentials) {
-    /** Creates settings without credentials. */
-    Settings(boolean terminal, boolean colour, String editor, @Nullable Path history) {
-        this(terminal, colour, editor, history, "");
-    }
-}
+        String credentials) {}

@@ -16,9 +16,6 @@ interface Subtree extends AutoCloseable {
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Entry(String relativePath, byte @Nullable [] data, List<Acl> acl, int counter) {
-        Entry(String relativePath, byte @Nullable [] data, List<Acl> acl) {
-            this(relativePath, data, acl, 0);
-        }
 
         boolean hasSameContent(Entry other, boolean withAcl) {
             return Arrays.equals(data, other.data) && (!withAcl || acl.equals(other.acl));

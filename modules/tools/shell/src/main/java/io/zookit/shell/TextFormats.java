@@ -151,11 +151,6 @@ final class TextFormats {
                 new Id(text.substring(0, first), text.substring(first + 1, last)));
     }
 
-    /** Formats an entry as {@code scheme:id:letters}. */
-    static String text(Acl entry) {
-        return entry.id().scheme() + ":" + entry.id().id() + ":" + letters(entry);
-    }
-
     private static int permissions(String letters) {
         int permissions = 0;
         for (int i = 0; i < letters.length(); i++) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sequences of command lines, and their output. */
 class CommandSequencesTest {
-    private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null);
+    private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null, "");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -126,7 +126,7 @@ class CommandSequencesTest {
     @Test
     void anEmptyNameInAScriptDoesNotSelectTheParent() throws IOException {
         run("create -p /app/a");
-        Settings terminal = new Settings(true, false, "vi", null);
+        Settings terminal = new Settings(true, false, "vi", null, "");
         for (String path : List.of("", "/app/", "/app//a")) {
             List<String> words = List.of("-server", server.connectString(), "deleteall", path);
             InputStream in = InputStream.nullInputStream();
@@ -263,7 +263,7 @@ class CommandSequencesTest {
     @Test
     void aMistypedCommandAtATerminalGetsOneLine() throws IOException {
         List<String> words = List.of("-server", server.connectString(), "lss");
-        Settings terminal = new Settings(true, false, "vi", null);
+        Settings terminal = new Settings(true, false, "vi", null, "");
         assertEquals(
                 Main.EXIT_UNKNOWN_COMMAND,
                 Main.run(words, Map.of(), terminal, InputStream.nullInputStream(), printer(out), printer(err)));

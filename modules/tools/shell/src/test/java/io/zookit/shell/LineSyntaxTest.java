@@ -93,7 +93,11 @@ class LineSyntaxTest {
                 "x509:CN=b, O=Example\\,Ltd:rw",
                 "x509:CN=c:r");
         List<Acl> acl = TextFormats.accessList(String.join(",", entries));
-        assertEquals(entries, acl.stream().map(TextFormats::text).toList());
+        assertEquals(
+                entries,
+                acl.stream()
+                        .map(entry -> entry.id().scheme() + ":" + entry.id().id() + ":" + TextFormats.letters(entry))
+                        .toList());
         for (String wrong : List.of("x509:CN=a,world:anyone:r", "x509:CN=a:r,junk", "world:anyone:r,O=b:r")) {
             assertThrows(CommandException.class, () -> TextFormats.accessList(wrong), wrong);
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SubtreeComparisonTest {
     private static Entry entry(String relativePath, String data) {
-        return new Entry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE);
+        return new Entry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE, 0);
     }
 
     /** Names with characters that sort before the slash must not separate a znode from its children. */
@@ -31,7 +31,7 @@ class SubtreeComparisonTest {
     @Test
     void aDifferentAclIsReportedIfAclsAreCompared() {
         List<Entry> wanted = List.of(entry("", ""));
-        List<Entry> present = List.of(new Entry("", new byte[0], List.of()));
+        List<Entry> present = List.of(new Entry("", new byte[0], List.of(), 0));
         List<String> found = new ArrayList<>();
         SubtreeComparison.of(wanted.iterator(), present.iterator(), false, (kind, entry) -> found.add(kind.toString()));
         assertEquals(List.of(), found);

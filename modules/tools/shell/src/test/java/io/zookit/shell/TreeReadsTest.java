@@ -69,7 +69,7 @@ class TreeReadsTest {
             znodes = client.blocking();
             PrintStream out = new PrintStream(output, true, UTF_8);
             shell = new Shell(
-                    options, new Settings(false, false, "true", null), InputStream.nullInputStream(), out, out);
+                    options, new Settings(false, false, "true", null, ""), InputStream.nullInputStream(), out, out);
             shell.connect(options.servers());
             populate();
         }

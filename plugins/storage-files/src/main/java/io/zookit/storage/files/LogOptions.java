@@ -8,9 +8,4 @@ package io.zookit.storage.files;
  * @param syncWarningMillis the sync duration above which a warning is logged
  * @param fileBytesMax the size above which the next sync starts a new file
  */
-record LogOptions(long growthBytes, boolean force, long syncWarningMillis, long fileBytesMax) {
-    /** Creates settings without a limit on the file size. */
-    LogOptions(long growthBytes, boolean force, long syncWarningMillis) {
-        this(growthBytes, force, syncWarningMillis, Long.MAX_VALUE);
-    }
-}
+record LogOptions(long growthBytes, boolean force, long syncWarningMillis, long fileBytesMax) {}

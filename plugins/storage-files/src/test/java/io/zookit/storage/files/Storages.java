@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class Storages {
     static final Path DATA = Path.of("/data");
     static final Path LOG = Path.of("/log");
-    static final LogOptions OPTIONS = new LogOptions(8 * 1024, true, 1_000);
+    static final LogOptions OPTIONS = new LogOptions(8 * 1024, true, 1_000, Long.MAX_VALUE);
 
     private Storages() {}
 
@@ -28,7 +28,7 @@ final class Storages {
 
     /** Returns an unopened storage in a real directory, with the given snapshot compression. */
     static Storage inDirectory(Path directory, String packing) {
-        LogOptions options = new LogOptions(64 * 1024, true, 10_000);
+        LogOptions options = new LogOptions(64 * 1024, true, 10_000, Long.MAX_VALUE);
         return new FilesStorage(new RealDisk(false), directory, directory, options, packing, ServerClock.system());
     }
 

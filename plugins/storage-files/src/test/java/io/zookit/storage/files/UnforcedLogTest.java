@@ -6,7 +6,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.tck.UnforcedLogContract;
 
 final class UnforcedLogTest extends UnforcedLogContract {
-    private static final LogOptions UNFORCED = new LogOptions(8 * 1024, false, 1_000);
+    private static final LogOptions UNFORCED = new LogOptions(8 * 1024, false, 1_000, Long.MAX_VALUE);
 
     @Override
     protected Storage newStorage(DiskCalls disk) {

@@ -31,7 +31,7 @@ class AuditedWritesTest {
 
     private final List<String> lines = new ArrayList<>();
     private final AuditedWrites writes = new AuditedWrites(
-            AuditLog.to((failed, line) -> lines.add(line), "operator"), new AccessControl(Map.of(), false));
+            AuditLog.to((failed, line) -> lines.add(line), "operator"), new AccessControl(Map.of(), Map.of(), false));
 
     private record Named(String path) implements RequestBody {}
 

@@ -44,33 +44,6 @@ public record Limits(
     /** The default length up to which a request counts as small. */
     public static final int SMALL_REQUEST_BYTES = 4 << 10;
 
-    /** Creates limits that restrict neither watch memory nor multiRead. */
-    public Limits(
-            Set<String> requiredSchemes,
-            boolean enforceQuota,
-            int largeRequestBytes,
-            int waitMillisMax,
-            Staleness staleness,
-            int watchesPerConnection,
-            int ephemeralsPerSession,
-            FreeSpaceFloor freeSpace,
-            ConnectionRate connections,
-            RateRules rates) {
-        this(
-                requiredSchemes,
-                enforceQuota,
-                largeRequestBytes,
-                waitMillisMax,
-                staleness,
-                watchesPerConnection,
-                ephemeralsPerSession,
-                freeSpace,
-                connections,
-                rates,
-                SizeLimits.NONE,
-                CapacityError.DEFAULT);
-    }
-
     /** Returns a configuration in which all of these limits are disabled. */
     public static Limits none() {
         return new Limits(
@@ -83,7 +56,9 @@ public record Limits(
                 0,
                 FreeSpaceFloor.NONE,
                 ConnectionRate.UNLIMITED,
-                RateRules.NONE);
+                RateRules.NONE,
+                SizeLimits.NONE,
+                CapacityError.DEFAULT);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.zookit.pipeline.limits;
 
 import io.zookit.model.Id;
+import io.zookit.operation.AccessControl;
 import io.zookit.operation.Limit;
 import io.zookit.operation.RequestBody;
 import io.zookit.operation.UserNames;
@@ -104,7 +105,9 @@ public final class RateLimits {
             return false;
         }
         report.reportIfDue(nowNanos);
-        if (request == null || (request.path() == null && request.requests().isEmpty()) || isSuper(identities)) {
+        if (request == null
+                || (request.path() == null && request.requests().isEmpty())
+                || AccessControl.isSuper(identities)) {
             return false;
         }
         concerned.clear();
@@ -132,15 +135,6 @@ public final class RateLimits {
         for (int i = 0; i < concerned.size(); i++) {
             if (concerned.get(i).rate.allows(nowNanos)) {
                 concerned.get(i).rate.take(nowNanos);
-            }
-        }
-        return false;
-    }
-
-    private static boolean isSuper(List<Id> identities) {
-        for (Id identity : identities) {
-            if (identity.isSuper()) {
-                return true;
             }
         }
         return false;

@@ -28,7 +28,7 @@ class RateLimitsTest {
     private RateLimits limits(boolean enforced, RateRule path, RateRule... users) {
         return new RateLimits(
                 new RateRules(List.of(path), List.of(users), enforced),
-                new UserNames(new AccessControl(Map.of(), true)),
+                new UserNames(new AccessControl(Map.of(), Map.of(), true)),
                 new RateReport(violations, log::add));
     }
 

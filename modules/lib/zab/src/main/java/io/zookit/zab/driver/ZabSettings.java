@@ -64,10 +64,6 @@ public record ZabSettings(
         return new ZabSettings(serverId, timing, limits, false, false, ObserverLimits.DEFAULT);
     }
 
-    public ZabSettings withServerId(long serverId) {
-        return new ZabSettings(serverId, timing, limits, reconfigEnabled, observerMasters, observerLimits);
-    }
-
     public ZabSettings withReconfig(boolean reconfigEnabled) {
         return new ZabSettings(serverId, timing, limits, reconfigEnabled, observerMasters, observerLimits);
     }

@@ -7,10 +7,12 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.Caller;
+import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.Operations;
 import io.zookit.operation.ReadContext;
 import io.zookit.operation.Request;
 import io.zookit.operation.RequestLimits;
+import io.zookit.operation.WatchLimits;
 import io.zookit.operation.WatchReplay;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
@@ -39,9 +41,10 @@ public final class ReplayedEvents implements Supplier<List<String>>, Caller {
                 tree,
                 new ChildListCache(0, 0),
                 new WatchTable<>(0),
-                new AccessControl(Map.of(), false),
+                new AccessControl(Map.of(), Map.of(), false),
                 this,
-                new RequestLimits(0, 0, false, (limit, message) -> {}));
+                new RequestLimits(
+                        0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, message) -> {}));
         WatchReplay replay = new WatchReplay(1, 0);
         if (!replay.add(recursiveWatchOnTheRoot(), context) || !replay.advance(tree.lastZxid(), context)) {
             throw new AssertionError("the replay was refused");

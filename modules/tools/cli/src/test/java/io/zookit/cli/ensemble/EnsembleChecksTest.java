@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +37,8 @@ class EnsembleChecksTest {
 
         EnsembleStatus status = status(voter(1, VALID), voter(2, VALID), voter(3, EXPIRED));
         assertTrue(LeaderTransfer.electionIsRisky(status));
-        EnsembleAccess access = new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of()), 1, Duration.ZERO);
+        EnsembleAccess access =
+                new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of(), Map.of(), null), 1, Duration.ZERO);
         ToolException refused =
                 assertThrows(ToolException.class, () -> new LeaderTransfer(access, Duration.ZERO).moveTo(2, status));
         assertTrue(refused.getMessage().startsWith("Refusing to start an election"), refused::toString);
@@ -45,7 +47,8 @@ class EnsembleChecksTest {
     @Test
     void anExpiredQuorumCertificatePreventsEveryChangeThatEndsTheLeadership() {
         EnsembleStatus status = status(voter(1, VALID), voter(2, VALID), voter(3, EXPIRED));
-        EnsembleAccess access = new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of()), 1, Duration.ZERO);
+        EnsembleAccess access =
+                new EnsembleAccess(new ConnectionSettings("127.0.0.1:1", List.of(), Map.of(), null), 1, Duration.ZERO);
         MembershipEditor editor =
                 new MembershipEditor(access, Duration.ZERO, false, new PrintWriter(Writer.nullWriter()));
         for (String leader : List.of("", "server.1=zk1:2888:3888:observer", "server.1=zk9:2888:3888")) {

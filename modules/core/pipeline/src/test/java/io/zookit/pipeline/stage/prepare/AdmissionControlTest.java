@@ -14,6 +14,7 @@ import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.operation.AccessControl;
+import io.zookit.operation.CapacityError;
 import io.zookit.operation.Limit;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
@@ -29,6 +30,7 @@ import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.RateLimits;
 import io.zookit.pipeline.limits.RateReport;
 import io.zookit.pipeline.limits.RateRules;
+import io.zookit.pipeline.limits.SizeLimits;
 import io.zookit.pipeline.limits.Staleness;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
@@ -54,7 +56,9 @@ class AdmissionControlTest {
             new DiskSpaceMonitor(storage, new LogGrowthCounter(0, 0), FreeSpaceFloor.fixed(FLOOR), () -> 0);
     private final LimitViolations violations = new LimitViolations(clock);
     private final RateLimits rates = new RateLimits(
-            RateRules.NONE, new UserNames(new AccessControl(Map.of(), true)), new RateReport(violations, line -> {}));
+            RateRules.NONE,
+            new UserNames(new AccessControl(Map.of(), Map.of(), true)),
+            new RateReport(violations, line -> {}));
     private final Operations operations = new Operations();
     private final ReplyStage replies = Accounts.replies();
     private final SilentConnection transport = new SilentConnection();
@@ -75,7 +79,9 @@ class AdmissionControlTest {
                 0,
                 FreeSpaceFloor.fixed(FLOOR),
                 ConnectionRate.UNLIMITED,
-                RateRules.NONE);
+                RateRules.NONE,
+                SizeLimits.NONE,
+                CapacityError.DEFAULT);
         return new AdmissionControl(limits, diskSpace, false, violations, rates, replies);
     }
 
