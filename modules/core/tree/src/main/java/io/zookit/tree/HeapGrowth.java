@@ -19,26 +19,26 @@ final class HeapGrowth {
     private HeapGrowth() {}
 
     /** Returns the growth from one state of a znode to the next, or {@code null} if there is none. */
-    static @Nullable HeapUsage of(String path, @Nullable PendingZnode before, ChangedZnode now, AclTable acls) {
+    static @Nullable HeapUsage of(String path, @Nullable PendingZnode before, ChangedZnode after, AclTable acls) {
         if (before != null
-                && now.exists
-                && now.dataLength() == before.dataLength()
-                && now.acl() == before.acl()
-                && (now.childCount() == 0) == (before.childCount() == 0)
-                && hasDetails(now) == hasDetails(before)) {
+                && after.exists
+                && after.dataLength() == before.dataLength()
+                && after.acl() == before.acl()
+                && (after.childCount() == 0) == (before.childCount() == 0)
+                && hasDetails(after) == hasDetails(before)) {
             return null;
         }
         HeapUsage growth = new HeapUsage();
-        if (before == null || !now.exists) {
-            addIdentity(growth, path, now, before == null ? 1 : -1);
+        if (before == null || !after.exists) {
+            addIdentity(growth, path, after, before == null ? 1 : -1);
         }
         if (before != null) {
             addState(growth, path, before, -1);
         }
-        if (now.exists) {
-            addState(growth, path, now, 1);
-            if ((before == null || now.acl() != before.acl()) && !acls.contains(now.acl())) {
-                growth.addAcl(now.acl(), 1);
+        if (after.exists) {
+            addState(growth, path, after, 1);
+            if ((before == null || after.acl() != before.acl()) && !acls.contains(after.acl())) {
+                growth.addAcl(after.acl(), 1);
             }
         }
         return growth;

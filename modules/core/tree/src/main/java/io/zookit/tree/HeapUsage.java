@@ -90,11 +90,11 @@ final class HeapUsage {
     void add(HeapUsage other, int count) {
         compressedBytes += other.compressedBytes * count;
         wideExtraBytes += other.wideExtraBytes * count;
-        long[] others = other.unusedBytes;
-        if (others != null) {
-            long[] own = unused();
+        long[] otherUnused = other.unusedBytes;
+        if (otherUnused != null) {
+            long[] unusedByRegionSize = unusedBytesOrCreate();
             for (int i = 0; i < REGION_SIZES; i++) {
-                own[i] += others[i] * count;
+                unusedByRegionSize[i] += otherUnused[i] * count;
             }
         }
         if (other.hugeArrays != null) {
@@ -118,9 +118,9 @@ final class HeapUsage {
         long bytes = (ARRAY_HEADER_BYTES + length + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES;
         compressedBytes += bytes * count;
         if (bytes >= LARGE_ARRAY_BYTES) {
-            long[] own = unused();
+            long[] unusedByRegionSize = unusedBytesOrCreate();
             for (int i = 0; i < REGION_SIZES; i++) {
-                own[i] += (occupiedBytes(bytes, 1L << (REGION_BITS_MIN + i)) - bytes) * count;
+                unusedByRegionSize[i] += (occupiedBytes(bytes, 1L << (REGION_BITS_MIN + i)) - bytes) * count;
             }
             if (bytes >= HUGE_ARRAY_BYTES) {
                 countHuge(bytes, count);
@@ -150,7 +150,7 @@ final class HeapUsage {
         return bytes > regionBytes / 2 ? (bytes + regionBytes - 1) & -regionBytes : regionBytes / (regionBytes / bytes);
     }
 
-    private long[] unused() {
+    private long[] unusedBytesOrCreate() {
         if (unusedBytes == null) {
             unusedBytes = new long[REGION_SIZES];
         }

@@ -52,7 +52,7 @@ final class NameBytes {
     static boolean equal(byte[] bytes, int offset, int length, String path, int from, int to) {
         return length == to - from
                 ? equalAscii(bytes, offset, path, from, to)
-                : equalCoded(bytes, offset, length, path, from, to);
+                : equalMultiByte(bytes, offset, length, path, from, to);
     }
 
     /**
@@ -68,7 +68,7 @@ final class NameBytes {
         return true;
     }
 
-    private static boolean equalCoded(byte[] bytes, int offset, int length, String path, int from, int to) {
+    private static boolean equalMultiByte(byte[] bytes, int offset, int length, String path, int from, int to) {
         if (length < to - from) {
             return false;
         }

@@ -49,9 +49,9 @@ final class OwnerIndex {
         }
         usage.addIndexEntry(path, 1);
         if (isSession(owner)) {
-            SessionPaths own = ephemerals.computeIfAbsent(owner, session -> new SessionPaths());
-            usage.add(HeapUsage.Part.SESSION_INDEX, own.paths.isEmpty() ? 1 : 0);
-            own.add(path);
+            SessionPaths sessionPaths = ephemerals.computeIfAbsent(owner, session -> new SessionPaths());
+            usage.add(HeapUsage.Part.SESSION_INDEX, sessionPaths.paths.isEmpty() ? 1 : 0);
+            sessionPaths.add(path);
             ephemeralCount++;
         } else {
             (owner == EphemeralOwner.CONTAINER ? containers : ttlZnodes).add(path);
@@ -65,10 +65,10 @@ final class OwnerIndex {
         }
         usage.addIndexEntry(path, -1);
         if (isSession(owner)) {
-            SessionPaths own = ephemerals.get(owner);
-            if (own != null && own.remove(path)) {
+            SessionPaths sessionPaths = ephemerals.get(owner);
+            if (sessionPaths != null && sessionPaths.remove(path)) {
                 ephemeralCount--;
-                if (own.paths.isEmpty()) {
+                if (sessionPaths.paths.isEmpty()) {
                     usage.add(HeapUsage.Part.SESSION_INDEX, -1);
                     ephemerals.remove(owner);
                 }
@@ -83,18 +83,18 @@ final class OwnerIndex {
     }
 
     int ephemeralCount(long sessionId) {
-        SessionPaths own = ephemerals.get(sessionId);
-        return own == null ? 0 : own.paths.size();
+        SessionPaths sessionPaths = ephemerals.get(sessionId);
+        return sessionPaths == null ? 0 : sessionPaths.paths.size();
     }
 
     Set<String> ephemerals(long sessionId) {
-        SessionPaths own = ephemerals.get(sessionId);
-        return own == null ? Set.of() : Collections.unmodifiableSet(own.paths);
+        SessionPaths sessionPaths = ephemerals.get(sessionId);
+        return sessionPaths == null ? Set.of() : Collections.unmodifiableSet(sessionPaths.paths);
     }
 
     Map<Long, Set<String>> ephemeralsBySession() {
         Map<Long, Set<String>> bySession = new LinkedHashMap<>();
-        ephemerals.forEach((session, own) -> bySession.put(session, Collections.unmodifiableSet(own.paths)));
+        ephemerals.forEach((session, sessionPaths) -> bySession.put(session, Collections.unmodifiableSet(sessionPaths.paths)));
         return bySession;
     }
 

@@ -62,6 +62,7 @@ public final class PendingTree {
     private int tentativeMark;
 
     private final SequenceOverflow overflow = new SequenceOverflow();
+    /** The number of changes that have left {@link #changes} by being applied. A mark is this number plus the size of that list. */
     private int appliedChanges;
     private long appliedZxid = Long.MIN_VALUE;
     private long digest;
@@ -107,7 +108,7 @@ public final class PendingTree {
             ChangedZnode prediction = changed.get(parentPath);
             parent = prediction == null
                     ? tree.znodes().directory(parentPath, parentPath.length())
-                    : existing(prediction);
+                    : nullIfDeleted(prediction);
             isParentKnown = true;
         }
         return parent;
@@ -131,10 +132,10 @@ public final class PendingTree {
 
     private @Nullable PendingZnode lookUp(String path) {
         ChangedZnode prediction = changed.get(path);
-        return prediction == null ? tree.find(path) : existing(prediction);
+        return prediction == null ? tree.find(path) : nullIfDeleted(prediction);
     }
 
-    private static @Nullable PendingZnode existing(ChangedZnode prediction) {
+    private static @Nullable PendingZnode nullIfDeleted(ChangedZnode prediction) {
         return prediction.exists ? prediction : null;
     }
 
@@ -294,7 +295,7 @@ public final class PendingTree {
         }
     }
 
-    /** Makes the view show exactly the transactions that were added. */
+    /** Brings the view up to date before it is used: rolls back a tentative transaction, and predicts a deferred session close. */
     private void refresh() {
         rollBackTentative();
         TxnHeader close = deferredClose;
@@ -325,6 +326,7 @@ public final class PendingTree {
     public void rollback(int mark) {
         refresh();
         clearCaches();
+        // Marks may wrap around, so they are compared by their difference.
         Check.state(mark() - mark >= 0, "rollback to a mark that is not reached yet");
         ProposedChange change;
         while (mark() != mark && (change = changes.removeNewest()) != null) {
@@ -409,35 +411,35 @@ public final class PendingTree {
     }
 
     /** Records a change from one predicted state of a znode to the next. */
-    void put(String path, @Nullable PendingZnode before, ChangedZnode now) {
+    void put(String path, @Nullable PendingZnode before, ChangedZnode after) {
         clearCaches();
         long formerDigest = digest();
         digest = formerDigest
                 - (before == null ? 0 : Integer.toUnsignedLong(ChangedZnode.digest(before)))
-                + Integer.toUnsignedLong(now.digest);
-        QuotaChange quotaChange = tree.znodes().quotas.isEmpty() ? null : quotaChange(path, before, now);
+                + Integer.toUnsignedLong(after.digest);
+        QuotaChange quotaChange = tree.znodes().quotas.isEmpty() ? null : quotaChange(path, before, after);
         ProposedChange change =
-                new ProposedChange(path, changed.put(path, now), now, formerDigest, before == null, quotaChange);
+                new ProposedChange(path, changed.put(path, after), after, formerDigest, before == null, quotaChange);
         changes.add(change);
-        HeapUsage added = HeapGrowth.of(path, before, now, tree.znodes().acls);
+        HeapUsage added = HeapGrowth.of(path, before, after, tree.znodes().acls);
         if (added != null) {
             change.growth = added;
 
             change.isPersistentGrowth =
-                    !ZnodeStore.isTransient(now) && (before == null || before.childCount() == now.childCount());
+                    !ZnodeStore.isTransient(after) && (before == null || before.childCount() == after.childCount());
         }
         usage.add(change);
     }
 
-    private @Nullable QuotaChange quotaChange(String path, @Nullable PendingZnode before, ChangedZnode now) {
+    private @Nullable QuotaChange quotaChange(String path, @Nullable PendingZnode before, ChangedZnode after) {
         Quotas.Quota quota = tree.znodes().quotas.covering(path);
         if (quota == null) {
             return null;
         }
         QuotaChange change = new QuotaChange(
                 quota.path(),
-                (now.exists ? 1 : 0) - (before == null ? 0 : 1),
-                (now.exists ? bytes(now) : 0) - (before == null ? 0 : bytes(before)));
+                (after.exists ? 1 : 0) - (before == null ? 0 : 1),
+                (after.exists ? bytes(after) : 0) - (before == null ? 0 : bytes(before)));
         return change.count() == 0 && change.bytes() == 0 ? null : change;
     }
 

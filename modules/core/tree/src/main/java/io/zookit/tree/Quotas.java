@@ -28,7 +28,7 @@ final class Quotas {
      * The znodes below {@link #PREFIX} that have a limits znode. The path of each, without the prefix, is the path that
      * its quota applies to.
      */
-    private final Set<Znode> mirrors = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Znode> quotaZnodes = Collections.newSetFromMap(new IdentityHashMap<>());
 
     Quotas(ZnodeStore znodes) {
         this.znodes = znodes;
@@ -43,25 +43,25 @@ final class Quotas {
 
     /** Returns whether there are no quotas. Callers check this first, as a fast path. */
     boolean isEmpty() {
-        return mirrors.isEmpty();
+        return quotaZnodes.isEmpty();
     }
 
     /** Returns the quota that covers a path, or {@code null} if there is none. Takes time linear in the path. */
     @Nullable
     Quota covering(String path) {
-        Znode mirror = path.startsWith("/") ? znodes.findFromRoot(ZnodePath.QUOTA, ZnodePath.QUOTA.length()) : null;
-        int covered = 0;
+        Znode quotaZnode = path.startsWith("/") ? znodes.findFromRoot(ZnodePath.QUOTA, ZnodePath.QUOTA.length()) : null;
+        int quotaPathLength = 0;
         int end = 0;
-        while (mirror != null && end < path.length()) {
+        while (quotaZnode != null && end < path.length()) {
             int start = end + 1;
             int slash = path.indexOf('/', start);
             end = slash < 0 ? path.length() : slash;
-            mirror = znodes.child(mirror, path, start, end);
-            if (mirror != null && mirrors.contains(mirror)) {
-                covered = end;
+            quotaZnode = znodes.child(quotaZnode, path, start, end);
+            if (quotaZnode != null && quotaZnodes.contains(quotaZnode)) {
+                quotaPathLength = end;
             }
         }
-        return covered == 0 ? null : Quota.of(path.substring(0, covered));
+        return quotaPathLength == 0 ? null : Quota.of(path.substring(0, quotaPathLength));
     }
 
     /** Handles a created znode. A limits znode defines a quota, and a stats znode is filled with the current usage. */
@@ -69,24 +69,24 @@ final class Quotas {
         if (!path.startsWith(PREFIX)) {
             return;
         }
-        String limited = owner(path, LIMITS);
-        String counted = owner(path, STATS);
-        if (!limited.isEmpty()) {
-            mirrors.add(mirrorOf(path));
-        } else if (!counted.isEmpty()) {
-            measure(Quota.of(counted));
+        String limitsTarget = targetPath(path, LIMITS);
+        String statsTarget = targetPath(path, STATS);
+        if (!limitsTarget.isEmpty()) {
+            quotaZnodes.add(parentOfLimits(path));
+        } else if (!statsTarget.isEmpty()) {
+            recomputeUsage(Quota.of(statsTarget));
         }
     }
 
     /** Handles a deleted znode. Deleting a limits znode removes its quota. */
     void removed(String path) {
         if (path.startsWith(PREFIX) && path.endsWith(LIMITS)) {
-            mirrors.remove(mirrorOf(path));
+            quotaZnodes.remove(parentOfLimits(path));
         }
     }
 
     /** Returns the parent of a limits znode. */
-    private Znode mirrorOf(String limitsPath) {
+    private Znode parentOfLimits(String limitsPath) {
         return Objects.requireNonNull(
                 znodes.findFromRoot(limitsPath, limitsPath.length() - LIMITS.length()), "parent of a limits znode");
     }
@@ -101,7 +101,7 @@ final class Quotas {
      * Returns an empty string if the path does not end with the given name, or if it refers to the root, which cannot
      * have a quota.
      */
-    private static String owner(String path, String name) {
+    private static String targetPath(String path, String name) {
         return path.endsWith(name) ? path.substring(ZnodePath.QUOTA.length(), path.length() - name.length()) : "";
     }
 
@@ -112,17 +112,17 @@ final class Quotas {
             return;
         }
         ZnodeStore.forEachBelow(quotas, ZnodePath.QUOTA, (node, path) -> {
-            String limited = owner(path, LIMITS);
-            if (!limited.isEmpty()) {
-                mirrors.add(mirrorOf(path));
-                measure(Quota.of(limited));
+            String limitsTarget = targetPath(path, LIMITS);
+            if (!limitsTarget.isEmpty()) {
+                quotaZnodes.add(parentOfLimits(path));
+                recomputeUsage(Quota.of(limitsTarget));
             }
         });
     }
 
     /** Passes each quota's top-level namespace, limits and usage to a visitor. Takes time linear in the quota subtree. */
     void forEach(Visitor visitor) {
-        Znode top = mirrors.isEmpty() ? null : znodes.find(ZnodePath.QUOTA, ZnodePath.QUOTA.length());
+        Znode top = quotaZnodes.isEmpty() ? null : znodes.find(ZnodePath.QUOTA, ZnodePath.QUOTA.length());
         ChildTable namespaces = top == null ? null : top.children();
         if (namespaces != null) {
             namespaces.forEach(namespace -> visitBelow(namespace, visitor));
@@ -136,22 +136,22 @@ final class Quotas {
 
     private void visitBelow(Znode namespace, Visitor visitor) {
         String name = namespace.name();
-        Deque<Znode> left = new ArrayDeque<>();
-        left.addLast(namespace);
-        while (!left.isEmpty()) {
-            Znode node = left.removeLast();
-            if (mirrors.contains(node)) {
-                visitor.visit(name, numbers(node, QuotaValues.LIMITS), numbers(node, QuotaValues.USED));
+        Deque<Znode> stack = new ArrayDeque<>();
+        stack.addLast(namespace);
+        while (!stack.isEmpty()) {
+            Znode node = stack.removeLast();
+            if (quotaZnodes.contains(node)) {
+                visitor.visit(name, valuesOf(node, QuotaValues.LIMITS), valuesOf(node, QuotaValues.USED));
             }
             ChildTable children = node.children();
             if (children != null) {
-                children.forEach(left::addLast);
+                children.forEach(stack::addLast);
             }
         }
     }
 
-    private QuotaValues numbers(Znode mirror, String name) {
-        Znode node = znodes.child(mirror, name, 0, name.length());
+    private QuotaValues valuesOf(Znode quotaZnode, String name) {
+        Znode node = znodes.child(quotaZnode, name, 0, name.length());
         return node == null ? QuotaValues.of(QuotaValues.NONE, QuotaValues.NONE) : QuotaValues.of(node);
     }
 
@@ -167,7 +167,7 @@ final class Quotas {
         }
     }
 
-    private void measure(Quota quota) {
+    private void recomputeUsage(Quota quota) {
         Znode stats = znodes.find(quota.statsPath(), quota.statsPath().length());
         if (stats == null) {
             return;
@@ -178,7 +178,7 @@ final class Quotas {
         store(stats, quota.statsPath(), used);
     }
 
-    private void store(Znode stats, String statsPath, QuotaValues numbers) {
-        znodes.rewriteData(stats, statsPath, numbers.text().getBytes(StandardCharsets.UTF_8));
+    private void store(Znode stats, String statsPath, QuotaValues values) {
+        znodes.rewriteData(stats, statsPath, values.text().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -142,37 +142,37 @@ public final class RecentChanges {
 
     /** Returns an empty page. At the memory limit, evicts the oldest pages and reuses one if possible. */
     private ChangePage nextPage(String path) {
-        ChangePage free = null;
+        ChangePage reusable = null;
         while (bytes + pageBytes > bytesMax && !pages.isEmpty()) {
             ChangePage oldest = pages.removeFirst();
             bytes -= oldest.bytes();
             knownAfter = Math.max(knownAfter, oldest.lastZxid());
             oldest.clear();
-            free = oldest;
+            reusable = oldest;
         }
-        return free != null && free.bytes() == pageBytes && free.hasRoom(path) ? free : ChangePage.of(pageBytes, path);
+        return reusable != null && reusable.bytes() == pageBytes && reusable.hasRoom(path) ? reusable : ChangePage.of(pageBytes, path);
     }
 
     /**
      * Passes changes to a consumer in order, stopping only at a transaction boundary.
      *
      * @param after the zxid after which to start; at least {@link #knownAfter}
-     * @param taker receives each change and returns whether to continue with the next transaction
+     * @param consumer receives each change and returns whether to continue with the next transaction
      * @return the zxid of the last transaction delivered, or {@link Long#MAX_VALUE} if no later changes remain
      */
-    public long tell(long after, Predicate<Change> taker) {
-        boolean more = true;
-        long last = after;
+    public long tell(long after, Predicate<Change> consumer) {
+        boolean wantsMore = true;
+        long lastDelivered = after;
         for (ChangePage page : pages) {
-            int place = page.lastZxid() <= after ? page.end() : 0;
-            for (; place < page.end(); place = page.next(place)) {
-                long zxid = page.zxid(place);
+            int offset = page.lastZxid() <= after ? page.end() : 0;
+            for (; offset < page.end(); offset = page.next(offset)) {
+                long zxid = page.zxid(offset);
                 if (zxid > after) {
-                    if (!more && zxid != last) {
-                        return last;
+                    if (!wantsMore && zxid != lastDelivered) {
+                        return lastDelivered;
                     }
-                    last = zxid;
-                    more = taker.test(page.change(place));
+                    lastDelivered = zxid;
+                    wantsMore = consumer.test(page.change(offset));
                 }
             }
         }

@@ -41,6 +41,7 @@ public final class RecentVersions {
     private final long bytesMax;
     private final Deque<Version> versions = new ArrayDeque<>(0);
     private long bytes;
+    /** The zxid of the latest marked transaction. A znode that has changed since then has been copied already. */
     private long lastMark;
 
     /** The marks from this zxid on are complete. */

@@ -104,6 +104,7 @@ public final class TreeLoader implements BlockContent {
         ChildTable siblings =
                 directories.children(leaves.parent(), leaves.parent().length());
         if (siblings == null || !leafLoader.add(siblings, leaves)) {
+            // Without the bulk path, add the leaves one by one, which also reports a missing parent.
             BlockContent singly = (leaf, data, acl, stat) -> add(leaf, copy(data), acl, stat, 0);
             singly.leaves(leaves);
         }

@@ -25,9 +25,9 @@ import java.util.function.Consumer;
  */
 public final class TreeReplacement {
     /** The name of a temporary child, created and deleted to advance its parent's sequence counter. */
-    private static final String COUNTED = "restored";
+    private static final String TEMPORARY_CHILD = "restored";
 
-    private final DataTree wanted;
+    private final DataTree target;
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Deque<Txn> ready = new ArrayDeque<>();
     private long changes;
@@ -51,7 +51,7 @@ public final class TreeReplacement {
         /** Delete the znode, now that its children have been deleted. */
         REMOVE_EMPTY,
         /** Advance the sequence counter to the target value. */
-        COUNT
+        ADVANCE_COUNTER
     }
 
     /** An action. One that concerns children continues at a position in their {@link ChildTable}. */
@@ -64,10 +64,10 @@ public final class TreeReplacement {
     /**
      * Starts a pass over the tree.
      *
-     * @param wanted the target tree, which must no longer be modified
+     * @param target the target tree, which must no longer be modified
      */
-    public TreeReplacement(DataTree wanted) {
-        this.wanted = wanted;
+    public TreeReplacement(DataTree target) {
+        this.target = target;
         steps.push(new Step(Kind.COMPARE, LinkedPath.ROOT));
     }
 
@@ -79,18 +79,18 @@ public final class TreeReplacement {
     /**
      * Does a bounded amount of work.
      *
-     * @param now the committed tree
+     * @param committed the committed tree
      * @param pending the tree after all outstanding proposals
-     * @param looksMax the maximum number of steps, each of which handles one znode, page of children or transaction
-     * @param room returns whether another transaction may be proposed
+     * @param stepsMax the maximum number of steps, each of which handles one znode, page of children or transaction
+     * @param canPropose returns whether another transaction may be proposed
      * @param propose proposes a transaction immediately
      * @return whether work may remain
      */
-    public boolean work(DataTree now, PendingTree pending, int looksMax, BooleanSupplier room, Consumer<Txn> propose) {
-        for (int looks = 0; looks < looksMax && room.getAsBoolean(); looks++) {
+    public boolean work(DataTree committed, PendingTree pending, int stepsMax, BooleanSupplier canPropose, Consumer<Txn> propose) {
+        for (int stepCount = 0; stepCount < stepsMax && canPropose.getAsBoolean(); stepCount++) {
             Txn next = ready.poll();
             if (next != null) {
-                if (isPossible(next, pending)) {
+                if (isApplicable(next, pending)) {
                     changes++;
                     propose.accept(next);
                 }
@@ -100,7 +100,7 @@ public final class TreeReplacement {
             if (step == null) {
                 return false;
             }
-            take(step, now, pending);
+            execute(step, committed, pending);
         }
         return true;
     }
@@ -109,14 +109,14 @@ public final class TreeReplacement {
      * Returns whether a transaction is still applicable. Clients may have written since the transaction was computed;
      * the next pass handles those writes.
      */
-    private static boolean isPossible(Txn txn, PendingTree pending) {
+    private static boolean isApplicable(Txn txn, PendingTree pending) {
         if (txn instanceof Txn.Create create) {
-            PendingZnode above = pending.find(ZnodePath.parent(create.path()));
-            return above != null && !above.isEphemeral() && pending.find(create.path()) == null;
+            PendingZnode parent = pending.find(ZnodePath.parent(create.path()));
+            return parent != null && !parent.isEphemeral() && pending.find(create.path()) == null;
         }
         if (txn instanceof Txn.Delete delete) {
-            PendingZnode is = pending.find(delete.path());
-            return is != null && is.childCount() == 0;
+            PendingZnode current = pending.find(delete.path());
+            return current != null && current.childCount() == 0;
         }
         if (txn instanceof Txn.SetData change) {
             return pending.find(change.path()) != null;
@@ -124,50 +124,50 @@ public final class TreeReplacement {
         return !(txn instanceof Txn.SetAcl change) || pending.find(change.path()) != null;
     }
 
-    private void take(Step step, DataTree now, PendingTree pending) {
+    private void execute(Step step, DataTree committed, PendingTree pending) {
         LinkedPath linked = step.path();
         switch (step.kind()) {
             case COMPARE, COMPARE_AGAIN -> compare(linked, pending, step.kind() == Kind.COMPARE_AGAIN);
-            case COMPARE_CHILDREN -> visitPage(step, wanted, child -> steps.push(new Step(Kind.COMPARE, child)));
-            case PRUNE_CHILDREN -> visitPage(step, now, child -> removeUnlessWanted(child, now));
-            case REMOVE_CHILDREN -> visitPage(step, now, child -> steps.push(new Step(Kind.REMOVE, child)));
+            case COMPARE_CHILDREN -> visitPage(step, target, child -> steps.push(new Step(Kind.COMPARE, child)));
+            case PRUNE_CHILDREN -> visitPage(step, committed, child -> removeUnlessInTarget(child, committed));
+            case REMOVE_CHILDREN -> visitPage(step, committed, child -> steps.push(new Step(Kind.REMOVE, child)));
             case REMOVE, REMOVE_EMPTY -> remove(linked, pending, step.kind() == Kind.REMOVE_EMPTY);
-            case COUNT -> count(linked.toString(), pending);
+            case ADVANCE_COUNTER -> advanceCounter(linked.toString(), pending);
         }
     }
 
-    private void compare(LinkedPath linked, PendingTree pending, boolean again) {
+    private void compare(LinkedPath linked, PendingTree pending, boolean isRetry) {
         String path = linked.toString();
-        Znode want = wanted.find(path);
-        if (want == null || want.isEphemeral() || path.equals(ZnodePath.CONFIG)) {
+        Znode targetNode = target.find(path);
+        if (targetNode == null || targetNode.isEphemeral() || path.equals(ZnodePath.CONFIG)) {
             return;
         }
-        PendingZnode is = pending.find(path);
-        if (is == null) {
-            create(path, want, pending);
-        } else if (is.ephemeralOwner() != want.ephemeralOwner()) {
-            if (!again) {
+        PendingZnode current = pending.find(path);
+        if (current == null) {
+            create(path, targetNode, pending);
+        } else if (current.ephemeralOwner() != targetNode.ephemeralOwner()) {
+            if (!isRetry) {
                 steps.push(new Step(Kind.COMPARE_AGAIN, linked));
                 steps.push(new Step(Kind.REMOVE, linked));
             }
             return;
         } else {
-            change(path, want, is);
+            update(path, targetNode, current);
         }
-        steps.push(new Step(Kind.COUNT, linked));
-        if (want.childCount() > 0 || (is != null && is.childCount() > 0)) {
+        steps.push(new Step(Kind.ADVANCE_COUNTER, linked));
+        if (targetNode.childCount() > 0 || (current != null && current.childCount() > 0)) {
             // The steps form a stack, so deletions run before creations.
             steps.push(new Step(Kind.COMPARE_CHILDREN, linked));
             steps.push(new Step(Kind.PRUNE_CHILDREN, linked));
         }
     }
 
-    private void create(String path, Znode want, PendingTree pending) {
-        Znode above = wanted.find(ZnodePath.parent(path));
-        if (above == null || pending.find(ZnodePath.parent(path)) == null) {
+    private void create(String path, Znode targetNode, PendingTree pending) {
+        Znode parent = target.find(ZnodePath.parent(path));
+        if (parent == null || pending.find(ZnodePath.parent(path)) == null) {
             return;
         }
-        long owner = want.ephemeralOwner();
+        long owner = targetNode.ephemeralOwner();
         OpCode type = OpCode.CREATE;
         if (owner == EphemeralOwner.CONTAINER) {
             type = OpCode.CREATE_CONTAINER;
@@ -175,23 +175,24 @@ public final class TreeReplacement {
             type = OpCode.CREATE_TTL;
         }
         long ttl = type == OpCode.CREATE_TTL ? EphemeralOwner.ttlMillis(owner) : 0;
-        boolean untouched = want.version() == 0 || Quotas.isCounted(path);
-        byte[] data = untouched ? want.copyData() : null;
-        ready.add(new Txn.Create(type, path, data, want.acl(), false, ttl, above.cversion()));
-        if (!untouched) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, want.copyData(), want.version()));
+        // A create yields version 0, so any other version takes a separate setData.
+        boolean createsWithData = targetNode.version() == 0 || Quotas.isCounted(path);
+        byte[] data = createsWithData ? targetNode.copyData() : null;
+        ready.add(new Txn.Create(type, path, data, targetNode.acl(), false, ttl, parent.cversion()));
+        if (!createsWithData) {
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, targetNode.copyData(), targetNode.version()));
         }
-        if (want.aversion() != 0) {
-            ready.add(new Txn.SetAcl(path, want.acl(), want.aversion()));
+        if (targetNode.aversion() != 0) {
+            ready.add(new Txn.SetAcl(path, targetNode.acl(), targetNode.aversion()));
         }
     }
 
-    private void change(String path, Znode want, PendingZnode is) {
-        if (!Quotas.isCounted(path) && (want.version() != is.version() || !sameData(want, is))) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, want.copyData(), want.version()));
+    private void update(String path, Znode targetNode, PendingZnode current) {
+        if (!Quotas.isCounted(path) && (targetNode.version() != current.version() || !sameData(targetNode, current))) {
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, targetNode.copyData(), targetNode.version()));
         }
-        if (want.aversion() != is.aversion() || !want.acl().equals(is.acl())) {
-            ready.add(new Txn.SetAcl(path, want.acl(), want.aversion()));
+        if (targetNode.aversion() != current.aversion() || !targetNode.acl().equals(current.acl())) {
+            ready.add(new Txn.SetAcl(path, targetNode.acl(), targetNode.aversion()));
         }
     }
 
@@ -216,6 +217,7 @@ public final class TreeReplacement {
         }
         ChildPage page = children.page(step.position());
         // Deletions merge pages, so this one may start before the position. A second visit of a child does no harm.
+        // The next page starts after the last position of this one, whose range is END >>> depth positions long.
         long next = (step.position() | ((ChildTable.END >>> page.depth) - 1)) + 1;
         if (next < ChildTable.END) {
             steps.push(new Step(step.kind(), step.path(), next));
@@ -223,23 +225,23 @@ public final class TreeReplacement {
         page.forEach(children.leaves, child -> action.accept(step.path().child(child)));
     }
 
-    private void removeUnlessWanted(LinkedPath linked, DataTree now) {
+    private void removeUnlessInTarget(LinkedPath linked, DataTree committed) {
         String path = linked.toString();
-        Znode want = wanted.find(path);
-        Znode is = now.find(path);
-        boolean isWanted = want != null && !want.isEphemeral();
-        if (!isWanted && is != null && !is.isEphemeral() && !ZnodePath.isReserved(path)) {
+        Znode targetNode = target.find(path);
+        Znode current = committed.find(path);
+        boolean isInTarget = targetNode != null && !targetNode.isEphemeral();
+        if (!isInTarget && current != null && !current.isEphemeral() && !ZnodePath.isReserved(path)) {
             steps.push(new Step(Kind.REMOVE, linked));
         }
     }
 
     private void remove(LinkedPath linked, PendingTree pending, boolean emptied) {
         String path = linked.toString();
-        PendingZnode is = pending.find(path);
-        if (is == null) {
+        PendingZnode current = pending.find(path);
+        if (current == null) {
             return;
         }
-        if (is.childCount() == 0) {
+        if (current.childCount() == 0) {
             ready.add(new Txn.Delete(OpCode.DELETE, path));
         } else if (!emptied) {
             steps.push(new Step(Kind.REMOVE_EMPTY, linked));
@@ -249,15 +251,15 @@ public final class TreeReplacement {
         // then deletes the znode.
     }
 
-    private void count(String path, PendingTree pending) {
-        Znode want = wanted.find(path);
-        PendingZnode is = pending.find(path);
-        if (want == null || is == null || is.cversion() >= want.cversion() || path.equals(ZnodePath.ZOOKEEPER)) {
+    private void advanceCounter(String path, PendingTree pending) {
+        Znode targetNode = target.find(path);
+        PendingZnode current = pending.find(path);
+        if (targetNode == null || current == null || current.cversion() >= targetNode.cversion() || path.equals(ZnodePath.ZOOKEEPER)) {
             return;
         }
-        String child = ZnodePath.child(path, COUNTED);
+        String child = ZnodePath.child(path, TEMPORARY_CHILD);
         if (pending.find(child) == null) {
-            ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, want.cversion()));
+            ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, targetNode.cversion()));
             ready.add(new Txn.Delete(OpCode.DELETE, child));
         }
     }

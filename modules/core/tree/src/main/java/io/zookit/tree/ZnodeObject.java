@@ -36,7 +36,7 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
      * Packed fields, from high to low bits: the number of unused bytes at the end of {@link #content}; the 5-bit mark
      * of the last {@link SnapshotWalk} that visited the znode; 3 flags.
      */
-    private int marks;
+    private int packedBits;
 
     /**
      * Holds the length of the name, then the name, then the data (unless the data has its own array). The length is a
@@ -47,7 +47,7 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
     private byte[] content;
 
     /** The data, if it is large. The array is never modified. */
-    private byte @Nullable [] longData;
+    private byte @Nullable [] largeData;
 
     private @Nullable ZnodeDetails details;
 
@@ -68,11 +68,11 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
             boolean digested,
             AclTable.SharedAcl sharedAcl) {
         super(sharedAcl);
-        longData = longOrNull(data);
-        byte[] inContent = longData == null && data != null ? data : NO_BYTES;
-        content = contentOf(path, path.lastIndexOf('/') + 1, inContent.length);
-        System.arraycopy(inContent, 0, content, content.length - inContent.length, inContent.length);
-        marks = (data == null ? 0 : HAS_DATA) | (ephemeral ? EPHEMERAL : 0) | (digested ? DIGESTED : 0);
+        largeData = largeOrNull(data);
+        byte[] inlineData = largeData == null && data != null ? data : NO_BYTES;
+        content = contentOf(path, path.lastIndexOf('/') + 1, inlineData.length);
+        System.arraycopy(inlineData, 0, content, content.length - inlineData.length, inlineData.length);
+        packedBits = (data == null ? 0 : HAS_DATA) | (ephemeral ? EPHEMERAL : 0) | (digested ? DIGESTED : 0);
         czxid = stat.czxid();
         mzxid = stat.mzxid();
         ctime = stat.ctime();
@@ -82,15 +82,15 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
                 || stat.cversion() != 0
                 || stat.aversion() != 0
                 || stat.ephemeralOwner() != EphemeralOwner.PERSISTENT) {
-            ZnodeDetails own = new ZnodeDetails(stat.pzxid());
-            details = own;
-            own.cversion = stat.cversion();
-            own.aversion = stat.aversion();
-            own.ephemeralOwner = stat.ephemeralOwner();
+            ZnodeDetails newDetails = new ZnodeDetails(stat.pzxid());
+            details = newDetails;
+            newDetails.cversion = stat.cversion();
+            newDetails.aversion = stat.aversion();
+            newDetails.ephemeralOwner = stat.ephemeralOwner();
         }
     }
 
-    private static byte @Nullable [] longOrNull(byte @Nullable [] data) {
+    private static byte @Nullable [] largeOrNull(byte @Nullable [] data) {
         return data != null && data.length >= OWN_ARRAY_BYTES_MIN ? data : null;
     }
 
@@ -144,43 +144,43 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
 
     @Override
     int walkMark() {
-        return (marks >>> WALK_MARK_SHIFT) & WALK_MARK_MASK;
+        return (packedBits >>> WALK_MARK_SHIFT) & WALK_MARK_MASK;
     }
 
     @Override
     void walkMark(int mark) {
-        marks = (marks & ~(WALK_MARK_MASK << WALK_MARK_SHIFT)) | (mark << WALK_MARK_SHIFT);
+        packedBits = (packedBits & ~(WALK_MARK_MASK << WALK_MARK_SHIFT)) | (mark << WALK_MARK_SHIFT);
     }
 
-    private boolean is(int flag) {
-        return (marks & flag) != 0;
+    private boolean hasFlag(int flag) {
+        return (packedBits & flag) != 0;
     }
 
     @Override
     public byte[] content() {
-        byte[] ownArray = longData;
+        byte[] ownArray = largeData;
         return ownArray == null ? content : ownArray;
     }
 
     @Override
     public boolean isContentUnchanging() {
-        return longData != null;
+        return largeData != null;
     }
 
     @Override
     public int dataOffset() {
-        return longData == null ? nameEnd() : 0;
+        return largeData == null ? nameEnd() : 0;
     }
 
     @Override
     public int dataLength() {
-        return is(HAS_DATA) ? dataBytes() : -1;
+        return hasFlag(HAS_DATA) ? dataBytes() : -1;
     }
 
     @Override
     int dataBytes() {
-        byte[] ownArray = longData;
-        return ownArray == null ? content.length - nameEnd() - (marks >>> UNUSED_SHIFT) : ownArray.length;
+        byte[] ownArray = largeData;
+        return ownArray == null ? content.length - nameEnd() - (packedBits >>> UNUSED_SHIFT) : ownArray.length;
     }
 
     @Override
@@ -210,12 +210,12 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
 
     @Override
     public boolean isEphemeral() {
-        return is(EPHEMERAL);
+        return hasFlag(EPHEMERAL);
     }
 
     @Override
     boolean isDigested() {
-        return is(DIGESTED);
+        return hasFlag(DIGESTED);
     }
 
     @Override
@@ -242,7 +242,7 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
      */
     ChildTable createChildTable(@Nullable ChildTable containing, LeafStore leaves, HeapUsage usage) {
         ChildTable table = new ChildTable(containing, leaves);
-        ownDetails(usage).children = table;
+        detailsOrCreate(usage).children = table;
         table.count(usage, 1);
         return table;
     }
@@ -279,18 +279,18 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
      * @param data the new data, or {@code null}; the caller must not modify it afterward
      */
     void setData(byte @Nullable [] data, long zxid, long timeMillis, int newVersion) {
-        byte[] ownArray = longOrNull(data);
-        byte[] inContent = ownArray == null && data != null ? data : NO_BYTES;
+        byte[] ownArray = largeOrNull(data);
+        byte[] inlineData = ownArray == null && data != null ? data : NO_BYTES;
         int nameEnd = nameEnd();
-        int unusedBytes = content.length - nameEnd - inContent.length;
+        int unusedBytes = content.length - nameEnd - inlineData.length;
         if (unusedBytes < 0 || unusedBytes > UNUSED_BYTES_MAX) {
-            content = Arrays.copyOf(content, nameEnd + inContent.length);
+            content = Arrays.copyOf(content, nameEnd + inlineData.length);
             unusedBytes = 0;
         }
-        marks = (marks & ~(UNUSED_BYTES_MAX << UNUSED_SHIFT)) | (unusedBytes << UNUSED_SHIFT);
-        System.arraycopy(inContent, 0, content, nameEnd, inContent.length);
-        longData = ownArray;
-        marks = data == null ? marks & ~HAS_DATA : marks | HAS_DATA;
+        packedBits = (packedBits & ~(UNUSED_BYTES_MAX << UNUSED_SHIFT)) | (unusedBytes << UNUSED_SHIFT);
+        System.arraycopy(inlineData, 0, content, nameEnd, inlineData.length);
+        largeData = ownArray;
+        packedBits = data == null ? packedBits & ~HAS_DATA : packedBits | HAS_DATA;
         mzxid = zxid;
         mtime = timeMillis;
         version = newVersion;
@@ -298,19 +298,19 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
 
     void setAversion(int aversion, HeapUsage usage) {
         if (aversion != aversion()) {
-            ownDetails(usage).aversion = aversion;
+            detailsOrCreate(usage).aversion = aversion;
         }
     }
 
     void setCversion(int cversion, HeapUsage usage) {
         if (cversion != cversion()) {
-            ownDetails(usage).cversion = cversion;
+            detailsOrCreate(usage).cversion = cversion;
         }
     }
 
     void setPzxid(long pzxid, HeapUsage usage) {
         if (pzxid != pzxid()) {
-            ownDetails(usage).pzxid = pzxid;
+            detailsOrCreate(usage).pzxid = pzxid;
         }
     }
 
@@ -330,12 +330,12 @@ sealed class ZnodeObject extends Znode permits EarlierZnode {
     /** Adds the heap of the name and the data to a sum. */
     void countArrays(HeapUsage usage, int count) {
         usage.addArray(content.length, count);
-        if (longData != null) {
-            usage.addArray(longData.length, count);
+        if (largeData != null) {
+            usage.addArray(largeData.length, count);
         }
     }
 
-    private ZnodeDetails ownDetails(HeapUsage usage) {
+    private ZnodeDetails detailsOrCreate(HeapUsage usage) {
         if (details == null) {
             usage.add(Part.DETAILS, 1);
             details = new ZnodeDetails(czxid);

@@ -144,19 +144,19 @@ final class ZnodeStore {
      * are about to repeat.
      */
     private void clearWalkMarks() {
-        Deque<Znode> left = new ArrayDeque<>();
+        Deque<Znode> stack = new ArrayDeque<>();
         if (root != null) {
-            left.addLast(root);
+            stack.addLast(root);
         }
-        while (!left.isEmpty()) {
-            Znode node = left.removeLast();
+        while (!stack.isEmpty()) {
+            Znode node = stack.removeLast();
             node.walkMark(0);
             ChildTable children = node.children();
             if (children != null) {
                 children.forEach(child -> {
                     child.walkMark(0);
                     if (child.children() != null) {
-                        left.addLast(child);
+                        stack.addLast(child);
                     }
                 });
             }
@@ -172,12 +172,12 @@ final class ZnodeStore {
         if (node.children() == null) {
             return;
         }
-        Deque<Located> left = new ArrayDeque<>();
-        new Located(LinkedPath.ROOT, node).addChildrenTo(left);
-        while (!left.isEmpty()) {
-            Located located = left.removeLast();
+        Deque<Located> stack = new ArrayDeque<>();
+        new Located(LinkedPath.ROOT, node).addChildrenTo(stack);
+        while (!stack.isEmpty()) {
+            Located located = stack.removeLast();
             action.accept(located.node, path + located.relativePath);
-            located.addChildrenTo(left);
+            located.addChildrenTo(stack);
         }
     }
 
@@ -230,6 +230,7 @@ final class ZnodeStore {
             }
             start = end + 1;
         }
+        // Either the path is the root, or it has a missing ancestor or a trailing slash.
         return length == 1 ? node : null;
     }
 
@@ -366,9 +367,9 @@ final class ZnodeStore {
      * tree that already contains later changes.
      */
     void remove(ZnodeObject parent, String path, Znode node) {
-        forget(node, path);
+        unregister(node, path);
         if (node instanceof ZnodeObject) {
-            forEachBelow(node, path, this::forget);
+            forEachBelow(node, path, this::unregister);
             lastDirectory = null;
         }
         parent.removeChild(node, names.of(path, path.lastIndexOf('/') + 1, path.length()), walk == null, usage);
@@ -380,15 +381,16 @@ final class ZnodeStore {
         acls.release(node.sharedAcl);
     }
 
+    /** Releases the child tables and the ACLs of all descendants of a removed znode. */
     private void dropDescendants(ZnodeObject top) {
-        Deque<ZnodeObject> left = new ArrayDeque<>(List.of(top));
-        while (!left.isEmpty()) {
-            ZnodeObject directory = left.removeLast();
+        Deque<ZnodeObject> stack = new ArrayDeque<>(List.of(top));
+        while (!stack.isEmpty()) {
+            ZnodeObject directory = stack.removeLast();
             List<AclTable.SharedAcl> used = new ArrayList<>();
             Objects.requireNonNull(directory.children(), "children").forEach(child -> {
                 used.add(child.sharedAcl);
                 if (child.children() != null) {
-                    left.addLast((ZnodeObject) child);
+                    stack.addLast((ZnodeObject) child);
                 }
             });
             // A cell refers to its ACL until it is freed.
@@ -397,7 +399,8 @@ final class ZnodeStore {
         }
     }
 
-    private void forget(Znode node, String path) {
+    /** Removes a znode that is being deleted from the indexes, the counters, the digest and the quotas. */
+    private void unregister(Znode node, String path) {
         beforeChange(node, path, path.length());
         if (walk != null) {
             walk.removed(node);
@@ -446,7 +449,7 @@ final class ZnodeStore {
     Znode replaceData(Znode node, String path, byte @Nullable [] data, long zxid, long timeMillis, int version) {
         beforeChange(node, path, path.length());
         int bytesBefore = node.dataBytes();
-        Znode now = node;
+        Znode updated = node;
         if (node instanceof ZnodeObject object) {
             boolean isTransient = isTransient(node);
             countArrays(object, isTransient, -1);
@@ -463,16 +466,16 @@ final class ZnodeStore {
                     0,
                     EphemeralOwner.PERSISTENT,
                     leaf.czxid());
-            now = newZnode(leaf.table(), path, data, leaf.sharedAcl, stat);
-            replace(leaf, now);
+            updated = newZnode(leaf.table(), path, data, leaf.sharedAcl, stat);
+            replace(leaf, updated);
         }
-        int bytesAdded = now.dataBytes() - bytesBefore;
+        int bytesAdded = updated.dataBytes() - bytesBefore;
         dataBytes += bytesAdded;
-        ChildTable siblings = bytesAdded == 0 ? null : tableContaining(now, path, path.length());
+        ChildTable siblings = bytesAdded == 0 ? null : tableContaining(updated, path, path.length());
         if (siblings != null) {
             siblings.addToTotals(0, bytesAdded);
         }
-        return now;
+        return updated;
     }
 
     private void countArrays(ZnodeObject node, boolean isTransient, int count) {
@@ -509,7 +512,7 @@ final class ZnodeStore {
         node.sharedAcl = acls.use(acl);
         countIfTransient(node, path, 1);
         acls.release(former);
-        factsChange(node, 0, 0, aversion ^ node.aversion());
+        updateDigestForStat(node, 0, 0, aversion ^ node.aversion());
         node.setAversion(aversion, usage);
         return node;
     }
@@ -524,7 +527,7 @@ final class ZnodeStore {
             return;
         }
         beforeChange(node, path, length);
-        factsChange(node, pzxid ^ node.pzxid(), cversion ^ node.cversion(), 0);
+        updateDigestForStat(node, pzxid ^ node.pzxid(), cversion ^ node.cversion(), 0);
         node.setCversion(cversion, usage);
         node.setPzxid(pzxid, usage);
     }
@@ -536,7 +539,8 @@ final class ZnodeStore {
         }
     }
 
-    private void factsChange(Znode node, long pzxidBits, int cversionBits, int aversionBits) {
+    /** Updates the digest for a change of stat fields. Each argument is the XOR of the old and the new value. */
+    private void updateDigestForStat(Znode node, long pzxidBits, int cversionBits, int aversionBits) {
         if (node.isDigested()) {
             setDigest(node, nodeDigest.afterStatChange(node.digest(), pzxidBits, cversionBits, aversionBits));
         }
@@ -546,17 +550,17 @@ final class ZnodeStore {
         return knownDigest == 0 ? nodeDigest.of(path, node) : knownDigest;
     }
 
-    private void setDigest(Znode node, int now) {
-        digest += Integer.toUnsignedLong(now) - Integer.toUnsignedLong(node.digest());
-        node.digest(now);
+    private void setDigest(Znode node, int newDigest) {
+        digest += Integer.toUnsignedLong(newDigest) - Integer.toUnsignedLong(node.digest());
+        node.digest(newDigest);
     }
 
     /** A znode with its path, as an entry in the work list of a traversal. */
     private record Located(LinkedPath relativePath, Znode node) {
-        void addChildrenTo(Deque<Located> left) {
+        void addChildrenTo(Deque<Located> stack) {
             ChildTable children = node.children();
             if (children != null) {
-                children.forEach(child -> left.addLast(new Located(relativePath.child(child), child)));
+                children.forEach(child -> stack.addLast(new Located(relativePath.child(child), child)));
             }
         }
     }

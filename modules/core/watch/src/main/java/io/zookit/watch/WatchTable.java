@@ -58,17 +58,17 @@ public final class WatchTable<W> {
 
     private boolean add(String path, W watcher, WatchMode mode) {
         WatchedPath<W> watched = paths.findOrAdd(path);
-        WatcherEntry<W> known = watchers.computeIfAbsent(watcher, w -> new WatcherEntry<>(w, nextSerial++));
-        if (watched.has(mode, known)) {
+        WatcherEntry<W> entry = watchers.computeIfAbsent(watcher, w -> new WatcherEntry<>(w, nextSerial++));
+        if (watched.has(mode, entry)) {
             return false;
         }
-        count(known, watched.tablesOnlyBy(mode, known));
+        addToWatchCount(entry, watched.watchCountIncrease(mode, entry));
         bytes += WatchBytes.WATCH + (watched.isEmpty() ? watched.bytes : 0);
-        bytes -= watched.setBytes(mode);
-        watched.add(mode, known);
-        bytes += watched.setBytes(mode);
-        boolean firstOnPath = known.paths.add(watched);
-        known.bytes += WatchBytes.WATCH + (firstOnPath ? watched.bytes : 0);
+        bytes -= watched.watcherSetBytes(mode);
+        watched.add(mode, entry);
+        bytes += watched.watcherSetBytes(mode);
+        boolean firstOnPath = entry.paths.add(watched);
+        entry.bytes += WatchBytes.WATCH + (firstOnPath ? watched.bytes : 0);
         if (mode == WatchMode.RECURSIVE) {
             recursiveCount++;
         }
@@ -78,60 +78,61 @@ public final class WatchTable<W> {
     /** Returns whether a watcher has a watch of the given type at exactly this path. */
     public boolean contains(String path, W watcher, WatcherType type) {
         WatchedPath<W> watched = paths.find(path);
-        WatcherEntry<W> known = watchers.get(watcher);
-        if (watched == null || known == null) {
+        WatcherEntry<W> entry = watchers.get(watcher);
+        if (watched == null || entry == null) {
             return false;
         }
-        return type == WatcherType.ANY ? watched.hasAny(known) : watched.has(WatchMode.of(type), known);
+        return type == WatcherType.ANY ? watched.hasAny(entry) : watched.has(WatchMode.of(type), entry);
     }
 
     /** Removes a watcher's watches of the given type at exactly this path. Returns false if there were none. */
     public boolean remove(String path, W watcher, WatcherType type) {
         WatchedPath<W> watched = paths.find(path);
-        WatcherEntry<W> known = watchers.get(watcher);
-        if (watched == null || known == null) {
+        WatcherEntry<W> entry = watchers.get(watcher);
+        if (watched == null || entry == null) {
             return false;
         }
-        return type == WatcherType.ANY ? removeAllModes(watched, known) : remove(watched, known, WatchMode.of(type));
+        return type == WatcherType.ANY ? removeAllModes(watched, entry) : remove(watched, entry, WatchMode.of(type));
     }
 
-    private boolean removeAllModes(WatchedPath<W> watched, WatcherEntry<W> known) {
+    private boolean removeAllModes(WatchedPath<W> watched, WatcherEntry<W> entry) {
         boolean removed = false;
         for (WatchMode mode : WatchMode.values()) {
-            removed |= remove(watched, known, mode);
+            removed |= remove(watched, entry, mode);
         }
         return removed;
     }
 
-    private boolean remove(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
-        if (!removeFromPath(watched, known, mode)) {
+    private boolean remove(WatchedPath<W> watched, WatcherEntry<W> entry, WatchMode mode) {
+        if (!removeFromPath(watched, entry, mode)) {
             return false;
         }
         if (mode == WatchMode.RECURSIVE) {
             recursiveCount--;
         }
-        removed(watched, known, mode);
+        afterRemoval(watched, entry, mode);
         dropIfEmpty(watched);
         return true;
     }
 
-    private boolean removeFromPath(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
-        bytes -= watched.setBytes(mode);
-        boolean removed = watched.remove(mode, known);
-        bytes += watched.setBytes(mode);
+    private boolean removeFromPath(WatchedPath<W> watched, WatcherEntry<W> entry, WatchMode mode) {
+        bytes -= watched.watcherSetBytes(mode);
+        boolean removed = watched.remove(mode, entry);
+        bytes += watched.watcherSetBytes(mode);
         return removed;
     }
 
     /** Updates the counts and the watcher's entry after one of the watcher's watch modes was removed from a path. */
-    private void removed(WatchedPath<W> watched, WatcherEntry<W> known, WatchMode mode) {
-        count(known, -watched.tablesOnlyBy(mode, known));
+    private void afterRemoval(WatchedPath<W> watched, WatcherEntry<W> entry, WatchMode mode) {
+        // The count falls by as much as adding the mode again would raise it.
+        addToWatchCount(entry, -watched.watchCountIncrease(mode, entry));
         bytes -= WatchBytes.WATCH;
-        known.bytes -= WatchBytes.WATCH;
-        if (!watched.hasAny(known)) {
-            known.bytes -= watched.bytes;
-            known.paths.remove(watched);
-            if (known.paths.size() == 0) {
-                watchers.remove(known.watcher);
+        entry.bytes -= WatchBytes.WATCH;
+        if (!watched.hasAny(entry)) {
+            entry.bytes -= watched.bytes;
+            entry.paths.remove(watched);
+            if (entry.paths.size() == 0) {
+                watchers.remove(entry.watcher);
             }
         }
     }
@@ -143,8 +144,8 @@ public final class WatchTable<W> {
         }
     }
 
-    private void count(WatcherEntry<W> known, int change) {
-        known.watchCount += change;
+    private void addToWatchCount(WatcherEntry<W> entry, int change) {
+        entry.watchCount += change;
         watchCount += change;
     }
 
@@ -153,15 +154,15 @@ public final class WatchTable<W> {
      * watches.
      */
     public void removeAll(W watcher) {
-        WatcherEntry<W> known = watchers.remove(watcher);
-        if (known == null) {
+        WatcherEntry<W> entry = watchers.remove(watcher);
+        if (entry == null) {
             return;
         }
-        for (int slot = 0; slot < known.paths.slotCount(); slot++) {
-            WatchedPath<W> watched = known.paths.at(slot);
+        for (int slot = 0; slot < entry.paths.slotCount(); slot++) {
+            WatchedPath<W> watched = entry.paths.at(slot);
             if (watched != null) {
                 for (WatchMode mode : WatchMode.values()) {
-                    if (removeFromPath(watched, known, mode)) {
+                    if (removeFromPath(watched, entry, mode)) {
                         bytes -= WatchBytes.WATCH;
                         recursiveCount -= mode == WatchMode.RECURSIVE ? 1 : 0;
                     }
@@ -169,7 +170,7 @@ public final class WatchTable<W> {
                 dropIfEmpty(watched);
             }
         }
-        watchCount -= known.watchCount;
+        watchCount -= entry.watchCount;
     }
 
     /**
@@ -213,7 +214,7 @@ public final class WatchTable<W> {
         if (watched != null) {
             events.add(watched.watchers(WatchMode.RECURSIVE));
             events.add(watched.watchers(WatchMode.PERSISTENT));
-            collectOnce(watched, WatchMode.DATA);
+            collectOneShot(watched, WatchMode.DATA);
         }
         if (recursiveCount > 0) {
             PathIndex<W>.Ancestors ancestors = paths.new Ancestors(path);
@@ -230,23 +231,23 @@ public final class WatchTable<W> {
         WatchedPath<W> watched = paths.find(path);
         if (watched != null) {
             events.add(watched.watchers(WatchMode.PERSISTENT));
-            collectOnce(watched, WatchMode.CHILD);
+            collectOneShot(watched, WatchMode.CHILD);
         }
     }
 
     /** Queues the watchers of a one-shot mode and removes their watches. */
-    private void collectOnce(WatchedPath<W> watched, WatchMode mode) {
-        Watchers<W> all = watched.watchers(mode);
-        if (all == null) {
+    private void collectOneShot(WatchedPath<W> watched, WatchMode mode) {
+        Watchers<W> modeWatchers = watched.watchers(mode);
+        if (modeWatchers == null) {
             return;
         }
-        events.add(all);
-        bytes -= watched.setBytes(mode);
+        events.add(modeWatchers);
+        bytes -= watched.watcherSetBytes(mode);
         watched.clear(mode);
-        for (int slot = 0; slot < all.slotCount(); slot++) {
-            WatcherEntry<W> known = all.at(slot);
-            if (known != null) {
-                removed(watched, known, mode);
+        for (int slot = 0; slot < modeWatchers.slotCount(); slot++) {
+            WatcherEntry<W> entry = modeWatchers.at(slot);
+            if (entry != null) {
+                afterRemoval(watched, entry, mode);
             }
         }
         dropIfEmpty(watched);
@@ -262,8 +263,8 @@ public final class WatchTable<W> {
 
     /** Returns the number of a watcher's watches, counted as in {@link #watchCount()}. */
     public int watchCount(W watcher) {
-        WatcherEntry<W> known = watchers.get(watcher);
-        return known == null ? 0 : known.watchCount;
+        WatcherEntry<W> entry = watchers.get(watcher);
+        return entry == null ? 0 : entry.watchCount;
     }
 
     /**
@@ -274,8 +275,8 @@ public final class WatchTable<W> {
     public int watchesMore(String path, W watcher, WatcherType type) {
         WatchMode mode = WatchMode.of(type);
         WatchedPath<W> watched = paths.find(path);
-        WatcherEntry<W> known = watchers.get(watcher);
-        return watched == null || known == null ? mode.tables() : watched.tablesOnlyBy(mode, known);
+        WatcherEntry<W> entry = watchers.get(watcher);
+        return watched == null || entry == null ? mode.tables() : watched.watchCountIncrease(mode, entry);
     }
 
     /** Estimates the memory of one watcher's watches from their number, and the number and total length of their paths. */
@@ -290,8 +291,8 @@ public final class WatchTable<W> {
 
     /** Returns the estimated memory of a watcher's watches. Its paths count in full, even if others watch them too. */
     public long bytes(W watcher) {
-        WatcherEntry<W> known = watchers.get(watcher);
-        return known == null ? 0 : known.bytes;
+        WatcherEntry<W> entry = watchers.get(watcher);
+        return entry == null ? 0 : entry.bytes;
     }
 
     /**
@@ -310,17 +311,17 @@ public final class WatchTable<W> {
     public Cost cost(String path, W watcher, WatcherType type) {
         WatchedPath<W> watched = paths.find(path);
         if (watched == null) {
-            long whole = WatchBytes.WATCH + WatchBytes.of(path);
-            return new Cost(whole, whole);
+            long totalBytes = WatchBytes.WATCH + WatchBytes.of(path);
+            return new Cost(totalBytes, totalBytes);
         }
-        WatcherEntry<W> known = watchers.get(watcher);
+        WatcherEntry<W> entry = watchers.get(watcher);
         WatchMode mode = WatchMode.of(type);
-        if (known != null && watched.has(mode, known)) {
+        if (entry != null && watched.has(mode, entry)) {
             return new Cost(0, 0);
         }
-        long pathBytes = known != null && watched.hasAny(known) ? 0 : watched.bytes;
-        long setBytes = watched.watchers(mode) instanceof WatcherEntry ? WatchBytes.WATCHER_SET : 0;
-        return new Cost(WatchBytes.WATCH + pathBytes, WatchBytes.WATCH + setBytes);
+        long pathBytes = entry != null && watched.hasAny(entry) ? 0 : watched.bytes;
+        long newSetBytes = watched.hasSingleWatcher(mode) ? WatchBytes.WATCHER_SET : 0;
+        return new Cost(WatchBytes.WATCH + pathBytes, WatchBytes.WATCH + newSetBytes);
     }
 
     /**
@@ -331,8 +332,8 @@ public final class WatchTable<W> {
         WatchedPath<W> watched = paths.find(path);
         int count = 0;
         for (WatchMode mode : WatchMode.values()) {
-            Watchers<W> all = watched == null ? null : watched.watchers(mode);
-            count += all == null ? 0 : all.count();
+            Watchers<W> modeWatchers = watched == null ? null : watched.watchers(mode);
+            count += modeWatchers == null ? 0 : modeWatchers.count();
         }
         return count;
     }
@@ -349,11 +350,11 @@ public final class WatchTable<W> {
 
     /** Returns the paths that a watcher watches, sorted. */
     public List<String> paths(W watcher) {
-        WatcherEntry<W> known = watchers.get(watcher);
+        WatcherEntry<W> entry = watchers.get(watcher);
         List<String> result = new ArrayList<>();
-        if (known != null) {
-            for (int slot = 0; slot < known.paths.slotCount(); slot++) {
-                WatchedPath<W> watched = known.paths.at(slot);
+        if (entry != null) {
+            for (int slot = 0; slot < entry.paths.slotCount(); slot++) {
+                WatchedPath<W> watched = entry.paths.at(slot);
                 if (watched != null) {
                     result.add(watched.path);
                 }
@@ -400,11 +401,11 @@ public final class WatchTable<W> {
 
     private void forEach(WatchedPath<W> watched, BiConsumer<String, W> consumer) {
         for (WatchMode mode : WatchMode.values()) {
-            Watchers<W> all = watched.watchers(mode);
-            for (int slot = 0; all != null && slot < all.slotCount(); slot++) {
-                WatcherEntry<W> known = all.at(slot);
-                if (known != null && watched.firstMode(known) == mode) {
-                    consumer.accept(watched.path, known.watcher);
+            Watchers<W> modeWatchers = watched.watchers(mode);
+            for (int slot = 0; modeWatchers != null && slot < modeWatchers.slotCount(); slot++) {
+                WatcherEntry<W> entry = modeWatchers.at(slot);
+                if (entry != null && watched.firstMode(entry) == mode) {
+                    consumer.accept(watched.path, entry.watcher);
                 }
             }
         }

@@ -64,8 +64,13 @@ final class WatchedPath<W> extends Hashed {
         replace(mode, null);
     }
 
+    /** Returns whether exactly one watcher has a mode. It is then stored directly, and a second one allocates a set. */
+    boolean hasSingleWatcher(WatchMode mode) {
+        return watchers(mode) instanceof WatcherEntry;
+    }
+
     /** Returns the memory of the set for a mode. A single watcher needs none. */
-    int setBytes(WatchMode mode) {
+    int watcherSetBytes(WatchMode mode) {
         return watchers(mode) instanceof MutableWatcherSet ? WatchBytes.WATCHER_SET : 0;
     }
 
@@ -102,7 +107,7 @@ final class WatchedPath<W> extends Hashed {
      * ZooKeeper's watch tables (data and child) that would hold the new watch and hold none of the watcher's current
      * watches on this path.
      */
-    int tablesOnlyBy(WatchMode mode, WatcherEntry<W> watcher) {
+    int watchCountIncrease(WatchMode mode, WatcherEntry<W> watcher) {
         int tables = 0;
         if (mode.inDataTable && !inDataTable(watcher)) {
             tables++;

@@ -33,8 +33,9 @@ public final class LogPlace {
     /** The value of {@code dataLogDir}. The log is in a subdirectory of that directory. */
     private final String configured;
 
-    private final ValueFiles notes;
-    private @Nullable String noted;
+    private final ValueFiles valueFiles;
+    /** The content of the marker, or {@code null} if there is no marker. */
+    private @Nullable String recordedLocation;
     private boolean corrupt;
     /** Whether a write of the marker has failed. It may still have created the file. */
     private boolean writeFailed;
@@ -50,17 +51,17 @@ public final class LogPlace {
         this.data = data;
         this.log = log;
         this.configured = Objects.requireNonNullElse(log.getParent(), log).toString();
-        this.notes = new ValueFiles(disk, data, Set.of(NAME));
+        this.valueFiles = new ValueFiles(disk, data, Set.of(NAME));
         try {
-            byte[] stored = notes.get(NAME);
+            byte[] stored = valueFiles.get(NAME);
             if (stored != null) {
                 String text = new String(stored, StandardCharsets.UTF_8).strip();
-                noted = text;
+                recordedLocation = text;
                 corrupt = !text.equals(configured)
                         && (text.isEmpty() || text.chars().anyMatch(c -> c < ' ' || c == '\uFFFD'));
             }
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
-            noted = "";
+            recordedLocation = "";
             corrupt = true;
         }
     }
@@ -90,12 +91,12 @@ public final class LogPlace {
 
     /** Returns whether the marker exists, in which case a log must exist too. */
     boolean isNoted() {
-        return noted != null;
+        return recordedLocation != null;
     }
 
     /** Returns the exception to throw if the marker exists but the log directory contains no log. */
     StorageException missing() {
-        return corrupt || configured.equals(noted)
+        return corrupt || configured.equals(recordedLocation)
                 ? new CorruptStorageException(
                         log + " contains no log file, but " + data.resolve(NAME) + " records that it had one")
                 : misconfigured();
@@ -104,9 +105,9 @@ public final class LogPlace {
     /** Returns the exception to throw if the log is in another directory than the configured one. */
     StorageException misconfigured() {
         return new StorageException(
-                "the log that belongs to " + data + " is in " + noted + ", and there is none in " + log
+                "the log that belongs to " + data + " is in " + recordedLocation + ", and there is none in " + log
                         + ": the latest transactions would be missing. "
-                        + (configured.equals(noted) ? "Check" : "Set dataLogDir=" + notedSetting() + " and check")
+                        + (configured.equals(recordedLocation) ? "Check" : "Set dataLogDir=" + recordedSetting() + " and check")
                         + " that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, run zkTool.sh resync CONFIG on a member of an ensemble, or zkTool.sh salvage CONFIG on a standalone server."
                         + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored CONFIG,"
@@ -115,22 +116,22 @@ public final class LogPlace {
     }
 
     /** Returns the marker without the subdirectory that the server adds to both directories, such as {@code encrypted+mapdb}. */
-    private String notedSetting() {
-        String path = String.valueOf(noted);
+    private String recordedSetting() {
+        String path = String.valueOf(recordedLocation);
         String parent = data.getFileSystem().getSeparator()
                 + Objects.requireNonNullElse(data.getParent(), data).getFileName();
-        boolean isAdded = parent.contains("+") || data.endsWith("version-2/mapdb-1");
-        return isAdded && path.endsWith(parent) ? path.substring(0, path.length() - parent.length()) : path;
+        boolean hasPluginSubdirectory = parent.contains("+") || data.endsWith("version-2/mapdb-1");
+        return hasPluginSubdirectory && path.endsWith(parent) ? path.substring(0, path.length() - parent.length()) : path;
     }
 
     /** Records that the log has files. Call this once the first file is durable, or after opening a non-empty log. */
     public void begins() {
         if (data.equals(log)) {
             ends();
-        } else if (!configured.equals(noted)) {
+        } else if (!configured.equals(recordedLocation)) {
             try {
-                notes.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
-                noted = configured;
+                valueFiles.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
+                recordedLocation = configured;
             } catch (StorageException failure) {
                 writeFailed = true;
                 // Only log the failure: no transaction is affected, and the next startup writes the marker again.
@@ -148,9 +149,9 @@ public final class LogPlace {
      * @throws StorageException if the marker cannot be deleted
      */
     public void ends() {
-        if (noted != null || writeFailed) {
+        if (recordedLocation != null || writeFailed) {
             PurgedFiles.delete(disk, data.resolve(NAME));
-            noted = null;
+            recordedLocation = null;
             writeFailed = false;
         }
     }

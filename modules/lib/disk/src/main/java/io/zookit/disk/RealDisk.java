@@ -191,31 +191,35 @@ public final class RealDisk implements DiskCalls {
 
     @Override
     public Path createDirectories(Path directory) throws IOException {
-        Path last = directory.toAbsolutePath();
-        while (last.getParent() != null && !Files.isDirectory(last)) {
-            last = last.getParent();
+        Path existingAncestor = directory.toAbsolutePath();
+        while (existingAncestor.getParent() != null && !Files.isDirectory(existingAncestor)) {
+            existingAncestor = existingAncestor.getParent();
         }
         // In early Java 17 releases, creating directories fails if the path is a symbolic link to a directory.
-        Path there = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
-        Path created = there.toRealPath();
-        forceParents(created, last.toRealPath());
+        Path ensured = Files.isDirectory(directory) ? directory : Files.createDirectories(directory);
+        Path realPath = ensured.toRealPath();
+        forceParents(realPath, existingAncestor.toRealPath());
         if (directIo) {
             // Probe for direct I/O now, before other threads use the directory.
-            supportsDirectIo(created);
+            supportsDirectIo(realPath);
         }
-        return created;
+        return realPath;
     }
 
     /**
      * Syncs the parents of a directory, so that the path to the directory is durable. Until then, a power failure can
      * lose a new directory and all its content. This is done even for an existing directory, because the process that
      * created it may have crashed without syncing.
+     *
+     * @param existingAncestor the deepest directory on the path that existed before, which may be the directory itself
      */
-    private void forceParents(Path created, Path existing) throws IOException {
-        Path above = created.getParent();
-        while (above != null && Files.isReadable(above)) {
-            forceDirectory(above);
-            above = above.startsWith(existing) && !above.equals(existing) ? above.getParent() : null;
+    private void forceParents(Path directory, Path existingAncestor) throws IOException {
+        for (Path parent = directory.getParent(); parent != null && Files.isReadable(parent); parent = parent.getParent()) {
+            forceDirectory(parent);
+            boolean isNew = parent.startsWith(existingAncestor) && !parent.equals(existingAncestor);
+            if (!isNew) {
+                return;
+            }
         }
     }
 

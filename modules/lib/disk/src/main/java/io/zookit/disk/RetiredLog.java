@@ -78,7 +78,7 @@ public final class RetiredLog {
     public synchronized void retire(
             NavigableMap<Long, Path> log, long committedZxid, long snapshotZxid, LongConsumer removed) {
         // If an interrupted call has retired later files, everything before them is committed.
-        long last = list().stream()
+        long lastCommitted = list().stream()
                 .filter(file -> file.snapshotZxid == snapshotZxid && !log.isEmpty() && file.firstZxid > log.lastKey())
                 .findFirst()
                 .map(file -> file.firstZxid - 1)
@@ -87,15 +87,16 @@ public final class RetiredLog {
         int renamed = 0;
         for (Map.Entry<Long, Path> file : log.descendingMap().entrySet()) {
             long first = file.getKey();
-            if (first > last) {
+            if (first > lastCommitted) {
                 PurgedFiles.delete(disk, file.getValue());
             } else {
                 rename(
                         file.getValue(),
-                        PREFIX + Long.toHexString(first) + "-" + Long.toHexString(last) + "-"
+                        PREFIX + Long.toHexString(first) + "-" + Long.toHexString(lastCommitted) + "-"
                                 + Long.toHexString(snapshotZxid),
+                        // Sync after each of the newest few files, and after the oldest one.
                         renamed++ < OldFiles.FEW || first == log.firstKey());
-                last = first - 1;
+                lastCommitted = first - 1;
             }
             removed.accept(first);
         }
@@ -111,14 +112,14 @@ public final class RetiredLog {
                 && SnapshotStore.verify(snapshots, zxid, () -> {}).isEmpty();
     }
 
-    private void rename(Path file, String name, boolean syncs) {
+    private void rename(Path file, String name, boolean syncDirectory) {
         try {
             try {
                 disk.rename(file, directory.resolve(name));
             } catch (NoSuchFileException purged) {
                 // Another process has purged the file. Forcing the directory makes that deletion durable too.
             }
-            if (syncs) {
+            if (syncDirectory) {
                 disk.forceDirectory(directory);
             }
         } catch (IOException e) {
@@ -135,7 +136,7 @@ public final class RetiredLog {
         if (purgesUntilListing-- <= 0) {
             List<String> names = names();
             List<Retired> all = parse(names);
-            Set<Long> existing = snapshotsFor(all);
+            Set<Long> existing = existingSnapshots(all);
             unpurged.clear();
             int remaining = all.size();
             for (Retired file : all) {
@@ -153,7 +154,8 @@ public final class RetiredLog {
         }
     }
 
-    private Set<Long> snapshotsFor(List<Retired> files) {
+    /** Returns the zxids of the snapshots. Skips their listing if there is no retired file to check. */
+    private Set<Long> existingSnapshots(List<Retired> files) {
         return files.isEmpty() ? Set.of() : new HashSet<>(snapshots.zxids());
     }
 
@@ -190,9 +192,10 @@ public final class RetiredLog {
         visible().forEach(file -> files.put(file.firstZxid, file.path));
     }
 
+    /** Returns the retired files whose snapshot still exists, oldest first. */
     private List<Retired> visible() {
         List<Retired> all = list();
-        Set<Long> existing = snapshotsFor(all);
+        Set<Long> existing = existingSnapshots(all);
         return all.stream().filter(file -> existing.contains(file.snapshotZxid)).toList();
     }
 
@@ -217,13 +220,13 @@ public final class RetiredLog {
     }
 
     private Optional<Retired> parse(String name) {
-        Matcher form = NAME.matcher(name);
-        return form.matches()
+        Matcher matcher = NAME.matcher(name);
+        return matcher.matches()
                 ? Optional.of(new Retired(
                         directory.resolve(name),
-                        Long.parseLong(form.group(1), HEX),
-                        Long.parseLong(form.group(2), HEX),
-                        Long.parseLong(form.group(3), HEX)))
+                        Long.parseLong(matcher.group(1), HEX),
+                        Long.parseLong(matcher.group(2), HEX),
+                        Long.parseLong(matcher.group(3), HEX)))
                 : Optional.empty();
     }
 }

@@ -18,7 +18,7 @@ public final class StorageDirectories implements AutoCloseable {
     private final DiskCalls disk;
     private final Path configuredData;
     private final Path configuredLog;
-    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private @Nullable DirectoryLock data;
     private @Nullable DirectoryLock log;
     private @Nullable LogPlace logPlace;
@@ -42,13 +42,13 @@ public final class StorageDirectories implements AutoCloseable {
      * @throws StorageException if a directory is not writable or is in use
      */
     public void lock() {
-        if (logPlace != null && !open.isEmpty()) {
+        if (logPlace != null && !resources.isEmpty()) {
             return;
         }
-        DirectoryLock first = acquire(configuredData);
-        data = first;
+        DirectoryLock dataLock = acquire(configuredData);
+        data = dataLock;
         new LogPlace(disk, data(), configuredLog).requireDirectory();
-        log = holds(first, configuredLog) ? first : acquire(configuredLog);
+        log = covers(dataLock, configuredLog) ? dataLock : acquire(configuredLog);
         sharesVolume = isOneVolume();
         logPlace = new LogPlace(disk, data(), log());
     }
@@ -65,7 +65,7 @@ public final class StorageDirectories implements AutoCloseable {
         return logPlace;
     }
 
-    private boolean holds(DirectoryLock lock, Path directory) {
+    private boolean covers(DirectoryLock lock, Path directory) {
         try {
             return lock.path().equals(disk.createDirectories(directory));
         } catch (IOException e) {
@@ -131,7 +131,7 @@ public final class StorageDirectories implements AutoCloseable {
      * directories are unlocked.
      */
     public <T extends AutoCloseable> T closing(T resource) {
-        open.push(resource);
+        resources.push(resource);
         return resource;
     }
 
@@ -184,9 +184,9 @@ public final class StorageDirectories implements AutoCloseable {
     @Override
     public void close() {
         RuntimeException first = null;
-        while (!open.isEmpty()) {
+        while (!resources.isEmpty()) {
             try {
-                open.pop().close();
+                resources.pop().close();
             } catch (Exception e) {
                 RuntimeException unchecked = e instanceof RuntimeException known ? known : new IllegalStateException(e);
                 if (first == null) {

@@ -23,7 +23,7 @@ final class ActiveMembers {
     private final StorageBridge bridge;
     private final StoredMembership stored;
     private final MembershipListener listener;
-    private Membership known;
+    private Membership current;
     /** Whether a membership with a version has listed this server since it started. */
     private boolean hasBeenMember;
     /** Written by the log thread. */
@@ -32,7 +32,7 @@ final class ActiveMembers {
     /**
      * Creates the holder.
      *
-     * @param known the active membership at startup
+     * @param current the active membership at startup
      */
     ActiveMembers(
             MemberSettings settings,
@@ -40,17 +40,17 @@ final class ActiveMembers {
             StorageBridge bridge,
             StoredMembership stored,
             MembershipListener listener,
-            Membership known) {
+            Membership current) {
         this.settings = settings;
         this.replica = replica;
         this.bridge = bridge;
         this.stored = stored;
         this.listener = listener;
-        this.known = known;
-        this.hasBeenMember = admitsThisServer(known);
+        this.current = current;
+        this.hasBeenMember = isVersionedAndListsThisServer(current);
     }
 
-    private boolean admitsThisServer(Membership members) {
+    private boolean isVersionedAndListsThisServer(Membership members) {
         return !members.isUnversioned() && members.member(settings.zab().serverId()) != null;
     }
 
@@ -59,27 +59,27 @@ final class ActiveMembers {
      * Called before the event loop and the log thread run.
      */
     void begin() {
-        if (!known.isUnversioned() && !known.equals(settings.configured())) {
-            List<String> differences = differencesFrom(known);
+        if (!current.isUnversioned() && !current.equals(settings.configured())) {
+            List<String> differences = differencesFrom(current);
             if (!differences.isEmpty()) {
                 LOG.warn(
                         "Using the stored membership (version {}), which is newer than the configured one: {}. Update the server.N entries from zkCli.sh config, or change the membership with zkTool.sh member",
-                        Long.toHexString(known.version()),
+                        Long.toHexString(current.version()),
                         String.join("; ", differences));
             }
-            listener.stored(known);
-            moveClients(settings.configured(), known);
+            listener.stored(current);
+            updateClientAddress(settings.configured(), current);
         }
     }
 
     /** Activates a new membership. */
     void change(Membership next) {
         LOG.info("Ensemble membership is {}, version {}", next.members().keySet(), Long.toHexString(next.version()));
-        Membership before = known;
-        known = next;
+        Membership before = current;
+        current = next;
         listener.changed(before, next);
-        moveClients(before, next);
-        hasBeenMember |= admitsThisServer(next);
+        updateClientAddress(before, next);
+        hasBeenMember |= isVersionedAndListsThisServer(next);
         // A server that has yet to be added keeps its configuration, because it cannot restart without its own line.
         if (settings.zab().reconfigEnabled() && hasBeenMember) {
             bridge.store(() -> {
@@ -128,13 +128,13 @@ final class ActiveMembers {
         }
     }
 
-    private void moveClients(Membership before, Membership next) {
-        ServerLine was = before.member(settings.zab().serverId());
-        ServerLine is = next.member(settings.zab().serverId());
-        if (is != null
-                && !is.client().isEmpty()
-                && (was == null || !was.client().equals(is.client()))) {
-            replica.clientAddressChanged(is.client());
+    private void updateClientAddress(Membership before, Membership next) {
+        ServerLine oldLine = before.member(settings.zab().serverId());
+        ServerLine newLine = next.member(settings.zab().serverId());
+        if (newLine != null
+                && !newLine.client().isEmpty()
+                && (oldLine == null || !oldLine.client().equals(newLine.client()))) {
+            replica.clientAddressChanged(newLine.client());
         }
     }
 }

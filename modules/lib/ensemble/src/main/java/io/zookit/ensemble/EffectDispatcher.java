@@ -43,12 +43,12 @@ final class EffectDispatcher implements ZabEffects {
     private final StateTransfer transfer;
     private final LatestMembershipStatus status;
     private final ActiveMembers members;
-    private final MissingData missing;
+    private final MissingData missingData;
     private final List<Integer> channelTypes;
     private @Nullable ZabNode node;
     private volatile String mode = "looking";
     private String electionCause = "";
-    private long duplicateWarningMillis = Long.MIN_VALUE;
+    private long nextDuplicateWarningMillis = Long.MIN_VALUE;
 
     EffectDispatcher(
             EnsembleReplica replica,
@@ -63,7 +63,7 @@ final class EffectDispatcher implements ZabEffects {
         this.transfer = transfer;
         this.status = status;
         this.members = members;
-        this.missing = parts.missingData();
+        this.missingData = parts.missingData();
         this.channelTypes = replica.channelTypes().stream()
                 .filter(type -> type != LeaseMessages.TYPE)
                 .sorted()
@@ -179,7 +179,7 @@ final class EffectDispatcher implements ZabEffects {
         transfer.roleChanged(role);
         if (role != Role.LOOKING) {
             LOG.info("{} in epoch {}, the leader is server {}", mode, epoch, leader);
-            missing.isOver();
+            missingData.isOver();
         }
         replica.roleChanged(role, epoch);
     }
@@ -290,8 +290,8 @@ final class EffectDispatcher implements ZabEffects {
     @Override
     public void duplicateRefused(long serverId, long keptLink, long refusedLink) {
         long now = clock.monotonicMillis();
-        if (now >= duplicateWarningMillis) {
-            duplicateWarningMillis = now + DUPLICATE_WARNING_INTERVAL_MILLIS;
+        if (now >= nextDuplicateWarningMillis) {
+            nextDuplicateWarningMillis = now + DUPLICATE_WARNING_INTERVAL_MILLIS;
             LOG.warn(
                     "Two running servers have the id {}: keeping the one at {} and refusing the one at {}. Stop one of them, or correct its myid",
                     serverId,
@@ -337,7 +337,7 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void keepsHistory(long serverId, String reason) {
-        missing.isElsewhere(reason);
+        missingData.isElsewhere(reason);
     }
 
     @Override

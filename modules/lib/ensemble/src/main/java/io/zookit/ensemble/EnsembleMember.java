@@ -56,7 +56,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
             StateTransfer transfer,
             EffectDispatcher dispatcher,
             ActiveMembers members,
-            LatencyRecorder times) {}
+            LatencyRecorder latencies) {}
 
     protected EnsembleMember(MemberSettings settings) {
         this.settings = settings;
@@ -114,8 +114,8 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         publish(node, replica.initialAttributes());
         status.update(node);
         members.begin();
-        LatencyRecorder times = new LatencyRecorder(replica, parts().clock().monotonicMillis());
-        return new Running(node, replica, bridge, transfer, dispatcher, members, times);
+        LatencyRecorder latencies = new LatencyRecorder(replica, parts().clock().monotonicMillis());
+        return new Running(node, replica, bridge, transfer, dispatcher, members, latencies);
     }
 
     /** Returns the voting policy for the case that this server has no data. */
@@ -129,17 +129,17 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     // ---- link events and time; called on the event loop
 
     private void ifRunning(Consumer<Running> action) {
-        Running now = running;
-        if (now != null) {
-            action.accept(now);
+        Running member = running;
+        if (member != null) {
+            action.accept(member);
         }
     }
 
     /** Passes an event to the node. Ignored before the member has started. */
     public void dispatch(Consumer<ZabNode> event) {
-        Running now = running;
-        if (now != null) {
-            event.accept(now.node());
+        Running member = running;
+        if (member != null) {
+            event.accept(member.node());
         }
     }
 
@@ -149,18 +149,18 @@ public abstract class EnsembleMember implements EnsembleConsensus {
      * @param waiting the number of packets queued for sending on that link
      */
     public void received(long link, QuorumMessage message, int waiting) {
-        Running now = running;
-        if (now != null) {
-            now.times().received(link, message, waiting, cycleMillis);
-            now.node().received(link, message);
+        Running member = running;
+        if (member != null) {
+            member.latencies().received(link, message, waiting, cycleMillis);
+            member.node().received(link, message);
         }
     }
 
     /** Handles a quorum link that was closed or could not be established. */
     public void linkDown(long link) {
-        ifRunning(now -> {
-            now.times().down(link);
-            now.node().linkDown(link);
+        ifRunning(member -> {
+            member.latencies().down(link);
+            member.node().linkDown(link);
         });
     }
 
@@ -169,14 +169,14 @@ public abstract class EnsembleMember implements EnsembleConsensus {
      * the disk is too far behind.
      */
     public boolean keepsReceived() {
-        Running now = running;
-        return now != null && now.node().keepsReceived();
+        Running member = running;
+        return member != null && member.node().keepsReceived();
     }
 
     /** Returns whether a zxid is the last one appended to the log. */
     public boolean isNewest(long zxid) {
-        Running now = running;
-        return now != null && now.node().lastZxid() == zxid;
+        Running member = running;
+        return member != null && member.node().lastZxid() == zxid;
     }
 
     /** Advances the time. Call before the other events of a cycle. */
@@ -187,20 +187,20 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     /** Ends an event loop cycle, after all its events have been handled. */
     public void endCycle() {
-        Running now = running;
-        if (now != null) {
-            now.bridge().proceed();
-            if (outageShared != now.node().isOutageShared()) {
+        Running member = running;
+        if (member != null) {
+            member.bridge().proceed();
+            if (outageShared != member.node().isOutageShared()) {
                 outageShared = !outageShared;
-                now.replica().outageShared(outageShared);
+                member.replica().outageShared(outageShared);
             }
-            if (editUnapplied != now.members().isEditUnapplied()) {
+            if (editUnapplied != member.members().isEditUnapplied()) {
                 editUnapplied = !editUnapplied;
-                publish(now.node(), attributes);
+                publish(member.node(), attributes);
             }
-            status.update(now.node());
-            now.times().checkPhase(now.node(), cycleMillis);
-            now.dispatcher().reportWait(now.node());
+            status.update(member.node());
+            member.latencies().checkPhase(member.node(), cycleMillis);
+            member.dispatcher().reportWait(member.node());
         }
     }
 
@@ -209,18 +209,18 @@ public abstract class EnsembleMember implements EnsembleConsensus {
      * running the next one.
      */
     public void afterCycle() {
-        ifRunning(now -> now.replica().roundEnded());
+        ifRunning(member -> member.replica().roundEnded());
     }
 
     /** Returns when {@link #tick} is next due, or {@link Long#MAX_VALUE} for never. */
     public long nextDeadlineMillis() {
-        Running now = running;
-        if (now == null) {
+        Running member = running;
+        if (member == null) {
             return Long.MAX_VALUE;
         }
-        long next = now.node().nextDeadlineMillis();
+        long next = member.node().nextDeadlineMillis();
         // Poll, because the log thread does not signal when its queue has capacity again.
-        return now.bridge().isHeldUp() ? Math.min(next, parts().clock().monotonicMillis() + 1) : next;
+        return member.bridge().isHeldUp() ? Math.min(next, parts().clock().monotonicMillis() + 1) : next;
     }
 
     // ---- thread-safe methods
@@ -232,17 +232,17 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     /** Stops the replica because the event loop has died from an unexpected exception. */
     public void broken(Throwable bug) {
-        ifRunning(now -> now.replica().stopped("internal error in the consensus protocol: " + bug));
+        ifRunning(member -> member.replica().stopped("internal error in the consensus protocol: " + bug));
     }
 
     @Override
     public void propose(long zxid, byte[] record) {
         changes.proposes(zxid, record);
         parts().requests().execute(() -> {
-            Running now = running;
-            if (now != null) {
-                now.times().proposed(zxid, cycleMillis);
-                now.node().propose(zxid, record);
+            Running member = running;
+            if (member != null) {
+                member.latencies().proposed(zxid, cycleMillis);
+                member.node().propose(zxid, record);
             }
         });
     }
@@ -334,9 +334,9 @@ public abstract class EnsembleMember implements EnsembleConsensus {
         submit(node -> publish(node, validated));
     }
 
-    private void publish(ZabNode node, Map<String, String> ofReplica) {
-        attributes = ofReplica;
-        Map<String, String> all = new TreeMap<>(ofReplica);
+    private void publish(ZabNode node, Map<String, String> replicaAttributes) {
+        attributes = replicaAttributes;
+        Map<String, String> all = new TreeMap<>(replicaAttributes);
         if (editUnapplied) {
             all.put(MembershipRules.UNAPPLIED_ATTRIBUTE, "true");
         }
@@ -371,21 +371,21 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     @Override
     public void stateReloaded() {
-        parts().loop().execute(() -> ifRunning(now -> now.bridge().stateReloaded()));
+        parts().loop().execute(() -> ifRunning(member -> member.bridge().stateReloaded()));
     }
 
     @Override
     public void snapshotTaken() {
         parts().loop()
-                .execute(() -> ifRunning(now -> {
-                    now.transfer().snapshotTaken();
-                    now.members().snapshotTaken();
+                .execute(() -> ifRunning(member -> {
+                    member.transfer().snapshotTaken();
+                    member.members().snapshotTaken();
                 }));
     }
 
     @Override
     public String mode() {
-        Running now = running;
-        return now == null ? "looking" : now.dispatcher().mode();
+        Running member = running;
+        return member == null ? "looking" : member.dispatcher().mode();
     }
 }

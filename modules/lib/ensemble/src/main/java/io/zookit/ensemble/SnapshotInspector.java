@@ -25,7 +25,7 @@ final class SnapshotInspector implements SnapshotSink, BlockContent {
     private @Nullable BlockDecoder decoder;
 
     /** The sink that receives records, or {@code null} if none does. */
-    private @Nullable SnapshotSink records;
+    private @Nullable SnapshotSink recordSink;
 
     private byte @Nullable [] config;
     private boolean hasWrites;
@@ -38,7 +38,7 @@ final class SnapshotInspector implements SnapshotSink, BlockContent {
      */
     SnapshotInspector(@Nullable SnapshotSink next, Runnable onFirstWrite) {
         this.next = next;
-        this.records = next;
+        this.recordSink = next;
         this.onFirstWrite = onFirstWrite;
     }
 
@@ -93,14 +93,14 @@ final class SnapshotInspector implements SnapshotSink, BlockContent {
             hasWrites = true;
             onFirstWrite.run();
         }
-        if (records != null) {
-            records.node(path, data, acl, stat);
+        if (recordSink != null) {
+            recordSink.node(path, data, acl, stat);
         }
     }
 
     @Override
     public void leaves(Leaves leaves) {
-        if (records != null || !hasWrites) {
+        if (recordSink != null || !hasWrites) {
             BlockContent.super.leaves(leaves);
         }
     }
@@ -115,10 +115,10 @@ final class SnapshotInspector implements SnapshotSink, BlockContent {
     public void block(ByteBuffer block) {
         if (decoder == null) {
             decoder = new BlockDecoder(this);
-            records = next == null || next.acceptsBlocks() ? null : next;
+            recordSink = next == null || next.acceptsBlocks() ? null : next;
         }
         decoder.decode(block);
-        if (next != null && records == null) {
+        if (next != null && recordSink == null) {
             next.block(block);
         }
     }

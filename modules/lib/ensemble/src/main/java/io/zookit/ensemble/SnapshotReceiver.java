@@ -37,8 +37,8 @@ final class SnapshotReceiver implements Incoming {
     private final SnapshotDecoder decoder = new SnapshotDecoder(Long.MAX_VALUE, this::missingAcl);
     private final Set<Long> missingAcls = new HashSet<>();
     private @Nullable SnapshotWriter writer;
-    private @Nullable SnapshotInspector znodes;
-    private String reason = "the connection was closed";
+    private @Nullable SnapshotInspector inspector;
+    private String failureReason = "the connection was closed";
     private boolean storageFailed;
 
     /**
@@ -62,23 +62,24 @@ final class SnapshotReceiver implements Incoming {
             if (!decoder.readTransfer(arrived, sink)) {
                 return false;
             }
-            requireData(sink);
+            rejectEmptySnapshot(sink);
             LOG.info("Received snapshot at zxid {} as {}", Zxid.text(zxid), sink.hasBlocks() ? "blocks" : "records");
-            settleMembers(membersIn(sink.config()));
+            storeMembership(membersIn(sink.config()));
             return true;
         } catch (IOException e) {
-            reason = String.valueOf(e.getMessage());
+            failureReason = String.valueOf(e.getMessage());
             throw e;
         } catch (WireFormatException e) {
-            reason = "a block is malformed: " + e.getMessage();
-            throw new IOException(reason, e);
+            failureReason = "a block is malformed: " + e.getMessage();
+            throw new IOException(failureReason, e);
         } catch (RuntimeException e) {
             throw failure(e);
         }
     }
 
+    /** Returns the sink for the received content. The first call creates the snapshot in the storage. */
     private SnapshotInspector sink() {
-        SnapshotInspector sink = znodes;
+        SnapshotInspector sink = inspector;
         if (sink == null) {
             if (history.newestSnapshot() > zxid) {
                 throw new StorageException(
@@ -86,15 +87,15 @@ final class SnapshotReceiver implements Incoming {
                                 + ". If the leader has the correct data, run zkTool.sh resync CONFIG",
                         null);
             }
-            SnapshotWriter begun = bridge.beginSnapshot(zxid);
-            writer = begun;
-            sink = new SnapshotInspector(begun, () -> {});
-            znodes = sink;
+            SnapshotWriter newWriter = bridge.beginSnapshot(zxid);
+            writer = newWriter;
+            sink = new SnapshotInspector(newWriter, () -> {});
+            inspector = sink;
         }
         return sink;
     }
 
-    private void requireData(SnapshotInspector written) throws IOException {
+    private void rejectEmptySnapshot(SnapshotInspector written) throws IOException {
         if (!written.hasWrites() && history.hasWrittenZnodes()) {
             // The leader has lost its data. It does not implement the commit floor, so this server must reject the
             // snapshot itself.
@@ -104,7 +105,7 @@ final class SnapshotReceiver implements Incoming {
     }
 
     /** Stores the snapshot's membership before the snapshot becomes durable, because a crash may occur in between. */
-    private void settleMembers(@Nullable Membership members) {
+    private void storeMembership(@Nullable Membership members) {
         if (members == null) {
             link.proceed();
         } else {
@@ -139,16 +140,16 @@ final class SnapshotReceiver implements Incoming {
     @Override
     public void end() throws IOException {
         try {
-            SnapshotWriter whole = writer;
-            if (whole != null) {
-                whole.end(decoder.digest());
-                whole.close();
+            SnapshotWriter openWriter = writer;
+            if (openWriter != null) {
+                openWriter.end(decoder.digest());
+                openWriter.close();
                 writer = null;
             }
         } catch (RuntimeException e) {
             throw failure(e);
         }
-        bridge.install(zxid, znodes == null || znodes.hasWrites());
+        bridge.install(zxid, inspector == null || inspector.hasWrites());
     }
 
     private IOException failure(RuntimeException e) {
@@ -168,7 +169,7 @@ final class SnapshotReceiver implements Incoming {
             bridge.failed(e);
         }
         if (!storageFailed) {
-            LOG.warn("Failed to receive the leader's snapshot at zxid {}: {}", Zxid.text(zxid), reason);
+            LOG.warn("Failed to receive the leader's snapshot at zxid {}: {}", Zxid.text(zxid), failureReason);
             bridge.report(ZabNode::snapshotAbandoned);
         }
     }

@@ -113,14 +113,15 @@ public final class StoredHistory {
         if (value == null) {
             return snapshot != 0 || storage.log().lastZxid() == 0 ? snapshot : StoredState.UNMARKED;
         }
-        return Math.max(snapshot, committed(value).floor());
+        return Math.max(snapshot, parseCommitMark(value).floor());
     }
 
+    /** Returns the {@link HistoryOrigin}: the saved one, or else the one that the first record of an unpurged log yields. */
     private long origin() {
         byte[] value = storage.values().get(COMMITTED.key());
-        long noted = value == null ? HistoryOrigin.UNKNOWN : committed(value).origin();
-        if (noted != HistoryOrigin.UNKNOWN) {
-            return noted;
+        long savedOrigin = value == null ? HistoryOrigin.UNKNOWN : parseCommitMark(value).origin();
+        if (savedOrigin != HistoryOrigin.UNKNOWN) {
+            return savedOrigin;
         }
         // Without a snapshot the log cannot have been purged, so it starts with the very first transaction.
         if (storage.snapshots().zxids().isEmpty()) {
@@ -146,7 +147,7 @@ public final class StoredHistory {
         }
     }
 
-    private CommitMark committed(byte[] value) {
+    private CommitMark parseCommitMark(byte[] value) {
         return CommitMark.parse(new String(value, StandardCharsets.US_ASCII).strip())
                 .orElseThrow(() -> new CorruptStorageException(storage.location() + ": the value " + COMMITTED.key()
                         + " does not contain two hexadecimal numbers"));
@@ -228,7 +229,7 @@ public final class StoredHistory {
         byte[] value = storage.values().get(COMMITTED.key());
         return value != null
                 && epoch != 0
-                && ForcedOrigin.firstEpoch(committed(value).origin(), epoch) == epoch;
+                && ForcedOrigin.firstEpoch(parseCommitMark(value).origin(), epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */
@@ -307,7 +308,7 @@ public final class StoredHistory {
      */
     public void finishInstallation() {
         long last = storage.log().lastZxid();
-        if (last != 0 && last < newestSnapshot() && isSound(newestSnapshot())) {
+        if (last != 0 && last < newestSnapshot() && isIntact(newestSnapshot())) {
             retireLog(newestSnapshot());
         }
     }
@@ -323,7 +324,7 @@ public final class StoredHistory {
         long committed = Zxid.of(epoch, 0);
         byte[] floor = storage.values().get(COMMITTED.key());
         if (floor != null) {
-            committed = Math.max(committed, committed(floor).floor());
+            committed = Math.max(committed, parseCommitMark(floor).floor());
         }
         for (long snapshot : storage.snapshots().zxids()) {
             // A snapshot of a later epoch does not show which proposals of this epoch the next leader kept.
@@ -338,7 +339,7 @@ public final class StoredHistory {
      * Returns whether a snapshot is intact and can replace the log. Another ZooKeeper implementation may leave an
      * incomplete snapshot if it is killed.
      */
-    private boolean isSound(long zxid) {
+    private boolean isIntact(long zxid) {
         try {
             SnapshotInspector.read(storage.snapshots(), zxid, () -> {});
             return true;
@@ -386,11 +387,11 @@ public final class StoredHistory {
         long purgeable = purgeableZxid();
         if (purgeable > afterZxid && purgeable < lastZxid && purgeable <= baseSnapshot()) {
             // A snapshot of Apache ZooKeeper may be named after a transaction that was truncated later.
-            long logged = Zxid.epoch(purgeable) == Zxid.epoch(lastZxid) ? purgeable : next(purgeable - 1);
-            if (logged >= purgeable && logged <= newestSnapshot()) {
-                long start = Zxid.of(Zxid.epoch(logged), 1);
-                long first = storage.log().unbrokenFrom();
-                return new History(start > first ? start : afterZxid, lastZxid, epochEnds(logged - 1, lastZxid));
+            long firstKept = Zxid.epoch(purgeable) == Zxid.epoch(lastZxid) ? purgeable : zxidAfter(purgeable - 1);
+            if (firstKept >= purgeable && firstKept <= newestSnapshot()) {
+                long epochStart = Zxid.of(Zxid.epoch(firstKept), 1);
+                long unbrokenFrom = storage.log().unbrokenFrom();
+                return new History(epochStart > unbrokenFrom ? epochStart : afterZxid, lastZxid, epochEnds(firstKept - 1, lastZxid));
             }
         }
         return new History(afterZxid, lastZxid, epochEnds(afterZxid, lastZxid));
@@ -449,8 +450,9 @@ public final class StoredHistory {
         // At an epoch boundary, two zxids alone do not prove that nothing is missing. But this server's state is built
         // from the base snapshot and all records after it, so those are complete even where the log cannot prove it.
         long base = baseSnapshot();
-        boolean isInitialState = base == 0 && !snapshots.contains(0L);
-        if (isInitialState ? first == storage.log().firstZxid() : base < first && isReadable(base, first)) {
+        boolean isBaseEmptyTree = base == 0 && !snapshots.contains(0L);
+        boolean isCompleteAfterBase = isBaseEmptyTree ? first == storage.log().firstZxid() : base < first && isReadable(base, first);
+        if (isCompleteAfterBase) {
             return base;
         }
         // The log after a fallback may have been damaged since, and a later snapshot may cover that part.
@@ -474,11 +476,11 @@ public final class StoredHistory {
     /** Returns the last zxid of each epoch. An epoch has no gaps, so a few probes of the log find each end. */
     private List<Long> epochEnds(long afterZxid, long lastZxid) {
         List<Long> ends = new ArrayList<>();
-        long next = Zxid.epoch(afterZxid) == Zxid.epoch(lastZxid) ? 0 : next(afterZxid);
-        while (next != 0 && Zxid.epoch(next) < Zxid.epoch(lastZxid)) {
-            long end = endOfEpoch(next);
+        long epochStart = Zxid.epoch(afterZxid) == Zxid.epoch(lastZxid) ? 0 : zxidAfter(afterZxid);
+        while (epochStart != 0 && Zxid.epoch(epochStart) < Zxid.epoch(lastZxid)) {
+            long end = endOfEpoch(epochStart);
             ends.add(end);
-            next = next(end);
+            epochStart = zxidAfter(end);
         }
         if (afterZxid < lastZxid) {
             ends.add(lastZxid);
@@ -488,17 +490,17 @@ public final class StoredHistory {
 
     /** Returns the last logged zxid of the same epoch. Uses exponential search, because most epochs are short. */
     private long endOfEpoch(long zxid) {
-        long last = Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX);
+        long epochMax = Zxid.of(Zxid.epoch(zxid), Zxid.COUNTER_MAX);
         long low = zxid;
         long step = 1;
-        while (low + step <= last && next(low + step - 1) == low + step) {
+        while (low + step <= epochMax && zxidAfter(low + step - 1) == low + step) {
             low += step;
             step *= 2;
         }
-        long high = Math.min(last, low + step - 1);
+        long high = Math.min(epochMax, low + step - 1);
         while (low < high) {
             long middle = low + (high - low + 1) / 2;
-            if (next(middle - 1) == middle) {
+            if (zxidAfter(middle - 1) == middle) {
                 low = middle;
             } else {
                 high = middle - 1;
@@ -508,7 +510,7 @@ public final class StoredHistory {
     }
 
     /** Returns the zxid of the first record after the given one, or 0 if there is none. */
-    private long next(long zxid) {
+    private long zxidAfter(long zxid) {
         try (LogReader reader = storage.log().read(zxid)) {
             return reader.next() ? reader.zxid() : 0;
         }

@@ -73,6 +73,7 @@ public final class StoredMembership {
         StoredHistory history = new StoredHistory(storage);
         ServerLine self = configured.servers().get(settings.zab().serverId());
         if (known.committed() == null && self != null && history.isOnlyStandalone()) {
+            // The data of a standalone server counts as the history of an ensemble in which it was the only voter.
             write(KnownMemberships.of(MembershipText.parse(self.withVote(true).toString())));
         }
         if (linesComment.isEmpty()
@@ -82,10 +83,10 @@ public final class StoredMembership {
             known = KnownMemberships.of(
                     Objects.requireNonNull(known.committed()).withVersion(known.version() + 1));
         }
-        Membership logged = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
+        Membership undecided = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
         MembershipRules.Source source = source(known.committed());
-        if (logged != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
-            source = source(logged.toText());
+        if (undecided != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
+            source = source(undecided.toText());
         }
         if (source == MembershipRules.Source.STORED && configured.isUnversioned()) {
             recordLines();
@@ -93,13 +94,13 @@ public final class StoredMembership {
             linesComment = MembershipRules.NO_LINES;
         }
         return switch (source) {
-            case CONFIGURATION -> new Startup(settings.configured(), logged, known);
-            case STORED -> new Startup(Membership.of(Objects.requireNonNull(known.committed())), logged, known);
+            case CONFIGURATION -> new Startup(settings.configured(), undecided, known);
+            case STORED -> new Startup(Membership.of(Objects.requireNonNull(known.committed())), undecided, known);
             case PROVISIONAL_LINES ->
                 new Startup(
                         settings.configured().withVersion(0),
                         null,
-                        logged == null ? known : known.withUndecided(logged.toText()));
+                        undecided == null ? known : known.withUndecided(undecided.toText()));
         };
     }
 
@@ -142,10 +143,10 @@ public final class StoredMembership {
     /**
      * The result of scanning the log.
      *
-     * @param counts the committed membership
+     * @param committed the committed membership
      * @param undecided the last logged reconfiguration if it is not known to be committed, otherwise {@code null}
      */
-    record Recovered(Membership counts, @Nullable Membership undecided) {}
+    record Recovered(Membership committed, @Nullable Membership undecided) {}
 
     /**
      * Scans the log for reconfigurations that are newer than a membership. The reconfigurations that the newest
@@ -164,66 +165,69 @@ public final class StoredMembership {
     Recovered recover(Membership newest, long snapshotZxid) {
         try {
             long settled = settledZxid();
-            boolean isLong = Math.max(newest.version(), settled) < new StoredHistory(storage).purgeableZxid();
+            boolean isScanLong = Math.max(newest.version(), settled) < new StoredHistory(storage).purgeableZxid();
+            // The fallback has version 0, so that an unreadable snapshot does not confirm a versioned membership.
             boolean isUnchanged =
-                    isLong && inSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
-            return recover(newest, snapshotZxid, isUnchanged ? snapshotZxid : settled);
+                    isScanLong && membershipInSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
+            return scanLog(newest, snapshotZxid, isUnchanged ? snapshotZxid : settled);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn(
                     "An old part of the log is corrupt: {}. Reading the membership from the snapshot",
                     damaged.getMessage());
-            Membership committed = inSnapshot(snapshotZxid, newest);
+            Membership committed = membershipInSnapshot(snapshotZxid, newest);
             if (committed.version() <= newest.version()) {
-                return recover(newest, snapshotZxid, snapshotZxid);
+                return scanLog(newest, snapshotZxid, snapshotZxid);
             }
             saveRecovered(committed);
-            return recover(committed, snapshotZxid, snapshotZxid);
+            return scanLog(committed, snapshotZxid, snapshotZxid);
         }
     }
 
-    private Recovered recover(Membership newest, long snapshotZxid, long afterZxid) {
-        Membership counts = newest;
-        List<Membership> later = new ArrayList<>();
+    private Recovered scanLog(Membership newest, long snapshotZxid, long afterZxid) {
+        Membership committed = newest;
+        List<Membership> afterSnapshot = new ArrayList<>();
         try (LogReader reader = storage.log().read(Math.max(newest.version(), afterZxid))) {
             while (reader.next()) {
                 Membership found = Reconfiguration.in(reader.zxid(), reader.record());
                 if (found != null && reader.zxid() <= snapshotZxid) {
-                    counts = found;
+                    committed = found;
                 } else if (found != null) {
-                    later.add(found);
+                    afterSnapshot.add(found);
                 }
             }
         }
-        if (counts != newest && counts.version() < storage.log().unbrokenFrom()) {
-            Membership committed = inSnapshot(snapshotZxid, counts);
-            counts = committed.version() > newest.version() ? committed : newest;
+        boolean precedesGap = committed != newest && committed.version() < storage.log().unbrokenFrom();
+        if (precedesGap) {
+            Membership fromSnapshot = membershipInSnapshot(snapshotZxid, committed);
+            committed = fromSnapshot.version() > newest.version() ? fromSnapshot : newest;
         }
+        // Each logged reconfiguration proves that its predecessor is committed.
         Membership undecided = null;
-        for (Membership found : later) {
-            if (found.version() > counts.version()) {
-                counts = undecided == null ? counts : undecided;
+        for (Membership found : afterSnapshot) {
+            if (found.version() > committed.version()) {
+                committed = undecided == null ? committed : undecided;
                 undecided = found;
             }
         }
-        if (counts != newest) {
-            saveRecovered(counts);
+        if (committed != newest) {
+            saveRecovered(committed);
         }
         settle(snapshotZxid);
-        return new Recovered(counts, undecided);
+        return new Recovered(committed, undecided);
     }
 
     /** Returns the membership in a snapshot, or the logged one if the snapshot is corrupt or has none. */
-    private Membership inSnapshot(long zxid, Membership logged) {
+    private Membership membershipInSnapshot(long zxid, Membership fallback) {
         try {
             byte[] config =
                     SnapshotInspector.read(storage.snapshots(), zxid, () -> {}).config();
-            return config == null || config.length == 0 ? logged : Membership.parse(config);
+            return config == null || config.length == 0 ? fallback : Membership.parse(config);
         } catch (CorruptStorageException | UnreadableStorageException | MembershipFormatException e) {
             LOG.warn(
                     "Cannot read the membership in the snapshot at zxid {} ({}); using the one in the log",
                     Zxid.text(zxid),
                     e.getMessage());
-            return logged;
+            return fallback;
         }
     }
 

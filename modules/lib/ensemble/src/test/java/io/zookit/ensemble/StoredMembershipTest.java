@@ -66,14 +66,14 @@ class StoredMembershipTest {
     @Test
     void membershipNotInASnapshotIsUncommitted() {
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 1));
-        assertEquals(CONFIGURED, recovered.counts());
+        assertEquals(CONFIGURED, recovered.committed());
         assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.undecided());
     }
 
     @Test
     void membershipInASnapshotIsCommittedEvenIfNotSaved() {
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.counts());
+        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.committed());
         assertNull(recovered.undecided());
     }
 
@@ -96,7 +96,7 @@ class StoredMembershipTest {
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 1));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.counts());
+        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.committed());
         assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
@@ -110,7 +110,7 @@ class StoredMembershipTest {
         storage.log().sync();
         // Passes the membership that was stored then, so that only the log shows the first change.
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(CONFIGURED, recovered.counts());
+        assertEquals(CONFIGURED, recovered.committed());
         assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
@@ -146,11 +146,11 @@ class StoredMembershipTest {
         snapshot(Zxid.of(2, 3));
         snapshot(Zxid.of(2, 4));
         receiveSnapshot(first);
-        assertEquals(first, stored.recover(first, Zxid.of(2, 5)).counts());
+        assertEquals(first, stored.recover(first, Zxid.of(2, 5)).committed());
         storage.values().put("membershipSettled", new byte[] {'0'});
         assertEquals(
                 NEXT.withVersion(Zxid.of(1, 2)),
-                stored.recover(first.withVersion(1), Zxid.of(2, 5)).counts());
+                stored.recover(first.withVersion(1), Zxid.of(2, 5)).committed());
     }
 
     private void receiveSnapshot(Membership members) {

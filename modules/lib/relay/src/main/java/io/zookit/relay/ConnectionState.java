@@ -25,7 +25,7 @@ final class ConnectionState {
     private static final int NODE_DELETED = 2;
     private static final int NODE_CHILDREN_CHANGED = 4;
     /** The offset of the body in a request frame. */
-    private static final int BODY = 3 * Integer.BYTES;
+    private static final int BODY_OFFSET = 3 * Integer.BYTES;
 
     private final long bytesMax;
     private final RequestQueue requests;
@@ -35,11 +35,11 @@ final class ConnectionState {
 
     private final RetainedCredentials credentials = new RetainedCredentials();
     /** The credentials that were sent to the current member again, and have no response yet. */
-    private final Deque<byte[]> restoring = new ArrayDeque<>(0);
+    private final Deque<byte[]> unconfirmedCredentials = new ArrayDeque<>(0);
     /** The delivered events of the transaction after the cursor. */
-    private final List<Event> delivered = new ArrayList<>();
+    private final List<Event> deliveredEvents = new ArrayList<>();
     /** How many of those events the current member has sent. */
-    private int received;
+    private int receivedEventCount;
 
     /** The frame of the relay's latest accepted token, or an empty array. */
     private byte[] token = new byte[0];
@@ -50,10 +50,10 @@ final class ConnectionState {
     private long requestedCursor;
 
     private int flags;
-    private long bytes;
+    private long eventBytes;
     private byte[] ticket = new byte[0];
     /** Why the session can never be moved again, or {@code null}. */
-    private @Nullable String pinned;
+    private @Nullable String pinReason;
 
     private record Event(int type, String path) {
         int firedKinds() {
@@ -74,15 +74,16 @@ final class ConnectionState {
         this.requests = requests;
     }
 
+    /** Moves the cursor forward to a zxid, and removes the one-shot watches that the events up to it have fired. */
     void advance(long zxid) {
         if (zxid > cursor) {
             cursor = zxid;
-            for (Event event : delivered) {
+            for (Event event : deliveredEvents) {
                 watches.remove(event.path(), event.firedKinds());
-                bytes -= event.heapBytes();
+                eventBytes -= event.heapBytes();
             }
-            delivered.clear();
-            received = 0;
+            deliveredEvents.clear();
+            receivedEventCount = 0;
         }
     }
 
@@ -97,23 +98,25 @@ final class ConnectionState {
     /** Records an event. Returns false if the client has already received it from the previous member. */
     boolean event(long zxid, JuteReader body) {
         int type = body.readInt();
-        body.readInt();
+        body.readInt(); // keeper state
         Event event = new Event(type, body.readRequiredString());
         advance(zxid - 1);
-        if (zxid > cursor && received < delivered.size()) {
-            if (!delivered.get(received++).equals(event)) {
+        if (zxid > cursor && receivedEventCount < deliveredEvents.size()) {
+            // After a move, the new member repeats the events of the transaction that follows the cursor.
+            if (!deliveredEvents.get(receivedEventCount++).equals(event)) {
                 throw new WireFormatException("the replayed events differ from the delivered ones");
             }
             return false;
         }
         Request oldest = requests.oldest();
-        if (pinned != null) {
+        if (pinReason != null) {
             return true;
         } else if (zxid > cursor) {
-            delivered.add(event);
-            received++;
-            bytes += event.heapBytes();
+            deliveredEvents.add(event);
+            receivedEventCount++;
+            eventBytes += event.heapBytes();
         } else if (zxid <= 0 && oldest != null && oldest.restoresWatches()) {
+            // A watch of the client's setWatches request has fired immediately, so it must not be recorded as set.
             firedByRestore.add(event.path(), event.firedKinds());
         } else {
             // The member has withheld this event until the client renewed its credentials.
@@ -129,8 +132,9 @@ final class ConnectionState {
         }
     }
 
+    /** Records the credential or the watches that a completed request has left on the member. */
     void completed(Request request, long zxid, int error, JuteReader response) {
-        if (pinned != null) {
+        if (pinReason != null) {
             return;
         } else if (error == ErrorCode.SESSION_EXPIRED.code() || (error != 0 && request.authenticates())) {
             pin("the member has rejected the session with error " + error);
@@ -139,7 +143,7 @@ final class ConnectionState {
         } else if (request.isToken()) {
             token = request.frame();
         } else if (request.kind() == Kind.AUTH) {
-            credentials.accepted(Arrays.copyOfRange(request.frame(), BODY, request.frame().length), zxid);
+            credentials.accepted(Arrays.copyOfRange(request.frame(), BODY_OFFSET, request.frame().length), zxid);
         } else if (request.kind() == Kind.READ) {
             updateWatches(request, error, response);
         }
@@ -167,7 +171,7 @@ final class ConnectionState {
 
     /** Keeps the session on its member for good, and releases the copy. */
     void pin(String reason) {
-        pinned = reason;
+        pinReason = reason;
         watches.clear();
         firedByRestore.clear();
         credentials.clear();
@@ -177,8 +181,8 @@ final class ConnectionState {
     /** Returns why the client could notice a move now, or {@code null} if it could not. */
     @Nullable
     String obstacle() {
-        if (pinned != null) {
-            return pinned;
+        if (pinReason != null) {
+            return pinReason;
         } else if ((flags & RelayNotice.MOVABLE) == 0) {
             return "the member does not allow the session to move";
         } else if (requests.oldestIs(Kind.SASL)) {
@@ -199,7 +203,7 @@ final class ConnectionState {
 
     /** Returns which requests may be in flight ahead of a write. */
     Request.Overlap overlap() {
-        if (pinned != null) {
+        if (pinReason != null) {
             return Request.Overlap.ANY;
         } else if ((flags & RelayNotice.REPLAYS_ALL_READS) != 0) {
             return Request.Overlap.ALL_READS;
@@ -231,14 +235,14 @@ final class ConnectionState {
 
     /** Sends the credentials, the watches and the requests in flight to a new member. */
     void replay(Consumer<byte[]> member) {
-        received = 0;
-        restoring.clear();
-        restoring.addAll(credentials.bodies());
+        receivedEventCount = 0;
+        unconfirmedCredentials.clear();
+        unconfirmedCredentials.addAll(credentials.bodies());
         restoringToken = token.length > 0;
         if (restoringToken) {
             member.accept(token);
         }
-        restoring.forEach(body -> member.accept(Request.authPacket(body)));
+        unconfirmedCredentials.forEach(body -> member.accept(Request.authPacket(body)));
         if (cursor > requestedCursor) {
             member.accept(watches.setWatches(Xid.RELAY_WATCHES, cursor, List.of()));
         }
@@ -252,8 +256,8 @@ final class ConnectionState {
             restoringToken = false;
             return true;
         }
-        byte[] body = restoring.poll();
-        if (body != null && pinned == null) {
+        byte[] body = unconfirmedCredentials.poll();
+        if (body != null && pinReason == null) {
             credentials.accepted(body, renewalKey);
         }
         return body != null;
@@ -264,7 +268,7 @@ final class ConnectionState {
     }
 
     long bytes() {
-        return bytes
+        return eventBytes
                 + credentials.heapBytes(Frames.ENTRY_BYTES)
                 + watches.bytes()
                 + firedByRestore.bytes()

@@ -61,7 +61,7 @@ final class MemberSearch<M> {
         enter(Step.HANDSHAKING, NEVER);
     }
 
-    /** Waits for the outstanding responses. */
+    /** Waits for the outstanding responses. For a requested move, also limits how long the client's requests are held. */
     void drain(int sessionTimeoutMillis, long now) {
         long drainMillis = DRAIN_MILLIS;
         if (move().cause() == MoveCause.REQUESTED) {

@@ -15,7 +15,7 @@ import java.util.Arrays;
  * A request that has no response yet.
  *
  * @param isToken whether the relay sends it on the client's behalf; the client does not get the response
- * @param overlap the least that must be allowed for a write to be sent while this request is in flight
+ * @param overlap the weakest {@link Overlap} under which a write may be sent while this request is in flight
  */
 record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken, Overlap overlap) {
     // The opcodes of ClickHouse Keeper.
@@ -62,7 +62,8 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         JuteReader header = Frames.payload(frame);
         int xid = header.readInt();
         int opcode = header.readInt();
-        if (xid == Xid.NOTIFICATION || (xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME)) {
+        boolean isRelayXid = xid <= Xid.RELAY_NOTICE && xid >= Xid.RELAY_RESUME;
+        if (xid == Xid.NOTIFICATION || isRelayXid) {
             throw new WireFormatException("a request has the reserved xid " + xid);
         }
         Kind kind = kindOf(opcode);
@@ -166,6 +167,7 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
 
     /** Searches for a string that starts with the server's path, so that the parts of a multiRead need not be decoded. */
     private static boolean hasServerPath(byte[] frame) {
+        // The first string can start after the frame length, the xid, the opcode and its own length.
         for (int start = 4 * Integer.BYTES; start + SERVER_PATH.length <= frame.length; start++) {
             if (frame[start] == '/'
                     && Arrays.equals(frame, start, start + SERVER_PATH.length, SERVER_PATH, 0, SERVER_PATH.length)) {
@@ -181,6 +183,7 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
     /** Returns whether a repeatable read may set a watch. */
     boolean setsWatch() {
         if (overlap == Overlap.DATA_READS || is(OpCode.GET_CHILDREN) || is(OpCode.GET_CHILDREN2)) {
+            // The watch flag is the last byte of these requests.
             return frame[frame.length - 1] != 0;
         }
         return is(OpCode.ADD_WATCH) || is(OpCode.MULTI_READ) || OpCode.ofCode(opcode) == null;

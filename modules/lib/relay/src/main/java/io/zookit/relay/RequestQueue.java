@@ -28,7 +28,7 @@ final class RequestQueue {
     private long bytes;
 
     /** The latest activity of the client that has been passed on. */
-    private long reportedMillis = Long.MIN_VALUE;
+    private long lastReportedActivityMillis = Long.MIN_VALUE;
 
     private boolean hasSent;
 
@@ -55,7 +55,7 @@ final class RequestQueue {
 
     /** Records the connect request, which renews the session like any other. */
     void connecting(long now) {
-        reportedMillis = now;
+        lastReportedActivityMillis = now;
     }
 
     /**
@@ -64,8 +64,8 @@ final class RequestQueue {
      */
     void keepAlive(long now, int timeoutMillis) {
         boolean awaitsLogin = !hasSent && !held.isEmpty() && held.element().authenticates();
-        if (!awaitsLogin && now - timeoutMillis / 8 > reportedMillis) {
-            reportedMillis = now;
+        if (!awaitsLogin && now - timeoutMillis / 8 > lastReportedActivityMillis) {
+            lastReportedActivityMillis = now;
             Request ping = Request.keepAlive(now);
             bytes += Frames.heapBytes(ping.frame());
             held.addFirst(ping);
@@ -86,14 +86,14 @@ final class RequestQueue {
             return null;
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
-        count(next, 1);
+        updateCounts(next, 1);
         hasSent = true;
-        reportedMillis = Math.max(reportedMillis, next.receivedMillis());
+        lastReportedActivityMillis = Math.max(lastReportedActivityMillis, next.receivedMillis());
         lastWriteCxid = next.kind() == Kind.WRITE ? RelayConnect.cxid(next.xid()) : lastWriteCxid;
         return next;
     }
 
-    private void count(Request request, int change) {
+    private void updateCounts(Request request, int change) {
         writes += request.kind() == Kind.WRITE ? change : 0;
         dataReads += request.overlap() == Overlap.DATA_READS ? change : 0;
         otherReads += request.overlap() == Overlap.ALL_READS ? change : 0;
@@ -112,9 +112,9 @@ final class RequestQueue {
             return true;
         }
         // A resent read must not see a later write, and a cxid must identify one write.
-        int repeatable = (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
-        return inFlight.size() == writes + repeatable
-                && repeatable <= READS_BEFORE_A_WRITE_MAX
+        int repeatableReads = (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
+        boolean areAllReadsRepeatable = inFlight.size() == writes + repeatableReads;
+        return areAllReadsRepeatable && repeatableReads <= READS_BEFORE_A_WRITE_MAX
                 && (writes == 0 || RelayConnect.cxid(next.xid()) > lastWriteCxid);
     }
 
@@ -125,7 +125,7 @@ final class RequestQueue {
         if (request == null || (!ping && request.xid() != xid)) {
             throw new WireFormatException("a response has the unexpected xid " + xid);
         }
-        count(request, -1);
+        updateCounts(request, -1);
         bytes -= Frames.heapBytes(request.frame());
         return request;
     }
@@ -139,11 +139,12 @@ final class RequestQueue {
         pings.forEach(ping -> member.accept(ping.frame()));
     }
 
+    /** Returns the number of requests in flight up to and including the last write. */
     private int countUpToLastWrite() {
         int count = 0;
-        int left = writes;
-        for (Iterator<Request> all = inFlight.iterator(); left > 0; count++) {
-            left -= all.next().kind() == Kind.WRITE ? 1 : 0;
+        int writesLeft = writes;
+        for (Iterator<Request> all = inFlight.iterator(); writesLeft > 0; count++) {
+            writesLeft -= all.next().kind() == Kind.WRITE ? 1 : 0;
         }
         return count;
     }

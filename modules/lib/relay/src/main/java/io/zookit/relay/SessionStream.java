@@ -29,7 +29,7 @@ final class SessionStream {
     private final RequestQueue requests = new RequestQueue();
     private final ConnectionState state;
     private boolean passesRenewalKeys;
-    private boolean partial;
+    private boolean isResponsePartial;
     private int resends;
 
     SessionStream(RelayEffects<?> effects, long retainedBytesMax) {
@@ -76,7 +76,8 @@ final class SessionStream {
             return Progress.NONE;
         }
         state.advance(zxid);
-        if (state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME) {
+        boolean isReplayResponse = state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME;
+        if (isReplayResponse) {
             if (error != 0) {
                 return Progress.NOT_RESTORED;
             }
@@ -92,7 +93,8 @@ final class SessionStream {
             // A response with a body is a challenge, to which the relay cannot respond.
             return error == 0 && reader.remaining() == 0 ? Progress.NONE : Progress.TOKEN_REJECTED;
         }
-        effects.sendToClient(request.authenticates() && zxid < 0 && !passesRenewalKeys ? withoutZxid(frame) : frame);
+        boolean hasRenewalKey = request.authenticates() && zxid < 0;
+        effects.sendToClient(hasRenewalKey && !passesRenewalKeys ? withoutZxid(frame) : frame);
         return request.is(OpCode.CLOSE_SESSION) && error == 0 ? Progress.SESSION_CLOSED : Progress.NONE;
     }
 
@@ -103,20 +105,20 @@ final class SessionStream {
     /** Returns whether a frame is the next response, and can be handled without its body. The session cannot move until {@link #endPartial}. */
     boolean beginPartial(byte[] header) {
         Request oldest = requests.oldest();
-        partial = oldest != null
+        isResponsePartial = oldest != null
                 && !oldest.authenticates()
                 && oldest.xid() == Frames.payload(header).readInt();
-        return partial;
+        return isResponsePartial;
     }
 
     void endPartial() {
-        partial = false;
+        isResponsePartial = false;
     }
 
     /** Returns why the session cannot be moved now, or {@code null} if it can. */
     @Nullable
     String obstacle(int attempts) {
-        if (partial) {
+        if (isResponsePartial) {
             return "the client has received a part of a response";
         }
         return resends >= RESENDS_MAX || attempts == RelayConnect.Move.ATTEMPT_MAX

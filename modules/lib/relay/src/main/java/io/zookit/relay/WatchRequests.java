@@ -13,7 +13,7 @@ import io.zookit.wire.WireFormatException;
 /** Derives from completed reads which watches the member has set or removed. */
 final class WatchRequests {
     /** The watch kinds by the watcher type of a removeWatches request. */
-    private static final int[] REMOVED = {0, CHILD, DATA, DATA | CHILD | PERSISTENT | RECURSIVE, PERSISTENT, RECURSIVE};
+    private static final int[] KINDS_BY_WATCHER_TYPE = {0, CHILD, DATA, DATA | CHILD | PERSISTENT | RECURSIVE, PERSISTENT, RECURSIVE};
 
     private WatchRequests() {}
 
@@ -35,16 +35,17 @@ final class WatchRequests {
         } else if (request.is(OpCode.ADD_WATCH)) {
             watches.add(body.readRequiredString(), body.readInt() == 0 ? PERSISTENT : RECURSIVE);
         } else if (request.is(OpCode.REMOVE_WATCHES)) {
-            watches.remove(body.readRequiredString(), REMOVED[body.readInt()]);
+            watches.remove(body.readRequiredString(), KINDS_BY_WATCHER_TYPE[body.readInt()]);
         } else if (request.restoresWatches()) {
-            body.readLong();
-            int[] lists = request.is(OpCode.SET_WATCHES)
+            body.readLong(); // relativeZxid
+            // The lists are the data, exists and child watches. setWatches2 adds the persistent and recursive ones.
+            int[] listKinds = request.is(OpCode.SET_WATCHES)
                     ? new int[] {DATA, DATA, CHILD}
                     : new int[] {DATA, DATA, CHILD, PERSISTENT, RECURSIVE};
-            for (int listed : lists) {
+            for (int listKind : listKinds) {
                 body.readStrings().stream()
-                        .filter(path -> !fired.has(path, listed))
-                        .forEach(path -> watches.add(path, listed));
+                        .filter(path -> !fired.has(path, listKind))
+                        .forEach(path -> watches.add(path, listKind));
             }
         }
     }
@@ -55,6 +56,7 @@ final class WatchRequests {
      * @throws WireFormatException if a part has an unknown opcode
      */
     static void applyMultiRead(JuteReader request, JuteReader response, WatchSet watches) {
+        // Each part of the request and of the response starts with a multi header: opcode, done flag and error.
         for (int opcode = request.readInt(); !request.readBoolean(); opcode = request.readInt()) {
             request.readInt();
             String path = request.readRequiredString();
@@ -81,11 +83,11 @@ final class WatchRequests {
         if (opcode == OpCode.EXISTS.code() || opcode == OpCode.GET_DATA.code()) {
             return DATA;
         }
-        boolean lists = opcode == OpCode.GET_CHILDREN.code()
+        boolean listsChildren = opcode == OpCode.GET_CHILDREN.code()
                 || opcode == OpCode.GET_CHILDREN2.code()
                 || opcode == Request.FILTERED_LIST
                 || opcode == Request.LIST_WITH_DATA;
-        return lists ? CHILD : 0;
+        return listsChildren ? CHILD : 0;
     }
 
     private static void skipArguments(int opcode, JuteReader request) {

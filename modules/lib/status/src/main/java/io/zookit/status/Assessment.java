@@ -37,34 +37,34 @@ final class Assessment {
         this.config = config;
         this.self = self;
         this.competingQuorums = SplitBrain.quorums(all);
-        Optional<Observation> witness =
+        Optional<Observation> reporter =
                 leader(all).or(() -> all.stream().filter(Observation::serves).findFirst());
         Set<Long> ids = new HashSet<>();
         // Two addresses may lead to the same member. The one that responded is kept.
         this.observations = all.stream()
-                .map(seen -> JoinFailure.explain(seen, all))
-                .sorted(Comparator.comparing((Observation seen) -> seen.id() == null ? Long.MAX_VALUE : seen.id())
-                        .thenComparing(seen -> !seen.responded()))
-                .filter(seen -> seen.id() == null || ids.add(seen.id()))
-                .map(seen -> witness.isPresent() ? asRelayed(seen, witness.get().report()) : seen)
+                .map(server -> JoinFailure.explain(server, all))
+                .sorted(Comparator.comparing((Observation server) -> server.id() == null ? Long.MAX_VALUE : server.id())
+                        .thenComparing(server -> !server.responded()))
+                .filter(server -> server.id() == null || ids.add(server.id()))
+                .map(server -> reporter.isPresent() ? inferFromPeerReport(server, reporter.get().report()) : server)
                 .toList();
         this.leader = leader(observations)
                 .or(() -> observations.stream()
-                        .filter(seen -> config == null && seen.hasRole("standalone"))
+                        .filter(server -> config == null && server.hasRole("standalone"))
                         .findFirst())
                 .orElse(null);
     }
 
     /** Returns the leader with the highest epoch. A deposed leader may not have noticed its successor yet. */
     static Optional<Observation> leader(List<Observation> all) {
-        return all.stream().filter(seen -> seen.hasRole("leader")).max(Comparator.comparingLong(Assessment::epoch));
+        return all.stream().filter(server -> server.hasRole("leader")).max(Comparator.comparingLong(Assessment::epoch));
     }
 
-    static long epoch(Observation seen) {
-        Long epoch = seen.report().number(Field.EPOCH);
+    static long epoch(Observation server) {
+        Long epoch = server.report().number(Field.EPOCH);
         return epoch != null
                 ? epoch
-                : Zxid.epoch(Objects.requireNonNullElse(seen.report().number(Field.ZXID), 0L));
+                : Zxid.epoch(Objects.requireNonNullElse(server.report().number(Field.ZXID), 0L));
     }
 
     /**
@@ -87,71 +87,77 @@ final class Assessment {
      * Derives the state of a member that is running but cannot be queried from the leader's report of whether that
      * member is connected.
      */
-    private Observation asRelayed(Observation seen, MemberStatus witness) {
-        Long id = seen.id();
-        String connected = id == null || !seen.mayServeOthers() ? null : witness.peer(id, PeerField.CONNECTED);
+    private Observation inferFromPeerReport(Observation server, MemberStatus reporter) {
+        Long id = server.id();
+        String connected = id == null || !server.mayServeOthers() ? null : reporter.peer(id, PeerField.CONNECTED);
         if (id == null || connected == null) {
-            return seen;
+            return server;
         }
         if (!connected.equals("true")) {
-            String detail = "not connected to the leader; " + seen.detail();
+            String detail = "not connected to the leader; " + server.detail();
             return new Observation(
-                    id, seen.address(), MemberState.UNREACHABLE, detail, seen.certificateFault(), seen.report());
+                    id, server.address(), MemberState.UNREACHABLE, detail, server.certificateFault(), server.report());
         }
-        String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(seen) ? "follower" : "observer";
+        String role = id.equals(reporter.number(Field.LEADER)) ? "leader" : isVoter(server) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()
                 .set(Field.ROLE, role)
                 .set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
-                .set(Field.EPOCH, witness.number(Field.EPOCH))
+                .set(Field.EPOCH, reporter.number(Field.EPOCH))
                 .build();
-        String detail = "as reported by the leader; " + seen.detail();
-        return new Observation(id, seen.address(), MemberState.SERVING, detail, seen.certificateFault(), report);
+        String detail = "as reported by the leader; " + server.detail();
+        return new Observation(id, server.address(), MemberState.SERVING, detail, server.certificateFault(), report);
     }
 
-    private boolean isVoter(Observation seen) {
+    private boolean isVoter(Observation server) {
         if (config == null) {
-            return !seen.hasRole("observer") && (!seen.hasRole("standalone") || seen.equals(leader));
+            return !server.hasRole("observer") && (!server.hasRole("standalone") || server.equals(leader));
         }
-        return seen.id() != null && config.voters().contains(seen.id());
+        return server.id() != null && config.voters().contains(server.id());
     }
 
-    private boolean isInQuorum(Observation seen) {
-        if (leader == null || !seen.serves() || (isVoter(seen) && seen.hasRole("observer"))) {
+    /** Returns whether a member serves under the current leader, in the role that the membership gives it. */
+    private boolean isInQuorum(Observation server) {
+        if (leader == null || !server.serves() || (isVoter(server) && server.hasRole("observer"))) {
             return false;
         }
-        if (seen.hasRole("leader") || seen.hasRole("standalone")) {
-            return seen.equals(leader);
+        if (server.hasRole("leader") || server.hasRole("standalone")) {
+            return server.equals(leader);
         }
-        return seen.report().number(Field.EPOCH) == null || epoch(seen) == epoch(leader);
+        return server.report().number(Field.EPOCH) == null || epoch(server) == epoch(leader);
     }
 
-    private boolean isInDigestMajority(Observation seen) {
-        Long id = seen.id();
+    private boolean isInDigestMajority(Observation server) {
+        Long id = server.id();
         return id != null && leader != null && leader.report().peer(id, PeerField.DIGEST_MAJORITY) != null;
     }
 
-    private boolean hasDiverged(Observation seen) {
-        boolean mismatch = "mismatch".equals(seen.report().text(Field.DIGEST));
+    /**
+     * Returns whether a member's data differs from the reference. That is the leader's data, unless the leader reports that a
+     * majority of the voters agree on another digest.
+     */
+    private boolean hasDiverged(Observation server) {
+        boolean mismatch = "mismatch".equals(server.report().text(Field.DIGEST));
         if (observations.stream().noneMatch(this::isInDigestMajority)) {
             return mismatch;
         }
-        return seen.serves() && !isInDigestMajority(seen) && (isVoter(seen) || !mismatch);
+        // The leader has diverged. Only voters are listed in the majority, so an observer has diverged if it matches the leader.
+        return server.serves() && !isInDigestMajority(server) && (isVoter(server) || !mismatch);
     }
 
     /**
      * Returns whether the ensemble has a quorum although too few voters have responded: a write has completed, or the
      * leader is connected to enough of the silent ones.
      */
-    private boolean hasSlowQuorum(List<Member> members) {
+    private boolean hasQuorumDespiteTimeouts(List<Member> members) {
         if (members.stream()
                 .anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
             return true;
         }
-        return faultTolerance(members, member -> member.inQuorum() || isSlow(member))
+        return faultTolerance(members, member -> member.inQuorum() || isUnreachableButConnected(member))
                 .isPresent();
     }
 
-    private boolean isSlow(Member member) {
+    private boolean isUnreachableButConnected(Member member) {
         Long id = member.id();
         return id != null
                 && leader != null
@@ -159,24 +165,25 @@ final class Assessment {
                 && "true".equals(leader.report().peer(id, PeerField.CONNECTED));
     }
 
-    private Member member(Observation seen) {
-        boolean outside =
-                config != null && seen.id() != null && !config.servers().containsKey(seen.id());
-        String note = isVoter(seen) ? ServerLineCheck.note(seen, config) : null;
+    private Member member(Observation server) {
+        boolean isOutsideMembership =
+                config != null && server.id() != null && !config.servers().containsKey(server.id());
+        String note = isVoter(server) ? ServerLineCheck.note(server, config) : null;
         return new Member(
-                seen.id(),
-                seen.address(),
-                seen.state(),
-                seen.detail() != null ? seen.detail() : outside ? OUTSIDE_NOTE : note,
-                seen.certificateFault(),
-                isVoter(seen),
-                seen.equals(leader),
-                isInQuorum(seen),
-                leader == null ? null : lag(seen, leader).orElse(null),
-                hasDiverged(seen),
-                seen.report());
+                server.id(),
+                server.address(),
+                server.state(),
+                server.detail() != null ? server.detail() : isOutsideMembership ? OUTSIDE_NOTE : note,
+                server.certificateFault(),
+                isVoter(server),
+                server.equals(leader),
+                isInQuorum(server),
+                leader == null ? null : lag(server, leader).orElse(null),
+                hasDiverged(server),
+                server.report());
     }
 
+    /** Returns how many more voters may fail if only the given ones count as running, or empty if those form no quorum. */
     private OptionalInt faultTolerance(List<Member> members, Predicate<Member> running) {
         List<Member> voters = members.stream().filter(Member::voter).toList();
         if (config != null) {
@@ -196,26 +203,28 @@ final class Assessment {
         }
         MemberStatus leaderReport = leader == null ? null : leader.report();
         OptionalInt tolerance = faultTolerance(members, Member::inQuorum);
+        // There is a quorum, but not without the members whose logs are stalled.
         boolean stalled = tolerance.isPresent()
                 && faultTolerance(members, member -> member.inQuorum() && !Findings.isStalled(member))
                         .isEmpty();
         if (stalled) {
             tolerance = OptionalInt.empty();
         } else if (tolerance.isPresent()) {
+            // The quorum exists, but only reliable members count toward surviving a further failure.
             tolerance =
                     OptionalInt.of(faultTolerance(members, member -> Findings.isReliable(member, leaderReport, config))
                             .orElse(0));
-        } else if (health(members, tolerance, List.of()) == Health.UNAVAILABLE && hasSlowQuorum(members)) {
+        } else if (health(members, tolerance, List.of()) == Health.UNAVAILABLE && hasQuorumDespiteTimeouts(members)) {
             tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isSlow(member))));
+        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isUnreachableButConnected(member))));
         problems.addAll(RevocationFindings.of(members));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");
         }
-        Health health =
-                isPartialView() ? Health.UNKNOWN : stalled ? Health.UNAVAILABLE : health(members, tolerance, problems);
+        Health observedHealth = stalled ? Health.UNAVAILABLE : health(members, tolerance, problems);
+        Health health = isPartialView() ? Health.UNKNOWN : observedHealth;
         List<String> unknowns = unknowns(members);
         problems.addAll(unknowns);
         return new EnsembleStatus(
@@ -234,6 +243,7 @@ final class Assessment {
                 Planner.plans(config, observations));
     }
 
+    /** Returns whether the membership is unknown, and the probed servers are too few to be taken for the whole ensemble. */
     private boolean isPartialView() {
         return config == null
                 && observations.size() < ASSUMED_MEMBERS_MIN
@@ -274,6 +284,7 @@ final class Assessment {
         return unknowns;
     }
 
+    /** Returns whether members have diverged, and those with confirmed, matching data form no quorum. */
     private boolean isDigestUndecided(List<Member> members) {
         return leader != null
                 && members.stream().anyMatch(Member::diverged)
@@ -319,7 +330,7 @@ final class Assessment {
         }
         if (tolerance.isEmpty()) {
             long responding = observations.stream()
-                    .filter(seen -> isVoter(seen) && seen.responded())
+                    .filter(server -> isVoter(server) && server.responded())
                     .count();
             return (leader == null ? "No leader: " : "No quorum: ") + responding + " of " + voters + " voters responded"
                     + assumed;

@@ -19,15 +19,19 @@ record DataPlans(RunningMembers members) {
     /** Returns the plan in which some members discard their data, and join a serving ensemble. */
     Plan keepLeader(long leader, List<Long> losers) {
         String summary = "Keep the data of the leader, " + members.describeData(leader) + ".";
-        return join(new PlanBuilder(Remedy.KEEP_LEADER, summary).keeping(List.of(leader)), leader, losers);
+        return rejoinPlan(new PlanBuilder(Remedy.KEEP_LEADER, summary).keeping(List.of(leader)), leader, losers);
     }
 
     Plan repair(long leader, List<Long> damaged) {
         String purpose = "let " + Plan.names(damaged) + " copy the leader's data";
-        return join(PlanBuilder.conditional(Remedy.REPAIR, purpose), leader, damaged);
+        return rejoinPlan(PlanBuilder.conditional(Remedy.REPAIR, purpose), leader, damaged);
     }
 
-    private Plan join(PlanBuilder plan, long leader, List<Long> stopped) {
+    /**
+     * Completes a plan in which some servers stop, discard their data and rejoin the leader. Servers that may have been removed on
+     * purpose stay stopped, and other servers that the membership lacks are added to it.
+     */
+    private Plan rejoinPlan(PlanBuilder plan, long leader, List<Long> stopped) {
         List<Long> serving = without(members.ids(Observation::serves), stopped);
         EnsembleConfig target =
                 members.membership(leader).map(this::withAddresses).orElse(null);
@@ -50,8 +54,8 @@ record DataPlans(RunningMembers members) {
         if (target == null) {
             return plan.add(RemedyAction.START, joining).build();
         }
-        List<Long> outside = without(joining, target.servers().keySet());
-        List<Long> listed = without(joining, outside);
+        List<Long> unlisted = without(joining, target.servers().keySet());
+        List<Long> listed = without(joining, unlisted);
         MemberStatus reference = members.get(leader).report();
         plan.setLines(
                         listed.stream()
@@ -61,14 +65,14 @@ record DataPlans(RunningMembers members) {
                         target,
                         members)
                 .add(RemedyAction.START, listed);
-        if (!listed.isEmpty() && !outside.isEmpty()) {
+        if (!listed.isEmpty() && !unlisted.isEmpty()) {
             plan.add(RemedyAction.WAIT, listed);
         }
-        enlarge(plan, target, outside, !canResync, members.reconfigEnabled(leader));
-        return noting(removed, plan);
+        addServers(plan, target, unlisted, !canResync, members.reconfigEnabled(leader));
+        return buildWithRemovalNote(removed, plan);
     }
 
-    private static Plan noting(List<Long> removed, PlanBuilder plan) {
+    private static Plan buildWithRemovalNote(List<Long> removed, PlanBuilder plan) {
         return removed.isEmpty()
                 ? plan.build()
                 : plan.build()
@@ -123,11 +127,12 @@ record DataPlans(RunningMembers members) {
                 .connectingTo(members.addresses(survivor));
         ServerLine own = members.line(id).orElse(null);
         if (own == null) {
-            return noting(removed, plan);
+            return buildWithRemovalNote(removed, plan);
         }
         boolean reconfigEnabled = members.reconfigEnabled(id);
-        EnsembleConfig alone = new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
-        EnsembleConfig enlarged = enlarge(plan, alone, others, true, reconfigEnabled);
+        EnsembleConfig singleVoter = new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
+        EnsembleConfig enlarged = addServers(plan, singleVoter, others, true, reconfigEnabled);
+        // The survivor was an observer, and force-quorum has made it a voter. Restore its role now that there are other voters.
         if (!own.voter() && enlarged.voters().size() > 1) {
             if (reconfigEnabled) {
                 plan.reconfigure(RemedyAction.CHANGE_MEMBER, own);
@@ -138,7 +143,7 @@ record DataPlans(RunningMembers members) {
                         .add(RemedyAction.START, remaining);
             }
         }
-        return noting(removed, plan);
+        return buildWithRemovalNote(removed, plan);
     }
 
     /**
@@ -147,7 +152,7 @@ record DataPlans(RunningMembers members) {
      *
      * @param areEmptied false after {@code resync}, whose servers vote only for a member with data
      */
-    private EnsembleConfig enlarge(
+    private EnsembleConfig addServers(
             PlanBuilder plan, EnsembleConfig before, List<Long> added, boolean areEmptied, boolean reconfigEnabled) {
         List<ServerLine> lines = added.stream()
                 .flatMap(id -> members.line(id).stream())

@@ -59,7 +59,7 @@ final class Findings {
         return "at_risk".equals(report.text(Field.INTEGRITY));
     }
 
-    private static String withoutLeader(MemberStatus report) {
+    private static String describeLeaderless(MemberStatus report) {
         String integrity = String.valueOf(report.text(Field.INTEGRITY));
         String diagnosis = report.text(Field.WAIT_DIAGNOSIS);
         // The plan replaces the member's own remedy, which takes no account of the other members.
@@ -68,14 +68,14 @@ final class Findings {
                 : diagnosis + ". See " + report.text(Field.WAIT_REASON) + " in docs/runbook.md";
         String state =
                 switch (integrity) {
-                    case "damaged", "diverged" -> awaitingRepair(report, integrity);
+                    case "damaged", "diverged" -> describeAwaitingRepair(report, integrity);
                     case "copying" -> "has incomplete data, and serves no clients until it has copied a leader's";
                     default -> "is running but has no leader";
                 };
         return advice == null ? state : state + ". " + advice;
     }
 
-    private static String awaitingRepair(MemberStatus report, String integrity) {
+    private static String describeAwaitingRepair(MemberStatus report, String integrity) {
         Long readable = report.number(Field.READABLE_ZXID);
         // Members up to 1.2.0 send no advice.
         String obstacle = report.text(Field.WAIT_ADVICE) != null
@@ -90,17 +90,17 @@ final class Findings {
                         : "");
     }
 
-    private static Optional<String> warnings(MemberStatus report) {
+    private static Optional<String> pluginOrCertificateWarning(MemberStatus report) {
         if (!Alarm.PLUGIN_WARNING.isRaised(report)) {
-            return certificate(report);
+            return certificateWarning(report);
         }
         String details = report.text(Field.PLUGIN_WARNINGS);
-        return Optional.of(certificate(report).orElse("has a warning from a plugin")
+        return Optional.of(certificateWarning(report).orElse("has a warning from a plugin")
                 + (details == null ? "; see its log" : ": " + details));
     }
 
-    private static Optional<String> certificate(MemberStatus report) {
-        Long left = report.number(Field.CERTIFICATE_SECONDS);
+    private static Optional<String> certificateWarning(MemberStatus report) {
+        Long secondsLeft = report.number(Field.CERTIFICATE_SECONDS);
         if (Alarm.QUORUM_CERTIFICATE_EXPIRED.isRaised(report)) {
             return Optional.of("has an expired quorum certificate, and cannot rejoin after an election or a restart");
         }
@@ -116,17 +116,17 @@ final class Findings {
         if (!Alarm.CERTIFICATE_EXPIRING.isRaised(report)) {
             return Optional.empty();
         }
-        if (left == null) {
+        if (secondsLeft == null) {
             return Optional.of("has a certificate that expires soon");
         }
-        Duration time = Duration.ofSeconds(left);
+        Duration time = Duration.ofSeconds(secondsLeft);
         return Optional.of("has a certificate that expires in "
                 + (time.toDays() > 1
                         ? time.toDays() + " days"
                         : time.toHours() > 1 ? time.toHours() + " hours" : time.toMinutes() + " min"));
     }
 
-    private static List<String> serverLines(
+    private static List<String> serverLineProblems(
             Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config) {
         if (Alarm.LINES_NOT_APPLIED.isRaised(member.report())) {
             return List.of("was started with server.N entries that do not apply. " + MembershipRules.EDIT_REMEDY);
@@ -138,81 +138,86 @@ final class Findings {
                         + "). Correct the outdated entries, and restart their members");
     }
 
+    /**
+     * Returns one sentence for each problem of a member.
+     *
+     * @param isStillConnected whether the leader reports an unreachable member as connected
+     */
     static List<String> of(
-            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean slow) {
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean isStillConnected) {
         MemberStatus report = member.report();
-        List<String> found = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
         switch (member.state()) {
             case SERVING -> {
                 if ("standalone".equals(report.text(Field.ROLE)) && !member.leads()) {
-                    found.add("is a standalone server, not a member");
+                    problems.add("is a standalone server, not a member");
                 } else if (member.voter() && "observer".equals(report.text(Field.ROLE))) {
-                    found.add("is a voter in the leader's membership, but runs as an observer");
+                    problems.add("is a voter in the leader's membership, but runs as an observer");
 
                 } else if (leader != null && !member.inQuorum()) {
-                    found.add(
+                    problems.add(
                             "leader".equals(report.text(Field.ROLE))
                                     ? "also acts as a leader. If this persists, it is a split brain"
                                     : "does not follow the current leader");
                 } else if (isMissingVoter(member, config)) {
-                    found.add(
+                    problems.add(
                             "follows the only voter, but has no vote. Run zkTool.sh member add LINE with its server.N entry");
                 } else if (Objects.requireNonNullElse(member.lag(), 0L) > LAG_MAX) {
-                    found.add("is " + member.lag() + " transactions behind the leader");
+                    problems.add("is " + member.lag() + " transactions behind the leader");
                 }
             }
-            case LEADERLESS -> found.add(withoutLeader(report));
-            case UNKNOWN -> found.add("cannot be queried" + detail);
+            case LEADERLESS -> problems.add(describeLeaderless(report));
+            case UNKNOWN -> problems.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
-                found.add("is " + member.state().text() + detail + (slow ? ", but still connected to the leader" : ""));
+                problems.add("is " + member.state().text() + detail + (isStillConnected ? ", but still connected to the leader" : ""));
         }
-        found.addAll(serverLines(member, leader, config));
+        problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {
-            found.add("has a digest mismatch: its data differs from "
+            problems.add("has a digest mismatch: its data differs from "
                     + ("mismatch".equals(report.text(Field.DIGEST)) ? "the leader's" : "that of most voters"));
         } else if ("mismatch".equals(report.text(Field.DIGEST))) {
-            found.add("differs from the leader, which has diverged");
+            problems.add("differs from the leader, which has diverged");
         }
         if ("timed_out".equals(report.text(Field.WRITE))) {
-            found.add("did not complete a write in time");
+            problems.add("did not complete a write in time");
         }
         if (isAtRisk(report)) {
-            found.add("has a corrupt file that a restart needs, and has not replaced it yet");
+            problems.add("has a corrupt file that a restart needs, and has not replaced it yet");
         }
-        warnings(report).ifPresent(found::add);
+        pluginOrCertificateWarning(report).ifPresent(problems::add);
         long stall = Objects.requireNonNullElse(report.number(Field.LOG_STALL_MILLIS), 0L);
         if (stall > 0) {
-            found.add("has a transaction log that has made no progress for " + stall + " ms");
+            problems.add("has a transaction log that has made no progress for " + stall + " ms");
         }
         if (Alarm.DISK_LOW.isRaised(report)) {
-            found.add(
+            problems.add(
                     Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
         if (Alarm.PURGE_FAILING.isRaised(report)) {
-            found.add("cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
+            problems.add("cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
         }
         if (isUndersized(member, leader)) {
-            found.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
+            problems.add("has a heap that is too small for the data, and does not count toward the fault tolerance");
         } else if (Alarm.HEAP_LOW.isRaised(report)) {
-            found.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap" : "has a nearly full heap");
+            problems.add(Alarm.HEAP_FULL.isRaised(report) ? "has a full heap" : "has a nearly full heap");
         }
         if (report.hasUnreadyPlugin()) {
             String failures = report.text(Field.READINESS_FAILURES);
             // Without a leader, /readyz reports only that.
             String source = member.state() == MemberState.LEADERLESS ? "log" : "/readyz";
-            found.add(failures == null ? "fails a readiness check; see its " + source : "reports that " + failures);
+            problems.add(failures == null ? "fails a readiness check; see its " + source : "reports that " + failures);
         }
         if (Alarm.SETTINGS_DIFFER.isRaised(report)) {
-            found.add("differs from other members in "
+            problems.add("differs from other members in "
                     + Objects.requireNonNullElse(
                             report.text(Field.DIFFERING_SETTINGS), "settings that must be equal; see its log"));
         }
-        Alarm.unrecognized(report).forEach(alarm -> found.add("reports the alarm " + alarm));
+        Alarm.unrecognized(report).forEach(alarm -> problems.add("reports the alarm " + alarm));
         if (member.draining()) {
-            found.add("is drained and accepts no clients");
+            problems.add("is drained and accepts no clients");
         }
         String name = member.id() == null ? member.name() : "Server " + member.id();
-        return found.stream().map(text -> name + " " + text + ".").toList();
+        return problems.stream().map(text -> name + " " + text + ".").toList();
     }
 }

@@ -31,9 +31,9 @@ final class GivenAddresses {
     /** Records which member has responded at each given address, and forgets all other addresses. */
     void update(List<Observation> given) {
         Set<Endpoint> current = new HashSet<>();
-        for (Observation seen : given) {
-            Endpoint address = Objects.requireNonNull(seen.address());
-            Long id = seen.id();
+        for (Observation observation : given) {
+            Endpoint address = Objects.requireNonNull(observation.address());
+            Long id = observation.id();
             current.add(address);
             if (id != null && !id.equals(firstIds.computeIfAbsent(address, unseen -> id))) {
                 shared.add(address);
@@ -49,22 +49,22 @@ final class GivenAddresses {
     }
 
     /** Returns the observation of the same member at its own address, or else the given observation. Blocks. */
-    Observation atOwnAddress(Observation seen, EnsembleConfig config) {
-        Endpoint given = Objects.requireNonNull(seen.address());
-        ServerLine member = seen.id() == null ? null : config.servers().get(seen.id());
+    Observation atOwnAddress(Observation observation, EnsembleConfig config) {
+        Endpoint given = Objects.requireNonNull(observation.address());
+        ServerLine member = observation.id() == null ? null : config.servers().get(observation.id());
         boolean keep =
                 switch (policy) {
                     case PREFER_OWN -> false;
-                    case PREFER_GIVEN -> seen.responded() && !isShared(given);
+                    case PREFER_GIVEN -> observation.responded() && !isShared(given);
                     case KEEP_GIVEN -> true;
                 };
         if (member == null || keep) {
-            return seen;
+            return observation;
         }
         Endpoint own =
                 book.declared(member).orElse(new Endpoint(member.quorumAddress().host(), given.port()));
         if (own.isWildcard() || isSamePort(given, own, member)) {
-            return seen;
+            return observation;
         }
         try {
             Observation direct = probe.query(own);
@@ -73,10 +73,10 @@ final class GivenAddresses {
                     .config()
                     .filter(reported -> reported.servers().equals(config.servers()))
                     .isPresent();
-            return sameEnsemble && Objects.equals(direct.id(), seen.id()) ? direct : seen;
+            return sameEnsemble && Objects.equals(direct.id(), observation.id()) ? direct : observation;
         } catch (ProbeException unreachable) {
             // The given address is the only way to this member.
-            return seen;
+            return observation;
         }
     }
 

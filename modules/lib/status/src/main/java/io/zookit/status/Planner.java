@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class Planner {
     private final List<Observation> all;
     private final RunningMembers members;
-    private final DataPlans data;
+    private final DataPlans dataPlans;
 
     private Planner(List<Observation> all) {
         this.all = all;
         this.members = new RunningMembers(all);
-        this.data = new DataPlans(members);
+        this.dataPlans = new DataPlans(members);
     }
 
     /**
@@ -61,9 +61,9 @@ final class Planner {
         if (leaders.size() > 1) {
             return leaders.stream().map(this::keepSide).toList();
         }
-        List<Long> waiting = members.ids(seen -> seen.report().waitReason().isPresent());
+        List<Long> waiting = members.ids(server -> server.report().waitReason().isPresent());
         if (waiting.isEmpty()) {
-            return combine(Stream.concat(Stream.of(duplicates()), all.stream().map(this::forShadow))
+            return combine(Stream.concat(Stream.of(stopDuplicates()), all.stream().map(this::forShadow))
                     .toList());
         }
         Optional<Long> leader = Assessment.leader(all)
@@ -71,18 +71,18 @@ final class Planner {
                 .filter(members.ids()::contains)
                 .or(() -> members.ids(Observation::serves).stream().findFirst());
         List<List<Plan>> problems = new ArrayList<>(List.of(
-                duplicates(),
-                forEach(
+                stopDuplicates(),
+                planFor(
                         Remedy.RESTORE_DISK,
                         "let the storage complete its writes",
                         members.waitingFor(STORAGE_STALLED)),
-                forEach(Remedy.UNBLOCK_REPAIR, "let the repair proceed", members.waitingFor(REPAIR_BLOCKED))));
+                planFor(Remedy.UNBLOCK_REPAIR, "let the repair proceed", members.waitingFor(REPAIR_BLOCKED))));
         if (leader.isPresent()) {
-            problems.addAll(withLeader(leader.get()));
+            problems.addAll(plansWithLeader(leader.get()));
         } else {
             Optional.ofNullable(config)
                     .or(() -> members.membership(waiting.get(0)))
-                    .ifPresent(known -> problems.add(withKnownLoss(withoutLeader(known))));
+                    .ifPresent(known -> problems.add(omitPlansWithUnknownLoss(plansWithoutLeader(known))));
         }
         return combine(problems);
     }
@@ -96,7 +96,8 @@ final class Planner {
                 .toList();
     }
 
-    private static List<Plan> forEach(Remedy remedy, String purpose, List<Long> servers) {
+    /** Returns the plan that applies a remedy to some servers, or none if there are no servers. */
+    private static List<Plan> planFor(Remedy remedy, String purpose, List<Long> servers) {
         return servers.isEmpty() ? List.of() : List.of(PlanBuilder.of(remedy, purpose, Map.of(Servers.THIS, servers)));
     }
 
@@ -105,28 +106,28 @@ final class Planner {
      * servers with a lower zxid.
      */
     private Plan keepSide(Observation leader) {
-        List<Long> losers = members.ids(seen -> seen.serves() ? !follows(seen, leader) : hasConflict(seen));
-        return data.keepLeader(Objects.requireNonNull(leader.id()), losers);
+        List<Long> losers = members.ids(server -> server.serves() ? !follows(server, leader) : hasConflict(server));
+        return dataPlans.keepLeader(Objects.requireNonNull(leader.id()), losers);
     }
 
-    private static boolean follows(Observation seen, Observation leader) {
-        Long named = seen.hasRole("leader") ? seen.id() : seen.report().number(Field.LEADER);
-        return named == null ? Assessment.epoch(seen) == Assessment.epoch(leader) : named.equals(leader.id());
+    private static boolean follows(Observation server, Observation leader) {
+        Long reportedLeader = server.hasRole("leader") ? server.id() : server.report().number(Field.LEADER);
+        return reportedLeader == null ? Assessment.epoch(server) == Assessment.epoch(leader) : reportedLeader.equals(leader.id());
     }
 
-    private static boolean hasConflict(Observation seen) {
-        return seen.waitsFor(CONFLICT_WITH_LEADER, CONFLICT_WITHOUT_LEADER, REPAIR_WOULD_LOSE_DATA);
+    private static boolean hasConflict(Observation server) {
+        return server.waitsFor(CONFLICT_WITH_LEADER, CONFLICT_WITHOUT_LEADER, REPAIR_WOULD_LOSE_DATA);
     }
 
-    private List<Plan> duplicates() {
+    private List<Plan> stopDuplicates() {
         return all.stream()
                 .filter(JoinFailure.DUPLICATE_ID::isCauseOf)
-                .map(seen -> new PlanBuilder(Remedy.STOP_DUPLICATE, "Stop a second server with the id of a member.")
+                .map(server -> new PlanBuilder(Remedy.STOP_DUPLICATE, "Stop a second server with the id of a member.")
                         .add(
                                 RemedyAction.STOP_DUPLICATE,
-                                Stream.ofNullable(seen.report().number(Field.ID))
+                                Stream.ofNullable(server.report().number(Field.ID))
                                         .toList(),
-                                List.of(String.valueOf(seen.address())))
+                                List.of(String.valueOf(server.address())))
                         .build())
                 .reduce(Plan::followedBy)
                 .stream()
@@ -134,9 +135,9 @@ final class Planner {
     }
 
     /** Selects the remedies that change only the shadow. Call only if no member waits. */
-    private List<Plan> forShadow(Observation seen) {
-        Long id = seen.id();
-        WaitReason reason = seen.report().waitReason().orElse(null);
+    private List<Plan> forShadow(Observation server) {
+        Long id = server.id();
+        WaitReason reason = server.report().waitReason().orElse(null);
         if (id == null || reason == null) {
             return List.of();
         }
@@ -158,7 +159,7 @@ final class Planner {
      * Returns the plans for an ensemble that has a leader. No plan for a lost quorum is offered, because it would start a second ensemble beside the
      * leader's.
      */
-    private List<List<Plan>> withLeader(long leader) {
+    private List<List<Plan>> plansWithLeader(long leader) {
         List<Long> unrepaired = members.waitingFor(REPAIR_NOT_AUTOMATIC);
         List<Long> removed = members.membership(leader)
                 .map(current -> members.removedFrom(current, unrepaired))
@@ -170,19 +171,19 @@ final class Planner {
         List<Long> former = members.membership(leader)
                 .map(current -> without(members.withData(), current.servers().keySet()))
                 .orElse(List.of());
-        List<Long> conflicting = members.ids(seen -> hasConflict(seen)
-                || removed.contains(seen.id())
-                || (disconnected.contains(seen.id()) && former.contains(seen.id())));
+        List<Long> conflicting = members.ids(server -> hasConflict(server)
+                || removed.contains(server.id())
+                || (disconnected.contains(server.id()) && former.contains(server.id())));
         return List.of(
-                patience(members.waitingFor(ELECTING, SYNCHRONIZING)),
-                damaged.isEmpty() ? List.of() : List.of(data.repair(leader, damaged)),
+                waitPlans(members.waitingFor(ELECTING, SYNCHRONIZING)),
+                damaged.isEmpty() ? List.of() : List.of(dataPlans.repair(leader, damaged)),
                 reconnect(leader, without(disconnected, conflicting)),
-                conflictsWith(leader, conflicting));
+                conflictPlans(leader, conflicting));
     }
 
-    private List<Plan> patience(List<Long> joining) {
+    private List<Plan> waitPlans(List<Long> joining) {
         List<Plan> plans =
-                new ArrayList<>(forEach(Remedy.WAIT, "let the election and the synchronization end", joining));
+                new ArrayList<>(planFor(Remedy.WAIT, "let the election and the synchronization end", joining));
         if (!members.waitingFor(SYNCHRONIZING).isEmpty()) {
             List<Long> leaderLast = members.ids().stream()
                     .sorted(Comparator.comparing(id -> members.get(id).hasRole("leader")))
@@ -198,8 +199,8 @@ final class Planner {
         }
         PlanBuilder plan = new PlanBuilder(Remedy.RECONNECT_MEMBER, "Connect " + Plan.names(ids) + " to the leader.");
         // A member that withholds its lines may be connecting to a wrong address.
-        List<Long> blocked = members.ids(seen -> JoinFailure.LEADER_UNREACHABLE.isCauseOf(seen)
-                && seen.report().config().isPresent());
+        List<Long> blocked = members.ids(server -> JoinFailure.LEADER_UNREACHABLE.isCauseOf(server)
+                && server.report().config().isPresent());
         List<Long> misconfigured = without(ids, blocked);
         plan.add(RemedyAction.OPEN_PORTS, without(ids, members.ids(JoinFailure.SERVER_LINES_DIFFER::isCauseOf)))
                 .add(RemedyAction.STOP, misconfigured)
@@ -208,7 +209,7 @@ final class Planner {
         String purpose = "If an address in the server.N entries of server " + leader
                 + " is outdated, correct it on all members.";
         return List.of(
-                plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + editRule()), List.of()));
+                plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + fullRestartNote()), List.of()));
     }
 
     private Plan reconnectAll(PlanBuilder plan, List<Long> absent) {
@@ -217,7 +218,7 @@ final class Planner {
         return plan.remedySteps(Map.of(Servers.ALL, ids)).build();
     }
 
-    private String editRule() {
+    private String fullRestartNote() {
         return members.ids().stream().anyMatch(members::reconfigEnabled)
                 ? " With reconfigEnabled=true, new entries apply only if all members stop first."
                 : "";
@@ -227,21 +228,22 @@ final class Planner {
      * Returns the alternative plans for members whose data conflicts with the leader's. The leader's data comes first, because its clients are served
      * meanwhile, unless it looks like that of a rebuilt ensemble.
      */
-    private List<Plan> conflictsWith(long leader, List<Long> conflicting) {
+    private List<Plan> conflictPlans(long leader, List<Long> conflicting) {
         if (conflicting.isEmpty()) {
             return List.of();
         }
         // force-quorum needs the server's own line.
-        List<Long> holders = largestFirst(conflicting).stream()
+        List<Long> candidates = largestFirst(conflicting).stream()
                 .filter(id -> members.line(id).isPresent())
                 .toList();
         List<Plan> plans =
-                new ArrayList<>(holders.stream().map(data::keepMember).toList());
+                new ArrayList<>(candidates.stream().map(dataPlans::keepMember).toList());
         // A removed member reports no conflict, and may be larger only because znodes have been deleted since.
-        boolean looksRebuilt = !holders.isEmpty()
-                && hasConflict(members.get(holders.get(0)))
-                && 2 * members.znodes(leader) < Math.max(1, members.znodes(holders.get(0)));
-        plans.add(looksRebuilt ? 1 : 0, data.keepLeader(leader, conflicting));
+        boolean looksRebuilt = !candidates.isEmpty()
+                && hasConflict(members.get(candidates.get(0)))
+                && 2 * members.znodes(leader) < Math.max(1, members.znodes(candidates.get(0)));
+        // The plan that keeps the leader's data is the first one, or else follows that for the largest conflicting member.
+        plans.add(looksRebuilt ? 1 : 0, dataPlans.keepLeader(leader, conflicting));
         return plans;
     }
 
@@ -254,8 +256,8 @@ final class Planner {
     }
 
     /** Omits the plans that give up writes if a member may have the newest ones. Apache ZooKeeper reports no zxid without a leader. */
-    private List<Plan> withKnownLoss(List<Plan> plans) {
-        List<Long> unknown = members.ids(seen -> seen.report().number(Field.ZXID) == null);
+    private List<Plan> omitPlansWithUnknownLoss(List<Plan> plans) {
+        List<Long> unknown = members.ids(server -> server.report().number(Field.ZXID) == null);
         if (unknown.isEmpty() || plans.stream().allMatch(plan -> plan.kept().isEmpty())) {
             return plans;
         }
@@ -267,24 +269,28 @@ final class Planner {
                 .toList();
     }
 
-    private List<Plan> withoutLeader(EnsembleConfig config) {
+    /**
+     * Returns the plans for an ensemble without a leader. Plans that give up data are offered only if the state of every voter is
+     * known, and no storage fault, blocked repair, startup or election may explain the outage.
+     */
+    private List<Plan> plansWithoutLeader(EnsembleConfig config) {
         List<Long> absent = members.absent(config.voters());
-        List<Long> undecided = members.ids(seen -> seen.state() == MemberState.STARTING
-                || (seen.waitsFor(ELECTING, SYNCHRONIZING) && config.voters().contains(seen.id())));
+        List<Long> undecided = members.ids(server -> server.state() == MemberState.STARTING
+                || (server.waitsFor(ELECTING, SYNCHRONIZING) && config.voters().contains(server.id())));
         if (!members.waitingFor(STORAGE_STALLED, REPAIR_BLOCKED).isEmpty()) {
             return startVoters(absent);
         }
         if (!undecided.isEmpty()) {
-            return patience(undecided);
+            return waitPlans(undecided);
         }
         PlanBuilder reconnect = new PlanBuilder(
-                Remedy.RECONNECT_ALL, Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + editRule());
-        if (!absent.isEmpty() && all.stream().anyMatch(seen -> seen.hasRole("standalone"))) {
+                Remedy.RECONNECT_ALL, Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + fullRestartNote());
+        if (!absent.isEmpty() && all.stream().anyMatch(server -> server.hasRole("standalone"))) {
             return List.of(reconnectAll(reconnect, absent));
         }
         long notRunning = all.stream()
-                .filter(seen -> seen.id() == null || absent.contains(seen.id()))
-                .filter(seen -> seen.state() == MemberState.DOWN || seen.state() == MemberState.UNREACHABLE)
+                .filter(server -> server.id() == null || absent.contains(server.id()))
+                .filter(server -> server.state() == MemberState.DOWN || server.state() == MemberState.UNREACHABLE)
                 .count();
         if (notRunning < absent.size()) {
             return List.of(PlanBuilder.of(
@@ -292,13 +298,13 @@ final class Planner {
         }
         List<Plan> plans = new ArrayList<>(startVoters(absent));
         if (!members.waitingFor(NO_PREVIOUS_QUORUM).isEmpty()) {
-            return afterEdit(config, plans);
+            return afterMembershipEdit(config, plans);
         }
         if (!members.ids(Planner::hasConflict).isEmpty()) {
-            largestFirst(members.ids()).forEach(id -> plans.add(data.keepMember(id)));
+            largestFirst(members.ids()).forEach(id -> plans.add(dataPlans.keepMember(id)));
         } else if (!isQuorum(config, members.ids())) {
             plans.add(reconnectAll(reconnect, absent));
-            plans.addAll(data.forceNewest());
+            plans.addAll(dataPlans.forceNewest());
         } else {
             boolean disconnected =
                     !members.waitingFor(NO_QUORUM).isEmpty() || isQuorum(config, members.waitingFor(CANNOT_JOIN));
@@ -321,13 +327,14 @@ final class Planner {
         return config.faultTolerance(Set.copyOf(ids)).isPresent();
     }
 
-    private List<Plan> afterEdit(EnsembleConfig config, List<Plan> starts) {
+    /** Returns the plans for members whose edited server lines wait for a quorum of the previous membership. */
+    private List<Plan> afterMembershipEdit(EnsembleConfig config, List<Plan> startPlans) {
         Optional<EnsembleConfig> previous = members.withData().stream()
                 .flatMap(id -> members.get(id).report().memberIds(Field.PREVIOUS_MEMBER_IDS).stream())
                 .findFirst();
         List<Plan> plans = new ArrayList<>();
         if (previous.isEmpty() || isQuorum(previous.get(), config.voters())) {
-            plans.addAll(starts);
+            plans.addAll(startPlans);
         }
         previous.ifPresent(before -> plans.add(PlanBuilder.of(
                 Remedy.UNDO_EDIT,
@@ -347,7 +354,7 @@ final class Planner {
                     .startInOrder(withData, members.neededVoters(config, empty), empty)
                     .build());
         } else {
-            plans.addAll(data.forceNewest());
+            plans.addAll(dataPlans.forceNewest());
         }
         return plans;
     }
@@ -360,7 +367,7 @@ final class Planner {
                 config.voters().containsAll(newest) && newest.stream().allMatch(members::canLead);
         if (config.voters().stream().anyMatch(id -> members.ids().contains(id) && members.isDamaged(id))
                 || (!empty.isEmpty() && !canBeElected)) {
-            return data.forceNewest();
+            return dataPlans.forceNewest();
         }
         List<Long> completing = members.neededVoters(config, empty);
         List<Long> needed = completing.isEmpty() ? empty.stream().limit(1).toList() : completing;

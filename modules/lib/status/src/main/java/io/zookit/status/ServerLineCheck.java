@@ -18,8 +18,8 @@ final class ServerLineCheck {
         return leader.report()
                 .verifiedConfig()
                 .or(() -> reported.flatMap(unverified -> all.stream()
-                        .filter(seen -> seen.hasRole("follower"))
-                        .flatMap(seen -> seen.report().verifiedConfig().stream())
+                        .filter(server -> server.hasRole("follower"))
+                        .flatMap(server -> server.report().verifiedConfig().stream())
                         .filter(config -> config.version() == 0 || config.version() >= version)
                         .findFirst()))
                 .or(() -> reported);
@@ -72,25 +72,26 @@ final class ServerLineCheck {
     }
 
     /** Checks the address that the peers use for a member that names itself differently, as it does behind NAT. Blocks. */
-    static Observation checkAlias(Observation seen, @Nullable EnsembleConfig reference, Network network) {
-        Long id = seen.id();
-        ServerLine dialed =
+    static Observation checkAlias(Observation server, @Nullable EnsembleConfig reference, Network network) {
+        Long id = server.id();
+        ServerLine referenceLine =
                 id == null || reference == null ? null : reference.servers().get(id);
-        if (dialed == null
-                || seen.report()
+        // There is nothing to check unless the member's own line has another election address, which is not the wildcard.
+        if (referenceLine == null
+                || server.report()
                         .verifiedConfig()
-                        .map(own -> own.servers().get(dialed.id()))
+                        .map(own -> own.servers().get(referenceLine.id()))
                         .map(ServerLine::electionAddress)
-                        .filter(own -> !own.isWildcard() && !own.equals(dialed.electionAddress()))
+                        .filter(own -> !own.isWildcard() && !own.equals(referenceLine.electionAddress()))
                         .isEmpty()) {
-            return seen;
+            return server;
         }
         try {
-            network.connect(dialed.electionAddress());
-            return seen.with(MemberStatus.Field.HOST_ALIAS, true);
+            network.connect(referenceLine.electionAddress());
+            return server.with(MemberStatus.Field.HOST_ALIAS, true);
         } catch (ProbeException unreachable) {
             // The difference is then reported.
-            return seen;
+            return server;
         }
     }
 
@@ -100,6 +101,7 @@ final class ServerLineCheck {
                 && reference.version() == 0
                 && voter.serves()
                 && voter.report().verifiedConfig().isEmpty();
+        // Apache ZooKeeper, which reports no epoch, returns its lines for conf.
         String command = voter.report().text(MemberStatus.Field.EPOCH) == null ? "conf" : MemberStatus.COMMAND;
         return isUnchecked
                 ? "its server.N entries were not checked; add " + command + " to its 4lw.commands.whitelist"

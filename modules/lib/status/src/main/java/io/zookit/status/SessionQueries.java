@@ -34,16 +34,16 @@ public final class SessionQueries {
      * @param rowsMax the number of rows to keep; the field {@code truncated} shows whether there are more
      */
     public Fields list(String filter, int rowsMax) throws InterruptedException {
-        SessionFilter wanted = new SessionFilter(filter);
+        SessionFilter selection = new SessionFilter(filter);
         MemberRound round = new MemberRound(channel);
         Map<Long, Fields> sessions = collect(round, rowsMax + 1L, row -> Stream.of(SESSION, "user", "address")
-                .anyMatch(name -> wanted.test(row.text(name))));
+                .anyMatch(name -> selection.test(row.text(name))));
         return round.complete(new Fields()
                 .putRows(SESSIONS, sessions.values().stream().limit(rowsMax).toList())
                 .put("truncated", sessions.size() > rowsMax));
     }
 
-    private static Map<Long, Fields> collect(MemberRound round, long rowsMax, Predicate<Fields> wanted)
+    private static Map<Long, Fields> collect(MemberRound round, long rowsMax, Predicate<Fields> selection)
             throws InterruptedException {
         TreeMap<Long, Fields> sessions = new TreeMap<>();
         Kind kind = Kind.ALL_SESSIONS;
@@ -52,20 +52,21 @@ public final class SessionQueries {
             while (page.has("next")) {
                 page = round.ask(member, new MemberQuery(kind, SessionId.parseHex(page.text("next"))));
                 page.rows(SESSIONS).stream()
-                        .filter(wanted.or(row -> row.text(STATE).equals(CLOSING)))
+                        .filter(selection.or(row -> row.text(STATE).equals(CLOSING)))
                         .forEach(row ->
                                 sessions.merge(SessionId.parseHex(row.text(SESSION)), row, SessionQueries::merge));
                 while (sessions.size() > rowsMax) {
                     sessions.pollLastEntry();
                 }
             }
+            // One complete list of the global sessions suffices. The remaining members report only their own.
             if (!round.missing().contains(member)) {
                 kind = Kind.OWN_SESSIONS;
             }
         }
         // Only the leader knows that a session is closing, and it may not know the user.
-        sessions.values().removeIf(wanted.negate());
-        sessions.values().forEach(session -> settleState(session, round));
+        sessions.values().removeIf(selection.negate());
+        sessions.values().forEach(session -> withDefaultState(session, round));
         return sessions;
     }
 
@@ -77,7 +78,8 @@ public final class SessionQueries {
         return other.text(STATE).equals(CLOSING) ? preferred.put(STATE, CLOSING) : preferred;
     }
 
-    private static Fields settleState(Fields session, MemberRound round) {
+    /** Sets the state of a session that no member reports as connected or closing. It is unknown if a missing member may have it. */
+    private static Fields withDefaultState(Fields session, MemberRound round) {
         return session.has(STATE)
                 ? session
                 : session.put(STATE, round.missing().isEmpty() || session.flag("local") ? "disconnected" : "unknown");
@@ -109,7 +111,7 @@ public final class SessionQueries {
             reports.addAll(
                     round.ask(member, new MemberQuery(Kind.SESSION, sessionId)).rows(SESSIONS));
         }
-        return reports.stream().reduce(SessionQueries::merge).map(session -> settleState(session, round));
+        return reports.stream().reduce(SessionQueries::merge).map(session -> withDefaultState(session, round));
     }
 
     /**

@@ -74,13 +74,13 @@ public final class SocketNetwork implements Network {
 
     /** Resolves a server's name, and returns the address to try first. It is unresolved if the name has none. */
     public InetSocketAddress address(Endpoint server) {
-        List<InetAddress> addresses = inOrder(server);
+        List<InetAddress> addresses = addressesInPreferredOrder(server);
         return addresses.isEmpty()
                 ? InetSocketAddress.createUnresolved(server.host(), server.port())
                 : new InetSocketAddress(addresses.get(0), server.port());
     }
 
-    private List<InetAddress> inOrder(Endpoint server) {
+    private List<InetAddress> addressesInPreferredOrder(Endpoint server) {
         List<InetAddress> addresses = new ArrayList<>(lookUp(server.host()));
         InetAddress last = lastWorking.get(server);
         if (last != null && addresses.remove(last)) {
@@ -90,8 +90,8 @@ public final class SocketNetwork implements Network {
     }
 
     private String tryAddresses(Endpoint server, Attempt attempt) throws ProbeException {
-        List<InetAddress> addresses = inOrder(server);
-        ProbeException first = null;
+        List<InetAddress> addresses = addressesInPreferredOrder(server);
+        ProbeException firstFailure = null;
         for (InetAddress address : addresses) {
             try {
                 String response = attempt.run(new InetSocketAddress(address, server.port()));
@@ -104,10 +104,10 @@ public final class SocketNetwork implements Network {
                 if (failure.kind() == Kind.REJECTED) {
                     throw failure;
                 }
-                first = first == null ? failure : first;
+                firstFailure = firstFailure == null ? failure : firstFailure;
             }
         }
-        throw first != null ? first : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
+        throw firstFailure != null ? firstFailure : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
     }
 
     private String request(InetSocketAddress server, String name, String command) throws ProbeException {

@@ -70,6 +70,7 @@ public final class SnapshotListing {
         expected = file;
     }
 
+    /** Lists the directory again, unless the current listing is large enough to be reused. */
     private void refresh() {
         if (names.size() <= OldFiles.FEW) {
             names.clear();
@@ -80,6 +81,7 @@ public final class SnapshotListing {
         addExpected();
     }
 
+    /** Adds the announced file to a reused listing, once that file exists. */
     private void addExpected() {
         Name file = expected;
         if (file != null && names.size() > OldFiles.FEW && exists(file.text())) {
@@ -121,7 +123,7 @@ public final class SnapshotListing {
         forget(zxid);
     }
 
-    /** Stops counting after a few. */
+    /** Counts the snapshots after a zxid, but stops once there are more than {@link OldFiles#FEW}. */
     private synchronized int countNewer(long zxid) {
         int count = 0;
         for (long other : names.descendingKeySet()) {
