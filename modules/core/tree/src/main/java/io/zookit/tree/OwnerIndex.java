@@ -94,7 +94,8 @@ final class OwnerIndex {
 
     Map<Long, Set<String>> ephemeralsBySession() {
         Map<Long, Set<String>> bySession = new LinkedHashMap<>();
-        ephemerals.forEach((session, sessionPaths) -> bySession.put(session, Collections.unmodifiableSet(sessionPaths.paths)));
+        ephemerals.forEach(
+                (session, sessionPaths) -> bySession.put(session, Collections.unmodifiableSet(sessionPaths.paths)));
         return bySession;
     }
 

@@ -64,6 +64,7 @@ public final class PendingTree {
     private final SequenceOverflow overflow = new SequenceOverflow();
     /** The number of changes that have left {@link #changes} by being applied. A mark is this number plus the size of that list. */
     private int appliedChanges;
+
     private long appliedZxid = Long.MIN_VALUE;
     private long digest;
     private long requiredEpoch;

@@ -72,7 +72,8 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
             if (equals > 0) {
                 int end = part.indexOf('=', equals + 1);
                 numbers.put(
-                        part.substring(0, equals), parseOrNone(part.substring(equals + 1, end < 0 ? part.length() : end)));
+                        part.substring(0, equals),
+                        parseOrNone(part.substring(equals + 1, end < 0 ? part.length() : end)));
             }
         }
         Long count = numbers.remove(COUNT);

@@ -150,7 +150,9 @@ public final class RecentChanges {
             oldest.clear();
             reusable = oldest;
         }
-        return reusable != null && reusable.bytes() == pageBytes && reusable.hasRoom(path) ? reusable : ChangePage.of(pageBytes, path);
+        return reusable != null && reusable.bytes() == pageBytes && reusable.hasRoom(path)
+                ? reusable
+                : ChangePage.of(pageBytes, path);
     }
 
     /**

@@ -86,7 +86,8 @@ public final class TreeReplacement {
      * @param propose proposes a transaction immediately
      * @return whether work may remain
      */
-    public boolean work(DataTree committed, PendingTree pending, int stepsMax, BooleanSupplier canPropose, Consumer<Txn> propose) {
+    public boolean work(
+            DataTree committed, PendingTree pending, int stepsMax, BooleanSupplier canPropose, Consumer<Txn> propose) {
         for (int stepCount = 0; stepCount < stepsMax && canPropose.getAsBoolean(); stepCount++) {
             Txn next = ready.poll();
             if (next != null) {
@@ -254,7 +255,10 @@ public final class TreeReplacement {
     private void advanceCounter(String path, PendingTree pending) {
         Znode targetNode = target.find(path);
         PendingZnode current = pending.find(path);
-        if (targetNode == null || current == null || current.cversion() >= targetNode.cversion() || path.equals(ZnodePath.ZOOKEEPER)) {
+        if (targetNode == null
+                || current == null
+                || current.cversion() >= targetNode.cversion()
+                || path.equals(ZnodePath.ZOOKEEPER)) {
             return;
         }
         String child = ZnodePath.child(path, TEMPORARY_CHILD);

@@ -34,8 +34,10 @@ public final class LogPlace {
     private final String configured;
 
     private final ValueFiles valueFiles;
+
     /** The content of the marker, or {@code null} if there is no marker. */
     private @Nullable String recordedLocation;
+
     private boolean corrupt;
     /** Whether a write of the marker has failed. It may still have created the file. */
     private boolean writeFailed;
@@ -107,7 +109,9 @@ public final class LogPlace {
         return new StorageException(
                 "the log that belongs to " + data + " is in " + recordedLocation + ", and there is none in " + log
                         + ": the latest transactions would be missing. "
-                        + (configured.equals(recordedLocation) ? "Check" : "Set dataLogDir=" + recordedSetting() + " and check")
+                        + (configured.equals(recordedLocation)
+                                ? "Check"
+                                : "Set dataLogDir=" + recordedSetting() + " and check")
                         + " that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, run zkTool.sh resync CONFIG on a member of an ensemble, or zkTool.sh salvage CONFIG on a standalone server."
                         + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored CONFIG,"
@@ -121,7 +125,9 @@ public final class LogPlace {
         String parent = data.getFileSystem().getSeparator()
                 + Objects.requireNonNullElse(data.getParent(), data).getFileName();
         boolean hasPluginSubdirectory = parent.contains("+") || data.endsWith("version-2/mapdb-1");
-        return hasPluginSubdirectory && path.endsWith(parent) ? path.substring(0, path.length() - parent.length()) : path;
+        return hasPluginSubdirectory && path.endsWith(parent)
+                ? path.substring(0, path.length() - parent.length())
+                : path;
     }
 
     /** Records that the log has files. Call this once the first file is durable, or after opening a non-empty log. */

@@ -119,7 +119,8 @@ public final class StoredHistory {
     /** Returns the {@link HistoryOrigin}: the saved one, or else the one that the first record of an unpurged log yields. */
     private long origin() {
         byte[] value = storage.values().get(COMMITTED.key());
-        long savedOrigin = value == null ? HistoryOrigin.UNKNOWN : parseCommitMark(value).origin();
+        long savedOrigin =
+                value == null ? HistoryOrigin.UNKNOWN : parseCommitMark(value).origin();
         if (savedOrigin != HistoryOrigin.UNKNOWN) {
             return savedOrigin;
         }
@@ -391,7 +392,10 @@ public final class StoredHistory {
             if (firstKept >= purgeable && firstKept <= newestSnapshot()) {
                 long epochStart = Zxid.of(Zxid.epoch(firstKept), 1);
                 long unbrokenFrom = storage.log().unbrokenFrom();
-                return new History(epochStart > unbrokenFrom ? epochStart : afterZxid, lastZxid, epochEnds(firstKept - 1, lastZxid));
+                return new History(
+                        epochStart > unbrokenFrom ? epochStart : afterZxid,
+                        lastZxid,
+                        epochEnds(firstKept - 1, lastZxid));
             }
         }
         return new History(afterZxid, lastZxid, epochEnds(afterZxid, lastZxid));
@@ -451,7 +455,8 @@ public final class StoredHistory {
         // from the base snapshot and all records after it, so those are complete even where the log cannot prove it.
         long base = baseSnapshot();
         boolean isBaseEmptyTree = base == 0 && !snapshots.contains(0L);
-        boolean isCompleteAfterBase = isBaseEmptyTree ? first == storage.log().firstZxid() : base < first && isReadable(base, first);
+        boolean isCompleteAfterBase =
+                isBaseEmptyTree ? first == storage.log().firstZxid() : base < first && isReadable(base, first);
         if (isCompleteAfterBase) {
             return base;
         }

@@ -167,8 +167,8 @@ public final class StoredMembership {
             long settled = settledZxid();
             boolean isScanLong = Math.max(newest.version(), settled) < new StoredHistory(storage).purgeableZxid();
             // The fallback has version 0, so that an unreadable snapshot does not confirm a versioned membership.
-            boolean isUnchanged =
-                    isScanLong && membershipInSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
+            boolean isUnchanged = isScanLong
+                    && membershipInSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
             return scanLog(newest, snapshotZxid, isUnchanged ? snapshotZxid : settled);
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
             LOG.warn(
@@ -196,7 +196,8 @@ public final class StoredMembership {
                 }
             }
         }
-        boolean precedesGap = committed != newest && committed.version() < storage.log().unbrokenFrom();
+        boolean precedesGap =
+                committed != newest && committed.version() < storage.log().unbrokenFrom();
         if (precedesGap) {
             Membership fromSnapshot = membershipInSnapshot(snapshotZxid, committed);
             committed = fromSnapshot.version() > newest.version() ? fromSnapshot : newest;

@@ -133,7 +133,8 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         }
         boolean sent = false;
         try {
-            ChannelFuture lastWrite = new ResponseWriter(channel, deadline, clock).stream(answer(request), headersOnly);
+            ChannelFuture lastWrite =
+                    new ResponseWriter(channel, deadline, clock).stream(callHandler(request), headersOnly);
             channel.eventLoop().execute(() -> finish(lastWrite));
             sent = true;
         } catch (IOException | RejectedExecutionException closed) {
@@ -147,7 +148,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private HttpAnswer answer(HttpRequest request) {
+    private HttpAnswer callHandler(HttpRequest request) {
         try {
             return options.handler().apply(request);
         } catch (Throwable bug) {
@@ -177,6 +178,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         finish(new ResponseWriter(channel, deadline, clock).sendShort(answer, headersOnly));
     }
 
+    /** Ends the response: waits for the last write, sends the TLS close_notify if necessary, and then lingers. */
     private void finish(ChannelFuture lastWrite) {
         state.set(State.FLUSHING);
         deadline.set(TRANSFER_MILLIS);

@@ -27,7 +27,7 @@ public final class PluginPort implements AutoCloseable {
     /** How long a failed bind is retried. A later attempt could take the port from a service that is restarting. */
     private static final int BIND_MILLIS = 60_000;
     /** The time that closing waits for a DNS lookup, which cannot be interrupted. */
-    private static final int END_MILLIS = 50;
+    private static final int JOIN_MILLIS = 50;
 
     private final Place place;
     private final Encryption encryption;
@@ -39,10 +39,10 @@ public final class PluginPort implements AutoCloseable {
     private final Map<String, String> announcements = new ConcurrentSkipListMap<>();
     private volatile Consumer<InetSocketAddress> onOpen = address -> {};
     private volatile @Nullable TlsPolicy tlsPolicy;
-    private volatile @Nullable HttpPort open;
+    private volatile @Nullable HttpPort openPort;
     private volatile @Nullable Thread opener;
     /** The reason for the last failure to open the port. Used only by the thread that attempts it. */
-    private String obstacle = "";
+    private String lastFailure = "";
 
     private long bindDeadlineMillis = Long.MAX_VALUE;
 
@@ -119,10 +119,10 @@ public final class PluginPort implements AutoCloseable {
     /**
      * Opens the port now, or retries in the background: the address can be in use briefly, and a host name or key file can appear after startup.
      *
-     * @param pages handles requests concurrently; an exception is logged and becomes status 500
+     * @param handler handles requests concurrently; an exception is logged and becomes status 500
      */
-    public void open(Offer offer, Function<HttpRequest, HttpAnswer> pages) {
-        open(offer, pages, path -> false);
+    public void open(Offer offer, Function<HttpRequest, HttpAnswer> handler) {
+        open(offer, handler, path -> false);
     }
 
     /**
@@ -130,19 +130,19 @@ public final class PluginPort implements AutoCloseable {
      *
      * @param isBulk selects the paths of those responses; must not block
      */
-    public void open(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
-        if (!isDone(offer, pages, isBulk)) {
-            Thread thread = context.threads("http-opening").newThread(() -> openLater(offer, pages, isBulk));
+    public void open(Offer offer, Function<HttpRequest, HttpAnswer> handler, Predicate<String> isBulk) {
+        if (!attemptOpen(offer, handler, isBulk)) {
+            Thread thread = context.threads("http-opening").newThread(() -> openLater(offer, handler, isBulk));
             opener = thread;
             thread.start();
         }
     }
 
-    private void openLater(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
+    private void openLater(Offer offer, Function<HttpRequest, HttpAnswer> handler, Predicate<String> isBulk) {
         try {
             boolean done = false;
             while (!done && !closed.await(retryMillis, TimeUnit.MILLISECONDS)) {
-                done = isDone(offer, pages, isBulk);
+                done = attemptOpen(offer, handler, isBulk);
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -153,27 +153,28 @@ public final class PluginPort implements AutoCloseable {
      * Attempts to open the port. Returns true if no retry follows, because the port is open, its settings are
      * invalid, or the time for binding it has passed.
      */
-    private boolean isDone(Offer offer, Function<HttpRequest, HttpAnswer> pages, Predicate<String> isBulk) {
+    private boolean attemptOpen(Offer offer, Function<HttpRequest, HttpAnswer> handler, Predicate<String> isBulk) {
         try {
             TlsPolicy policy = tlsPolicy();
             tlsPolicy = policy;
             HttpPort opened = HttpPort.open(
                     new InetSocketAddress(place.host(), place.port()),
                     new HttpPort.Options(
-                            policy, place.requestMillis(), pages, isBulk, context.clock(), context.threads("http")));
-            keep(opened, offer);
+                            policy, place.requestMillis(), handler, isBulk, context.clock(), context.threads("http")));
+            publishUnlessClosed(opened, offer);
             return true;
-        } catch (SettingException wrong) {
-            String reason = String.valueOf(wrong.getMessage());
-            if (wrong.getCause() == null) {
+        } catch (SettingException invalid) {
+            String reason = String.valueOf(invalid.getMessage());
+            // Without a cause, the setting itself is invalid. With one, a file is unusable, and a retry may succeed.
+            if (invalid.getCause() == null) {
                 log.warn("Cannot serve {}: {}", offer.what(), reason);
                 return true;
             }
             logNotOpen(offer, reason);
-        } catch (IOException taken) {
-            String reason = place.host() + ":" + place.port() + " cannot be opened (" + taken.getMessage() + "); "
+        } catch (IOException failure) {
+            String reason = place.host() + ":" + place.port() + " cannot be opened (" + failure.getMessage() + "); "
                     + offer.remedy();
-            if (taken instanceof BindException) {
+            if (failure instanceof BindException) {
                 long now = context.clock().monotonicMillis();
                 bindDeadlineMillis = Math.min(bindDeadlineMillis, now + BIND_MILLIS);
                 if (now >= bindDeadlineMillis) {
@@ -188,22 +189,22 @@ public final class PluginPort implements AutoCloseable {
 
     /** Logs why the port is not open, unless the reason is unchanged. */
     private void logNotOpen(Offer offer, String reason) {
-        if (!reason.equals(obstacle)) {
-            obstacle = reason;
+        if (!reason.equals(lastFailure)) {
+            lastFailure = reason;
             log.warn("Cannot serve {}; retrying: {}", offer.what(), reason);
         }
     }
 
-    private void keep(HttpPort opened, Offer offer) {
+    private void publishUnlessClosed(HttpPort opened, Offer offer) {
         synchronized (this) {
             if (closed.getCount() > 0) {
-                open = opened;
+                openPort = opened;
             }
         }
-        if (open == null) {
+        if (openPort == null) {
             opened.close();
         } else {
-            log.info("Serving {} on {}{}{}", offer.what(), opened.address(), offer.path(), wayText());
+            log.info("Serving {} on {}{}{}", offer.what(), opened.address(), offer.path(), encryptionText());
             onOpen.accept(opened.address());
             announcements.forEach((title, path) -> log.info("{} at {}{}", title, origin(opened.address()), path));
         }
@@ -217,9 +218,9 @@ public final class PluginPort implements AutoCloseable {
     }
 
     private TlsPolicy tlsPolicy() {
-        TlsPolicy made = tlsPolicy;
-        if (made != null) {
-            return made;
+        TlsPolicy existing = tlsPolicy;
+        if (existing != null) {
+            return existing;
         }
         return encryption == Encryption.NONE
                 ? TlsPolicy.plaintext(context.clock())
@@ -230,7 +231,7 @@ public final class PluginPort implements AutoCloseable {
                         context.clock());
     }
 
-    private String wayText() {
+    private String encryptionText() {
         return switch (encryption) {
             case NONE -> "";
             case CHOICE -> ", with and without TLS";
@@ -240,7 +241,7 @@ public final class PluginPort implements AutoCloseable {
 
     /** Returns the bound address, or {@code null} while the port is not open. */
     public @Nullable InetSocketAddress address() {
-        HttpPort opened = open;
+        HttpPort opened = openPort;
         return opened == null ? null : opened.address();
     }
 
@@ -250,7 +251,7 @@ public final class PluginPort implements AutoCloseable {
         HttpPort opened;
         synchronized (this) {
             closed.countDown();
-            opened = open;
+            opened = openPort;
         }
         if (opened != null) {
             opened.close();
@@ -261,9 +262,9 @@ public final class PluginPort implements AutoCloseable {
     private static void join(@Nullable Thread thread) {
         try {
             if (thread != null) {
-                thread.join(END_MILLIS);
+                thread.join(JOIN_MILLIS);
             }
-        } catch (InterruptedException wanted) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

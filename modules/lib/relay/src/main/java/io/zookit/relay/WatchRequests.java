@@ -13,7 +13,9 @@ import io.zookit.wire.WireFormatException;
 /** Derives from completed reads which watches the member has set or removed. */
 final class WatchRequests {
     /** The watch kinds by the watcher type of a removeWatches request. */
-    private static final int[] KINDS_BY_WATCHER_TYPE = {0, CHILD, DATA, DATA | CHILD | PERSISTENT | RECURSIVE, PERSISTENT, RECURSIVE};
+    private static final int[] KINDS_BY_WATCHER_TYPE = {
+        0, CHILD, DATA, DATA | CHILD | PERSISTENT | RECURSIVE, PERSISTENT, RECURSIVE
+    };
 
     private WatchRequests() {}
 

@@ -25,31 +25,31 @@ final class KerberosLogin {
     private static final Logger LOG = LoggerFactory.getLogger(KerberosLogin.class);
 
     /** Percentage of its lifetime after which a ticket is renewed. */
-    private static final int LIFE_USED = 80;
+    private static final int RENEWAL_PERCENT = 80;
 
     /** The longest interval between two attempts once the ticket has expired. */
-    private static final long EXPIRED_PAUSE_MILLIS = 5_000;
+    private static final long EXPIRED_RETRY_MILLIS = 5_000;
 
     private static final long NEVER = Long.MAX_VALUE;
 
     private final LoginSection section;
     private final ServerClock clock;
-    private final long leastPauseMillis;
+    private final long minRetryMillis;
     private Subject subject;
-    private long triedMillis;
+    private long lastAttemptMillis;
 
     /** When the ticket is due for renewal, and when it expires. The JDK removes an expired ticket from the subject. */
     private Instant renewal = Instant.MAX;
 
     private Instant expiry = Instant.MAX;
 
-    private KerberosLogin(LoginSection section, ServerClock clock, long leastPauseMillis, Subject subject) {
+    private KerberosLogin(LoginSection section, ServerClock clock, long minRetryMillis, Subject subject) {
         this.section = section;
         this.clock = clock;
-        this.leastPauseMillis = leastPauseMillis;
+        this.minRetryMillis = minRetryMillis;
         this.subject = subject;
-        this.triedMillis = clock.monotonicMillis();
-        if (leastPauseMillis != NEVER) {
+        this.lastAttemptMillis = clock.monotonicMillis();
+        if (minRetryMillis != NEVER) {
             readLifetime();
         }
     }
@@ -57,12 +57,12 @@ final class KerberosLogin {
     /**
      * Logs in to Kerberos.
      *
-     * @param leastPauseMillis the minimum interval between two login attempts
+     * @param minRetryMillis the minimum interval between two login attempts
      * @throws LoginException if the login fails; the message names the section and the problem. The exception's causes
      *     include an {@link java.io.IOException} if the KDC was unreachable
      */
-    static KerberosLogin open(LoginSection section, ServerClock clock, long leastPauseMillis) throws LoginException {
-        return new KerberosLogin(section, clock, leastPauseMillis, login(section, false));
+    static KerberosLogin open(LoginSection section, ServerClock clock, long minRetryMillis) throws LoginException {
+        return new KerberosLogin(section, clock, minRetryMillis, login(section, false));
     }
 
     /** Like {@link #open}, for a login that only accepts peers, and may have the principal {@code *}. */
@@ -131,9 +131,9 @@ final class KerberosLogin {
     synchronized Subject subject() {
         long now = clock.monotonicMillis();
         Instant time = Instant.ofEpochMilli(clock.wallMillis());
-        long pauseMillis = time.isBefore(expiry) ? leastPauseMillis : Math.min(leastPauseMillis, EXPIRED_PAUSE_MILLIS);
-        if (!time.isBefore(renewal) && now - triedMillis >= pauseMillis) {
-            triedMillis = now;
+        long retryMillis = time.isBefore(expiry) ? minRetryMillis : Math.min(minRetryMillis, EXPIRED_RETRY_MILLIS);
+        if (!time.isBefore(renewal) && now - lastAttemptMillis >= retryMillis) {
+            lastAttemptMillis = now;
             try {
                 subject = login(section, false);
                 readLifetime();
@@ -141,7 +141,7 @@ final class KerberosLogin {
             } catch (LoginException refused) {
                 LOG.warn("Cannot obtain a new Kerberos ticket; using the old ticket: {}", refused.getMessage());
                 // An attempt may have waited for the KDC for longer than the pause.
-                triedMillis = clock.monotonicMillis();
+                lastAttemptMillis = clock.monotonicMillis();
             }
         }
         return subject;
@@ -153,8 +153,9 @@ final class KerberosLogin {
                 Instant from =
                         (ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime()).toInstant();
                 expiry = ticket.getEndTime().toInstant();
-                renewal = from.plus(
-                        Duration.between(from, expiry).multipliedBy(LIFE_USED).dividedBy(100));
+                renewal = from.plus(Duration.between(from, expiry)
+                        .multipliedBy(RENEWAL_PERCENT)
+                        .dividedBy(100));
             }
         }
     }

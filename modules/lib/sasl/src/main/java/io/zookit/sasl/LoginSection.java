@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * treated as a Kerberos login and is loaded by the Java runtime.
  */
 public final class LoginSection {
-    private static final String USER = "user_";
-    private static final String NAME = "username";
+    private static final String USER_PREFIX = "user_";
+    private static final String USERNAME = "username";
     private static final String PASSWORD = "password";
     private static final Pattern PASSWORD_MODULE = Pattern.compile(".*(Digest|Plain|Scram)LoginModule");
     private static final Pattern KERBEROS_MODULE = Pattern.compile("(?i).*(krb5|kerberos).*");
@@ -48,25 +48,26 @@ public final class LoginSection {
     private LoginSection(String name, String file, AppConfigurationEntry[] entries) {
         this.name = name;
         this.file = file;
-        Map<String, String> found = new TreeMap<>();
-        List<AppConfigurationEntry> others = new ArrayList<>();
-        UserPassword first = null;
+        Map<String, String> passwordsByUser = new TreeMap<>();
+        List<AppConfigurationEntry> kerberosEntries = new ArrayList<>();
+        UserPassword firstCredentials = null;
         for (AppConfigurationEntry entry : entries) {
             Map<String, ?> options = entry.getOptions();
             options.forEach((key, value) -> {
-                if (key.startsWith(USER)) {
-                    found.put(key.substring(USER.length()), String.valueOf(value));
+                if (key.startsWith(USER_PREFIX)) {
+                    passwordsByUser.put(key.substring(USER_PREFIX.length()), String.valueOf(value));
                 }
             });
             if (!holdsPasswords(entry)) {
-                others.add(entry);
-            } else if (first == null && options.containsKey(NAME) && options.containsKey(PASSWORD)) {
-                first = new UserPassword(String.valueOf(options.get(NAME)), String.valueOf(options.get(PASSWORD)));
+                kerberosEntries.add(entry);
+            } else if (firstCredentials == null && options.containsKey(USERNAME) && options.containsKey(PASSWORD)) {
+                firstCredentials =
+                        new UserPassword(String.valueOf(options.get(USERNAME)), String.valueOf(options.get(PASSWORD)));
             }
         }
-        this.users = Collections.unmodifiableMap(found);
-        this.own = first;
-        this.modules = List.copyOf(others);
+        this.users = Collections.unmodifiableMap(passwordsByUser);
+        this.own = firstCredentials;
+        this.modules = List.copyOf(kerberosEntries);
     }
 
     /** Returns whether an entry contains only user names and passwords, so that its class need not be loaded. */
@@ -80,8 +81,8 @@ public final class LoginSection {
                 || options.containsKey("principal")
                 || options.containsKey("keyTab");
         return !kerberos
-                && (options.keySet().stream().anyMatch(key -> key.startsWith(USER))
-                        || (options.containsKey(NAME) && options.containsKey(PASSWORD)));
+                && (options.keySet().stream().anyMatch(key -> key.startsWith(USER_PREFIX))
+                        || (options.containsKey(USERNAME) && options.containsKey(PASSWORD)));
     }
 
     /**
@@ -111,10 +112,12 @@ public final class LoginSection {
     private static Configuration ofFile(String file) throws LoginException {
         // In the JDK's syntax, a leading = means "use only this file". This class never reads other files, so the = is
         // ignored.
-        String place = file.startsWith("=") ? file.substring(1) : file;
-        URI uri = place.startsWith("file:") ? URI.create(place) : Path.of(place).toUri();
+        String location = file.startsWith("=") ? file.substring(1) : file;
+        URI uri = location.startsWith("file:")
+                ? URI.create(location)
+                : Path.of(location).toUri();
         if (!Files.isReadable(Path.of(uri))) {
-            throw new LoginException("there is no file " + place + " that this server may read");
+            throw new LoginException("there is no file " + location + " that this server may read");
         }
         try {
             return Configuration.getInstance("JavaLoginConfig", new URIParameter(uri));
@@ -125,7 +128,7 @@ public final class LoginSection {
                 Matcher matcher = LINE.matcher(String.valueOf(cause.getMessage()));
                 line = matcher.find() ? " near line " + matcher.group(1) : line;
             }
-            throw new LoginException(place + " is not a valid JAAS file" + line);
+            throw new LoginException(location + " is not a valid JAAS file" + line);
         }
     }
 

@@ -33,10 +33,10 @@ public final class SnapshotReader {
      * @throws java.io.EOFException if the input is truncated
      */
     public void read() throws IOException {
-        boolean isOurs = readHeader(in);
+        boolean isZookitFormat = readHeader(in);
         new SnapshotDecoder(in.valueBytesMax(), (path, acl) -> {}).readBody(in, sink);
         checkSeal("znodes");
-        readEnd(isOurs);
+        readEnd(isZookitFormat);
         if (!in.isAtEnd()) {
             throw new SnapshotFormatException("unexpected data after the end of the snapshot");
         }
@@ -62,19 +62,20 @@ public final class SnapshotReader {
     }
 
     /** Reads the optional digest and last zxid, and passes them to the sink after the last checksum is verified. */
-    private void readEnd(boolean isOurs) throws IOException {
+    private void readEnd(boolean isZookitFormat) throws IOException {
         long newestZxid = zxid;
         Long digest = null;
         boolean hasLastZxid = !in.isAtEnd();
         if (hasLastZxid) {
-            long next = in.readLong();
-            if (isOurs && next > 0 && next < zxid) {
+            long trailerZxid = in.readLong();
+            if (isZookitFormat && trailerZxid > 0 && trailerZxid < zxid) {
                 throw new SnapshotFormatException(
-                        "it holds the state of zxid " + Zxid.text(next) + ", which is older than its name");
+                        "it holds the state of zxid " + Zxid.text(trailerZxid) + ", which is older than its name");
             }
-            newestZxid = Math.max(newestZxid, next);
+            newestZxid = Math.max(newestZxid, trailerZxid);
+            // The first zxid of the trailer is either the last zxid, followed by its checksum, or the zxid of a digest.
             if (!in.sumFollows()) {
-                digest = readDigest(isOurs && next == zxid && zxid != 0);
+                digest = readDigest(isZookitFormat && trailerZxid == zxid && zxid != 0);
                 checkSeal("digest and the preceding bytes");
                 hasLastZxid = !in.isAtEnd();
                 newestZxid = hasLastZxid ? Math.max(newestZxid, in.readLong()) : newestZxid;
@@ -90,13 +91,13 @@ public final class SnapshotReader {
     }
 
     /** Reads the digest version and value. Returns {@code null} if the digest is untrusted or of another version. */
-    private @Nullable Long readDigest(boolean isBelieved) throws IOException {
+    private @Nullable Long readDigest(boolean isTrusted) throws IOException {
         int version = in.readInt();
         if (version < SnapshotLayout.DIGEST_VERSION) {
             in.readText();
             return null;
         }
         long value = in.readLong();
-        return isBelieved && version == SnapshotLayout.DIGEST_VERSION ? value : null;
+        return isTrusted && version == SnapshotLayout.DIGEST_VERSION ? value : null;
     }
 }

@@ -46,7 +46,9 @@ final class Assessment {
                 .sorted(Comparator.comparing((Observation server) -> server.id() == null ? Long.MAX_VALUE : server.id())
                         .thenComparing(server -> !server.responded()))
                 .filter(server -> server.id() == null || ids.add(server.id()))
-                .map(server -> reporter.isPresent() ? inferFromPeerReport(server, reporter.get().report()) : server)
+                .map(server -> reporter.isPresent()
+                        ? inferFromPeerReport(server, reporter.get().report())
+                        : server)
                 .toList();
         this.leader = leader(observations)
                 .or(() -> observations.stream()
@@ -140,7 +142,8 @@ final class Assessment {
         if (observations.stream().noneMatch(this::isInDigestMajority)) {
             return mismatch;
         }
-        // The leader has diverged. Only voters are listed in the majority, so an observer has diverged if it matches the leader.
+        // The leader has diverged. Only voters are listed in the majority, so an observer has diverged if it matches
+        // the leader.
         return server.serves() && !isInDigestMajority(server) && (isVoter(server) || !mismatch);
     }
 
@@ -218,7 +221,8 @@ final class Assessment {
             tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isUnreachableButConnected(member))));
+        members.forEach(member ->
+                problems.addAll(Findings.of(member, leaderReport, config, isUnreachableButConnected(member))));
         problems.addAll(RevocationFindings.of(members));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");

@@ -170,7 +170,8 @@ final class Findings {
             case LEADERLESS -> problems.add(describeLeaderless(report));
             case UNKNOWN -> problems.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
-                problems.add("is " + member.state().text() + detail + (isStillConnected ? ", but still connected to the leader" : ""));
+                problems.add("is " + member.state().text() + detail
+                        + (isStillConnected ? ", but still connected to the leader" : ""));
         }
         problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {
@@ -195,7 +196,8 @@ final class Findings {
                     Alarm.DISK_FULL.isRaised(report) ? "has a full disk and rejects writes" : "has a nearly full disk");
         }
         if (Alarm.PURGE_FAILING.isRaised(report)) {
-            problems.add("cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
+            problems.add(
+                    "cannot purge old snapshots or logs, so its disk may fill; see \"Failed to purge\" in its log");
         }
         if (isUndersized(member, leader)) {
             problems.add("has a heap that is too small for the data, and does not count toward the fault tolerance");

@@ -63,8 +63,9 @@ final class Planner {
         }
         List<Long> waiting = members.ids(server -> server.report().waitReason().isPresent());
         if (waiting.isEmpty()) {
-            return combine(Stream.concat(Stream.of(stopDuplicates()), all.stream().map(this::forShadow))
-                    .toList());
+            return combine(
+                    Stream.concat(Stream.of(stopDuplicates()), all.stream().map(this::forShadow))
+                            .toList());
         }
         Optional<Long> leader = Assessment.leader(all)
                 .map(Observation::id)
@@ -111,8 +112,11 @@ final class Planner {
     }
 
     private static boolean follows(Observation server, Observation leader) {
-        Long reportedLeader = server.hasRole("leader") ? server.id() : server.report().number(Field.LEADER);
-        return reportedLeader == null ? Assessment.epoch(server) == Assessment.epoch(leader) : reportedLeader.equals(leader.id());
+        Long reportedLeader =
+                server.hasRole("leader") ? server.id() : server.report().number(Field.LEADER);
+        return reportedLeader == null
+                ? Assessment.epoch(server) == Assessment.epoch(leader)
+                : reportedLeader.equals(leader.id());
     }
 
     private static boolean hasConflict(Observation server) {
@@ -209,7 +213,8 @@ final class Planner {
         String purpose = "If an address in the server.N entries of server " + leader
                 + " is outdated, correct it on all members.";
         return List.of(
-                plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + fullRestartNote()), List.of()));
+                plan.build(),
+                reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + fullRestartNote()), List.of()));
     }
 
     private Plan reconnectAll(PlanBuilder plan, List<Long> absent) {
@@ -242,7 +247,8 @@ final class Planner {
         boolean looksRebuilt = !candidates.isEmpty()
                 && hasConflict(members.get(candidates.get(0)))
                 && 2 * members.znodes(leader) < Math.max(1, members.znodes(candidates.get(0)));
-        // The plan that keeps the leader's data is the first one, or else follows that for the largest conflicting member.
+        // The plan that keeps the leader's data is the first one, or else follows that for the largest conflicting
+        // member.
         plans.add(looksRebuilt ? 1 : 0, dataPlans.keepLeader(leader, conflicting));
         return plans;
     }
@@ -284,7 +290,8 @@ final class Planner {
             return waitPlans(undecided);
         }
         PlanBuilder reconnect = new PlanBuilder(
-                Remedy.RECONNECT_ALL, Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + fullRestartNote());
+                Remedy.RECONNECT_ALL,
+                Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + fullRestartNote());
         if (!absent.isEmpty() && all.stream().anyMatch(server -> server.hasRole("standalone"))) {
             return List.of(reconnectAll(reconnect, absent));
         }

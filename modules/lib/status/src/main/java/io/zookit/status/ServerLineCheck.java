@@ -76,7 +76,8 @@ final class ServerLineCheck {
         Long id = server.id();
         ServerLine referenceLine =
                 id == null || reference == null ? null : reference.servers().get(id);
-        // There is nothing to check unless the member's own line has another election address, which is not the wildcard.
+        // There is nothing to check unless the member's own line has another election address, which is not the
+        // wildcard.
         if (referenceLine == null
                 || server.report()
                         .verifiedConfig()

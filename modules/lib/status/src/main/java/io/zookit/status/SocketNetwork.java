@@ -107,7 +107,9 @@ public final class SocketNetwork implements Network {
                 firstFailure = firstFailure == null ? failure : firstFailure;
             }
         }
-        throw firstFailure != null ? firstFailure : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
+        throw firstFailure != null
+                ? firstFailure
+                : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
     }
 
     private String request(InetSocketAddress server, String name, String command) throws ProbeException {

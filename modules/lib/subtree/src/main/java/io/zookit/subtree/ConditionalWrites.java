@@ -60,29 +60,33 @@ final class ConditionalWrites {
                 ZnodePlan::record);
         if (!newAcls.isEmpty()) {
             // They may also permit a create that was denied.
-            List<ZnodePlan> again = ZnodePlan.select(
+            List<ZnodePlan> retries = ZnodePlan.select(
                     plans, plan -> plan.missing && (plan.action == Action.DENIED || plan.action == Action.SKIP));
-            again.forEach(ZnodePlan::reset);
-            writeData(again);
+            retries.forEach(ZnodePlan::reset);
+            writeData(retries);
         }
     }
 
+    /**
+     * Writes the data in up to three steps: the transaction of each znode, the confirmation of deletes, and deferred large data. If
+     * raising the version is denied, the write is repeated without it, and so are the creates of its children.
+     */
     private void writeData(List<ZnodePlan> plans) {
         List<ZnodePlan> pending = createInGroups(plans);
         // In each pass but the last, at least one znode gives up its version.
         while (!pending.isEmpty()) {
-            Map<String, ZnodePlan> again = new LinkedHashMap<>();
+            Map<String, ZnodePlan> retries = new LinkedHashMap<>();
             send(pending, this::transaction, (plan, result) -> {
-                if (result == ErrorCode.NO_NODE && plan.missing && again.containsKey(ZnodePath.parent(plan.path()))) {
-                    again.put(plan.path(), plan);
+                if (result == ErrorCode.NO_NODE && plan.missing && retries.containsKey(ZnodePath.parent(plan.path()))) {
+                    retries.put(plan.path(), plan);
                 } else if (plan.version > 0 && (result == ErrorCode.NO_AUTH || result == ErrorCode.NO_NODE)) {
                     plan.refuseVersion();
-                    again.put(plan.path(), plan);
+                    retries.put(plan.path(), plan);
                 } else {
                     plan.record(result);
                 }
             });
-            pending = List.copyOf(again.values());
+            pending = List.copyOf(retries.values());
         }
         confirmMissing(ZnodePlan.select(plans, plan -> plan.action == Action.DELETE));
         send(
@@ -100,18 +104,18 @@ final class ConditionalWrites {
     /** Creates small znodes in multis, and returns the plans that remain, in order. A failed multi changes nothing. */
     private List<ZnodePlan> createInGroups(List<ZnodePlan> plans) {
         List<List<ZnodePlan>> groups = new ArrayList<>();
-        long room = 0;
+        long groupBytesLeft = 0;
         for (ZnodePlan plan : plans) {
             long bytes = requestBytes(plan);
             if (plan.action != Action.CREATE || bytes > GROUP_BYTES_MAX) {
                 continue;
             }
-            if (bytes > room) {
+            if (bytes > groupBytesLeft) {
                 groups.add(new ArrayList<>());
-                room = GROUP_BYTES_MAX;
+                groupBytesLeft = GROUP_BYTES_MAX;
             }
             groups.get(groups.size() - 1).add(plan);
-            room -= bytes;
+            groupBytesLeft -= bytes;
         }
         Iterator<ErrorCode> results = session.execute(groups.stream()
                         .map(group -> group.stream()
@@ -147,6 +151,7 @@ final class ConditionalWrites {
         plans.forEach(plan -> handler.accept(plan, results.next()));
     }
 
+    /** Returns the operations that write one znode, on the condition that it is unchanged since the comparison. */
     private List<Write> transaction(ZnodePlan plan) {
         String path = plan.path();
         byte[] data = defersData(plan) ? null : plan.saved.data();

@@ -39,22 +39,22 @@ public final class CounterAdvance {
     private static final class Parent {
         private final String path;
         private final List<String> children = new ArrayList<>();
-        private int saved;
-        private int current;
-        private int aboveChildren;
+        private int savedCounter;
+        private int liveCounter;
+        private int counterAboveChildren;
 
         Parent(String path) {
             this.path = path;
         }
 
-        int wanted() {
-            return Math.max(saved, aboveChildren);
+        int targetCounter() {
+            return Math.max(savedCounter, counterAboveChildren);
         }
 
         /** Reduces the names of the children to one number. The higher the known counter, the more names count as sequential. */
         void readChildren() {
-            children.forEach(child -> aboveChildren =
-                    Math.max(aboveChildren, SequenceNumbers.counterAbove(child, Math.max(current, wanted()))));
+            children.forEach(child -> counterAboveChildren = Math.max(
+                    counterAboveChildren, SequenceNumbers.counterAbove(child, Math.max(liveCounter, targetCounter()))));
             children.clear();
         }
     }
@@ -64,7 +64,7 @@ public final class CounterAdvance {
     private final Runnable completeWrites;
     private final String temporaryName = "zookit-counter-" + UUID.randomUUID();
     private final Map<String, Parent> parents = new LinkedHashMap<>();
-    private final ZnodeTally behind = new ZnodeTally();
+    private final ZnodeTally tooLowCounters = new ZnodeTally();
     private final Set<String> reported = new HashSet<>();
     private long budget;
     private int batchZnodes;
@@ -106,7 +106,7 @@ public final class CounterAdvance {
             raiseAllButAncestorsOf(path);
         }
         if (znode.nextNumber() > 0) {
-            parents.computeIfAbsent(path, Parent::new).saved = znode.nextNumber();
+            parents.computeIfAbsent(path, Parent::new).savedCounter = znode.nextNumber();
         }
         if (numbered) {
             parents.computeIfAbsent(ZnodePath.parent(path), Parent::new)
@@ -149,13 +149,17 @@ public final class CounterAdvance {
                 .iterator();
         for (Parent parent : low) {
             if (results.next() != ErrorCode.OK) {
-                int required = requiresSaved ? parent.wanted() : parent.aboveChildren;
-                ErrorCode result =
-                        countUp(parent, required - parent.current <= budget ? required : parent.aboveChildren);
-                if (parent.current < required) {
+                // The single transaction has failed, so use temporary children. If the budget does not suffice, at
+                // least pass the
+                // restored children.
+                int required = requiresSaved ? parent.targetCounter() : parent.counterAboveChildren;
+                ErrorCode result = advanceWithChildren(
+                        parent, required - parent.liveCounter <= budget ? required : parent.counterAboveChildren);
+                if (parent.liveCounter < required) {
                     report(
                             parent,
-                            parent.current + " instead of " + required + (result == ErrorCode.OK ? "" : ": " + result));
+                            parent.liveCounter + " instead of " + required
+                                    + (result == ErrorCode.OK ? "" : ": " + result));
                 }
             }
         }
@@ -171,9 +175,9 @@ public final class CounterAdvance {
             if (reply.error() == ErrorCode.NO_AUTH) {
                 report(parent, "unreadable");
             } else if (stat != null && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
-                parent.current = SequenceNumbers.counter(stat);
+                parent.liveCounter = SequenceNumbers.counter(stat);
                 parent.readChildren();
-                if (parent.wanted() > parent.current) {
+                if (parent.targetCounter() > parent.liveCounter) {
                     low.add(parent);
                 }
             }
@@ -183,19 +187,20 @@ public final class CounterAdvance {
 
     private List<Write> transaction(Parent parent) {
         String child = session.absolute(ZnodePath.child(parent.path, temporaryName));
-        byte[] counter =
-                ByteBuffer.allocate(Integer.BYTES).putInt(parent.wanted()).array();
+        byte[] counter = ByteBuffer.allocate(Integer.BYTES)
+                .putInt(parent.targetCounter())
+                .array();
         return List.of(
                 new Write.Create(RestorePaths.of(RestorePaths.COUNTER, child), counter, Acl.OPEN_UNSAFE),
                 new Write.Delete(child, 0));
     }
 
     /** Creates and deletes children until the counter has a value. Does nothing if that would exceed the budget. */
-    private ErrorCode countUp(Parent parent, int value) {
+    private ErrorCode advanceWithChildren(Parent parent, int value) {
         String child = ZnodePath.child(parent.path, temporaryName);
         int perMulti = Math.max(1, Math.min(MULTI_CHILDREN_MAX, MULTI_CHARS_MAX / child.length()));
-        while (parent.current < value && value - parent.current <= budget) {
-            int count = Math.min(perMulti, value - parent.current);
+        while (parent.liveCounter < value && value - parent.liveCounter <= budget) {
+            int count = Math.min(perMulti, value - parent.liveCounter);
             List<Write> writes = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 writes.add(new Write.Create(child, null, Acl.OPEN_UNSAFE));
@@ -205,7 +210,7 @@ public final class CounterAdvance {
             if (result != ErrorCode.OK) {
                 return result;
             }
-            parent.current += count;
+            parent.liveCounter += count;
             budget -= count;
         }
         return ErrorCode.OK;
@@ -213,18 +218,18 @@ public final class CounterAdvance {
 
     private void report(Parent parent, String detail) {
         if (reported.add(parent.path)) {
-            behind.add(parent.path + " (" + detail + ")");
+            tooLowCounters.add(parent.path + " (" + detail + ")");
         }
     }
 
     /** Returns the number of counters that are still too low. */
     public long failures() {
-        return behind.count();
+        return tooLowCounters.count();
     }
 
     /** Returns a message about those counters, which ends with the advice, or none. */
     public List<String> notes(String advice) {
-        return behind.messages(
+        return tooLowCounters.messages(
                 "has a sequence counter that is too low",
                 "have a sequence counter that is too low",
                 "Sequential creates there may fail or reuse names. " + advice);

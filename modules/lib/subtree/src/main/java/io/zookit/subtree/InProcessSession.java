@@ -26,22 +26,22 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final int PASSWORD_BYTES = 16;
     private static final int LENGTH_BYTES = 4;
-    private static final int SMALL_BYTES = 64;
+    private static final int INITIAL_BUFFER_BYTES = 64;
     /** Responses up to this size, such as errors and stats, do not count against a request's memory budget. */
     private static final int SMALL_FRAME_BYTES = 128;
     /** The pseudo-xid of the connect response, which has no header. */
-    private static final int GREETING = 0;
+    private static final int CONNECT_XID = 0;
 
     // All guarded by this.
     private final Deque<Call> calls = new ArrayDeque<>();
     private @Nullable Connection server;
     private int lastXid;
-    private @Nullable String end;
+    private @Nullable String endReason;
 
-    private final Runnable ended;
+    private final Runnable onEnd;
 
     /** The bytes of the current response that have not arrived yet. Used only by the transport's thread. */
-    private int missingBytes;
+    private int remainingFrameBytes;
 
     /** The bytes that have arrived, or {@code null} if the response is discarded. Used only by the transport's thread. */
     private @Nullable ResponseBytes partial;
@@ -49,42 +49,42 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** An outstanding request. */
     private record Call(int xid, LongPredicate budget, CompletableFuture<Response> response) {}
 
-    private InProcessSession(Runnable ended) {
-        this.ended = ended;
+    private InProcessSession(Runnable onEnd) {
+        this.onEnd = onEnd;
     }
 
     /**
      * Opens a session.
      *
      * @param peer the client's address and certificates
-     * @param ended called when the session ends; must not block
+     * @param onEnd called when the session ends; must not block
      * @param credentials the credentials for the scheme, or {@code null} for an anonymous client
      * @throws ServerBusyException if the server is not accepting clients
      */
     static InProcessSession open(
-            WatchedServer server, PeerFacts peer, Runnable ended, String scheme, byte @Nullable [] credentials) {
-        InProcessSession session = new InProcessSession(ended);
+            WatchedServer server, PeerFacts peer, Runnable onEnd, String scheme, byte @Nullable [] credentials) {
+        InProcessSession session = new InProcessSession(onEnd);
         session.begin(server.connect(peer, session), scheme, credentials);
         return session;
     }
 
     private synchronized void begin(Connection connection, String scheme, byte @Nullable [] credentials) {
         server = connection;
-        JuteWriter request = new JuteWriter(SMALL_BYTES);
+        JuteWriter request = new JuteWriter(INITIAL_BUFFER_BYTES);
         int frame = request.beginFrame();
         // A drained member accepts only administrative sessions.
         request.writeInt(ControlRequest.ADMINISTRATIVE);
-        request.writeLong(0);
+        request.writeLong(0); // lastZxidSeen
         request.writeInt(TIMEOUT_MILLIS);
-        request.writeLong(0);
+        request.writeLong(0); // sessionId
         request.writeBuffer(new byte[PASSWORD_BYTES]);
         // Accept read-only mode, so that reads work on a server that allows them without a quorum.
         request.writeBoolean(true);
         request.endFrame(frame);
-        calls.add(new Call(GREETING, length -> false, new CompletableFuture<>()));
+        calls.add(new Call(CONNECT_XID, length -> false, new CompletableFuture<>()));
         connection.send(request.toByteBuffer());
         if (credentials != null) {
-            JuteWriter body = new JuteWriter(SMALL_BYTES);
+            JuteWriter body = new JuteWriter(INITIAL_BUFFER_BYTES);
             body.writeInt(0);
             body.writeString(scheme);
             body.writeBuffer(credentials);
@@ -108,12 +108,12 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
             int xid, int opcode, byte[] body, LongPredicate budget) {
         CompletableFuture<Response> response = new CompletableFuture<>();
         Connection connection = server;
-        if (end != null || connection == null) {
+        if (endReason != null || connection == null) {
             response.completeExceptionally(
                     new ServerBusyException("the server closed the connection; it may have no quorum"));
             return response;
         }
-        JuteWriter request = new JuteWriter(SMALL_BYTES + body.length);
+        JuteWriter request = new JuteWriter(INITIAL_BUFFER_BYTES + body.length);
         int frame = request.beginFrame();
         request.writeInt(xid);
         request.writeInt(opcode);
@@ -126,17 +126,17 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
 
     /** Returns whether the session has ended. */
     synchronized boolean isOver() {
-        return end != null;
+        return endReason != null;
     }
 
     @Override
     public boolean received(ByteBuffer bytes) {
         for (continueFrame(bytes); bytes.remaining() >= LENGTH_BYTES; continueFrame(bytes)) {
-            missingBytes = bytes.getInt();
-            if (missingBytes <= SMALL_FRAME_BYTES || oldest().budget().test(missingBytes)) {
+            remainingFrameBytes = bytes.getInt();
+            if (remainingFrameBytes <= SMALL_FRAME_BYTES || oldest().budget().test(remainingFrameBytes)) {
                 partial = new ResponseBytes();
             } else {
-                next().response().complete(new Response(Response.TOO_LARGE, 0, new ResponseBytes()));
+                removeOldest().response().complete(new Response(Response.TOO_LARGE, 0, new ResponseBytes()));
             }
         }
         return true;
@@ -145,15 +145,15 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
     /** Consumes what has arrived of the current response, so that the transport need not keep a second copy. */
     private void continueFrame(ByteBuffer bytes) {
         ResponseBytes frame = partial;
-        int length = Math.min(missingBytes, bytes.remaining());
+        int length = Math.min(remainingFrameBytes, bytes.remaining());
         ByteBuffer part = bytes.slice(bytes.position(), length);
         bytes.position(bytes.position() + length);
-        missingBytes -= length;
+        remainingFrameBytes -= length;
         if (frame != null) {
             frame.append(part);
-            if (missingBytes == 0) {
+            if (remainingFrameBytes == 0) {
                 partial = null;
-                take(next(), frame);
+                completeCall(removeOldest(), frame);
             }
         }
     }
@@ -162,9 +162,9 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
         return calls.element();
     }
 
-    private void take(Call call, ResponseBytes frame) {
+    private void completeCall(Call call, ResponseBytes frame) {
         int xid = frame.readInt();
-        if (call.xid() == GREETING) {
+        if (call.xid() == CONNECT_XID) {
             // The protocol version is followed by the timeout, which is 0 if no session was created.
             if (frame.readInt() == 0) {
                 end("the server refused to open a session");
@@ -182,29 +182,29 @@ final class InProcessSession implements ByteReceiver, AutoCloseable {
         call.response().complete(new Response(error, zxid, frame));
     }
 
-    private synchronized Call next() {
+    private synchronized Call removeOldest() {
         return calls.remove();
     }
 
     private synchronized void end(String reason) {
-        end = end == null ? reason : end;
+        endReason = endReason == null ? reason : endReason;
     }
 
     @Override
     public void closed() {
         end("the server closed the connection; it may have no quorum");
-        ended.run();
-        for (Call call = lost(); call != null; call = lost()) {
+        onEnd.run();
+        for (Call call = pollOldest(); call != null; call = pollOldest()) {
             call.response().completeExceptionally(new ServerBusyException(reason()));
         }
     }
 
-    private synchronized @Nullable Call lost() {
+    private synchronized @Nullable Call pollOldest() {
         return calls.poll();
     }
 
     private synchronized String reason() {
-        return String.valueOf(end);
+        return String.valueOf(endReason);
     }
 
     /** Ends the session. The server then closes the connection. */

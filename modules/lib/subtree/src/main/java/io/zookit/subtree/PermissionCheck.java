@@ -45,10 +45,11 @@ final class PermissionCheck {
             plan.record(probe(
                     List.of("delete", ZnodePath.parent(path)),
                     new Write.Delete(path, Write.WRONG_VERSION),
-                    abort(path)));
+                    failingCheck(path)));
         } else if (plan.action == Action.UPDATE) {
             checkUpdate(plan);
         }
+        // Children cannot be created below a znode that remains missing, or below an ephemeral one.
         if (plan.stat == null
                 ? plan.missing && plan.action != Action.CREATE
                 : EphemeralOwner.isSession(plan.stat.ephemeralOwner())) {
@@ -61,13 +62,13 @@ final class PermissionCheck {
             plan.record(probe(
                     List.of("setData", plan.liveAcl),
                     new Write.SetData(plan.path(), null, Write.WRONG_VERSION),
-                    abort(plan.path())));
+                    failingCheck(plan.path())));
         }
         if (plan.writesAcl) {
             // A multi cannot contain a setACL, so only the version aborts this request.
-            int wrong = plan.liveStat().aversion() < 0 ? Integer.MAX_VALUE : Write.WRONG_VERSION;
-            plan.record(
-                    probe(List.of("setACL", plan.liveAcl, plan.acl), new Write.SetAcl(plan.path(), plan.acl, wrong)));
+            int wrongVersion = plan.liveStat().aversion() < 0 ? Integer.MAX_VALUE : Write.WRONG_VERSION;
+            plan.record(probe(
+                    List.of("setACL", plan.liveAcl, plan.acl), new Write.SetAcl(plan.path(), plan.acl, wrongVersion)));
         }
     }
 
@@ -75,24 +76,25 @@ final class PermissionCheck {
         String parentPath = ZnodePath.parent(plan.path());
         Planned parent = planned.get(parentPath);
         String top = parent == null ? plan.path() : parent.top();
-        Write abort = abort(top);
+        Write failingCheck = failingCheck(top);
         if (childless.contains(parentPath)) {
             plan.record(ErrorCode.NO_NODE);
         } else if (parent == null) {
-            plan.record(probe(List.of("create", parentPath, plan.acl), new Write.Create(top, null, plan.acl), abort));
+            plan.record(probe(
+                    List.of("create", parentPath, plan.acl), new Write.Create(top, null, plan.acl), failingCheck));
         } else {
             // The parent does not exist yet, so try its ACL at a path that can be created now.
             plan.record(probe(
                     List.of("create", parent.acl(), plan.acl),
                     new Write.Create(top, null, parent.acl()),
                     new Write.Create(ZnodePath.child(top, "child"), null, plan.acl),
-                    abort));
+                    failingCheck));
         }
         if (plan.action == Action.CREATE) {
             planned.put(plan.path(), new Planned(plan.acl, top));
             Write raise = new Write.SetData(RestorePaths.of(RestorePaths.VERSION, top), null, plan.version);
             if (plan.version > 0
-                    && probe(List.of("version", plan.acl), new Write.Create(top, null, plan.acl), raise, abort)
+                    && probe(List.of("version", plan.acl), new Write.Create(top, null, plan.acl), raise, failingCheck)
                             != ErrorCode.OK) {
                 plan.refuseVersion();
             }
@@ -100,7 +102,7 @@ final class PermissionCheck {
     }
 
     /** Returns a check that fails. It is below the planned znode, because an authorization plugin may deny other subtrees. */
-    private Write abort(String path) {
+    private Write failingCheck(String path) {
         return new Write.Check(ZnodePath.child(path, missingName), Write.WRONG_VERSION);
     }
 

@@ -24,18 +24,18 @@ public final class SubtreeDeletion {
      * A step also deletes this fraction of the children that it lists. Every step has to list them again, so a fixed
      * number would make the total time quadratic.
      */
-    private static final int STEP_SHARE = 8;
+    private static final int STEP_DIVISOR = 8;
 
     /** The znodes to list, or to delete, in this order. */
     public record Batch(boolean isListing, List<String> paths) {}
 
-    private final String top;
+    private final String root;
     private final long bytesMax;
     private final PendingNames unlisted;
     private final Set<String> unreadable = new HashSet<>();
     private PathStack listed = new PathStack();
     private int batchRequests = BATCH_REQUESTS;
-    private int retries;
+    private int retriesLeft;
 
     /** Whether a part of the subtree may be left for a later step. */
     private boolean isStep;
@@ -44,36 +44,36 @@ public final class SubtreeDeletion {
     private long leaves;
     private long listedChars;
     private boolean batchHasDescended;
-    private boolean hasGrown;
+    private boolean needsRelisting;
     private boolean done;
     private int deleted;
 
-    private SubtreeDeletion(String top, long bytesMax) {
-        this.top = top;
+    private SubtreeDeletion(String root, long bytesMax) {
+        this.root = root;
         this.bytesMax = bytesMax;
         this.unlisted = new PendingNames(bytesMax);
     }
 
     /** Returns the deletion of a whole subtree, which holds its names in memory. */
-    public static SubtreeDeletion of(String top) {
-        SubtreeDeletion deletion = new SubtreeDeletion(top, Long.MAX_VALUE);
-        deletion.unlisted.push(top);
-        deletion.retries = RETRIES_MAX;
+    public static SubtreeDeletion of(String root) {
+        SubtreeDeletion deletion = new SubtreeDeletion(root, Long.MAX_VALUE);
+        deletion.unlisted.push(root);
+        deletion.retriesLeft = RETRIES_MAX;
         return deletion;
     }
 
     /** Returns the deletion of exactly those znodes that the caller has listed, parents first. */
-    public static SubtreeDeletion ofListed(String top, PathStack paths, int batchRequests) {
-        SubtreeDeletion deletion = new SubtreeDeletion(top, Long.MAX_VALUE);
+    public static SubtreeDeletion ofListed(String root, PathStack paths, int batchRequests) {
+        SubtreeDeletion deletion = new SubtreeDeletion(root, Long.MAX_VALUE);
         deletion.listed = paths;
         deletion.batchRequests = batchRequests;
         return deletion;
     }
 
     /** Returns the deletion of about that many leaves and their emptied ancestors, within a memory limit. */
-    public static SubtreeDeletion step(String top, int leaves, long bytesMax) {
-        SubtreeDeletion deletion = new SubtreeDeletion(top, bytesMax);
-        deletion.unlisted.push(top);
+    public static SubtreeDeletion step(String root, int leaves, long bytesMax) {
+        SubtreeDeletion deletion = new SubtreeDeletion(root, bytesMax);
+        deletion.unlisted.push(root);
         deletion.isStep = true;
         deletion.leavesMax = leaves;
         return deletion;
@@ -121,12 +121,14 @@ public final class SubtreeDeletion {
 
     /** Returns the next requests, or {@code null} at the end. All responses to the previous batch must be recorded. */
     public @Nullable Batch next() {
-        if (hasGrown && listed.isEmpty()) {
-            hasGrown = false;
-            retries--;
-            unlisted.push(top);
+        if (needsRelisting && listed.isEmpty()) {
+            needsRelisting = false;
+            retriesLeft--;
+            unlisted.push(root);
         }
-        if (!unlisted.isEmpty() && (leaves == 0 || (leaves < leavesMax && listedChars < bytesMax / STEP_SHARE))) {
+        boolean isWithinLimits = leaves < leavesMax && listedChars < bytesMax / STEP_DIVISOR;
+        // Listing continues at least until the first leaf, because only a leaf can be deleted.
+        if (!unlisted.isEmpty() && (leaves == 0 || isWithinLimits)) {
             batchHasDescended = false;
             return new Batch(true, unlisted.take(batchRequests));
         }
@@ -143,12 +145,12 @@ public final class SubtreeDeletion {
     public void recordChildren(String path, List<String> children) {
         if (children.isEmpty()) {
             leaves++;
-        } else if (batchHasDescended && unlisted.bytes() > bytesMax / STEP_SHARE) {
+        } else if (batchHasDescended && unlisted.bytes() > bytesMax / STEP_DIVISOR) {
             // Memory is short, so a later step takes this znode. One descent for each batch guarantees progress.
             return;
         } else {
             batchHasDescended = true;
-            leavesMax += children.size() / STEP_SHARE;
+            leavesMax += children.size() / STEP_DIVISOR;
             unlisted.pushChildren(path, children);
         }
         listed.push(path);
@@ -158,12 +160,12 @@ public final class SubtreeDeletion {
     /** Records the result of a delete. Returns false if the deletion must fail with that error. */
     public boolean recordDelete(String path, ErrorCode error) {
         if (error == ErrorCode.NOT_EMPTY) {
-            hasGrown = retries > 0;
-            return hasGrown || isStep;
+            needsRelisting = retriesLeft > 0;
+            return needsRelisting || isStep;
         }
         boolean gone = error == ErrorCode.OK || error == ErrorCode.NO_NODE;
         deleted += error == ErrorCode.OK ? 1 : 0;
-        done |= gone && path.equals(top);
+        done |= gone && path.equals(root);
         return gone;
     }
 

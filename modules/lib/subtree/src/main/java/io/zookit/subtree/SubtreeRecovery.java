@@ -41,7 +41,7 @@ public final class SubtreeRecovery {
     private final Source source;
     private final Mode mode;
     private final Baseline baseline;
-    private final Set<String> wanted;
+    private final Set<String> restoredPaths;
 
     /** @param session must have no chroot */
     public SubtreeRecovery(ZnodeSession session, Source source, Mode mode) {
@@ -49,7 +49,7 @@ public final class SubtreeRecovery {
         this.source = source;
         this.mode = mode;
         this.baseline = new Baseline(session.sync(), source.zxid());
-        this.wanted = source.znodes().stream().map(SavedZnode::path).collect(Collectors.toSet());
+        this.restoredPaths = source.znodes().stream().map(SavedZnode::path).collect(Collectors.toSet());
     }
 
     /**
@@ -60,15 +60,15 @@ public final class SubtreeRecovery {
      */
     public List<String> run(boolean dryRun, Report report) {
         session.sync();
-        WriteOptions.Mode existing =
+        WriteOptions.Mode writeMode =
                 mode == Mode.CREATE_MISSING ? WriteOptions.Mode.CREATE_MISSING : WriteOptions.Mode.OVERWRITE;
         SubtreeWriter writer = new SubtreeWriter(
-                session, new WriteOptions(existing, true, source.versionMargin(), dryRun), baseline, report);
+                session, new WriteOptions(writeMode, true, source.versionMargin(), dryRun), baseline, report);
         List<SavedZnode> all = Stream.concat(source.ancestors().stream(), source.znodes().stream())
                 .sorted(Comparator.comparing(SavedZnode::path))
                 .toList();
         for (SavedZnode znode : all) {
-            if (wanted.contains(znode.path())) {
+            if (restoredPaths.contains(znode.path())) {
                 writer.write(znode);
             } else {
                 writer.createAncestor(znode);
@@ -78,7 +78,7 @@ public final class SubtreeRecovery {
         if (mode != Mode.CREATE_MISSING) {
             source.znodes().stream()
                     .map(SavedZnode::path)
-                    .filter(path -> path.equals(ZnodePath.ROOT) || !wanted.contains(ZnodePath.parent(path)))
+                    .filter(path -> path.equals(ZnodePath.ROOT) || !restoredPaths.contains(ZnodePath.parent(path)))
                     .forEach(top -> handleNewer(top, writer, report));
             writer.flush();
         }
@@ -96,7 +96,7 @@ public final class SubtreeRecovery {
         CounterAdvance counters = CounterAdvance.afterRestore(session, CounterAdvance.BUDGET);
         for (SavedZnode znode : all) {
             // Restoring a subtree does not require the permission to read its ancestors.
-            if (wanted.contains(znode.path())
+            if (restoredPaths.contains(znode.path())
                     || session.stats(List.of(znode.path())).next().ifReadable() != null) {
                 counters.add(znode);
             }
@@ -109,20 +109,20 @@ public final class SubtreeRecovery {
     private void handleNewer(String top, SubtreeWriter writer, Report report) {
         Deque<Reply<Stat>> childrenFirst = new ArrayDeque<>();
         LiveSubtree.forEach(session, top, znode -> {
-            if (!wanted.contains(znode.path())) {
+            if (!restoredPaths.contains(znode.path())) {
                 childrenFirst.push(znode);
             }
         });
-        Set<String> aboveEphemerals = new HashSet<>();
+        Set<String> ancestorsOfEphemerals = new HashSet<>();
         for (Reply<Stat> znode : childrenFirst) {
             String path = znode.path();
             Stat stat = znode.value();
             if (stat != null && EphemeralOwner.isSession(stat.ephemeralOwner())) {
-                aboveEphemerals.add(ZnodePath.parent(path));
+                ancestorsOfEphemerals.add(ZnodePath.parent(path));
             } else if (mode != Mode.MIRROR) {
                 report.add(Action.KEEP_NEWER, path);
-            } else if (aboveEphemerals.contains(path)) {
-                aboveEphemerals.add(ZnodePath.parent(path));
+            } else if (ancestorsOfEphemerals.contains(path)) {
+                ancestorsOfEphemerals.add(ZnodePath.parent(path));
                 report.add(Action.KEEP_NEWER, path);
             } else if (stat == null) {
                 report.add(Action.DENIED, path, znode.error());

@@ -99,24 +99,24 @@ public final class SubtreeWriter {
 
     /** Plans to raise the data version, because clients use versions as unique, increasing numbers. */
     private void planVersion(ZnodePlan plan) {
-        int saved = plan.saved.version();
-        boolean existing = options.mode() == WriteOptions.Mode.OVERWRITE_WITH_VERSIONS
+        int savedVersion = plan.saved.version();
+        boolean raisesExisting = options.mode() == WriteOptions.Mode.OVERWRITE_WITH_VERSIONS
                 && plan.intent == ZnodePlan.Intent.WRITE
                 && (plan.action == Action.UPDATE || plan.action == Action.KEEP);
-        if (saved == 0 || plan.recounts || (plan.action != Action.CREATE && !existing)) {
+        if (savedVersion == 0 || plan.recounts || (plan.action != Action.CREATE && !raisesExisting)) {
             return;
         }
-        boolean overflows = saved > Integer.MAX_VALUE - options.versionMargin();
-        int wanted = overflows ? saved : saved + options.versionMargin();
+        boolean overflows = savedVersion > Integer.MAX_VALUE - options.versionMargin();
+        int targetVersion = overflows ? savedVersion : savedVersion + options.versionMargin();
         if (overflows) {
             report.withoutMargin.add(plan.path());
         }
-        if (saved < 0 || !features.raisesVersions()) {
+        if (savedVersion < 0 || !features.raisesVersions()) {
             plan.refuseVersion();
-        } else if (!existing) {
-            plan.version = wanted;
-        } else if (plan.liveStat().version() < wanted) {
-            plan.version = wanted;
+        } else if (!raisesExisting) {
+            plan.version = targetVersion;
+        } else if (plan.liveStat().version() < targetVersion) {
+            plan.version = targetVersion;
             plan.writesData = true;
             plan.action = Action.UPDATE;
         }
@@ -124,11 +124,11 @@ public final class SubtreeWriter {
 
     /** Withdraws the conflict where another client was first to create a znode, but with the saved content. */
     private void acceptEqualCreations() {
-        List<ZnodePlan> overtaken =
+        List<ZnodePlan> createdConcurrently =
                 ZnodePlan.select(batch, plan -> plan.missing && plan.error == ErrorCode.NODE_EXISTS);
-        overtaken.forEach(ZnodePlan::reset);
-        comparison.decide(overtaken);
-        ZnodePlan.select(overtaken, plan -> plan.action != Action.KEEP)
+        createdConcurrently.forEach(ZnodePlan::reset);
+        comparison.decide(createdConcurrently);
+        ZnodePlan.select(createdConcurrently, plan -> plan.action != Action.KEEP)
                 .forEach(plan -> plan.record(ErrorCode.NODE_EXISTS));
     }
 

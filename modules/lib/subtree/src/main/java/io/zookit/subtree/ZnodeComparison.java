@@ -67,6 +67,7 @@ final class ZnodeComparison {
         plan.missing = reply.error() == ErrorCode.NO_NODE;
         if (plan.missing) {
             if (baseline.hadZnode(plan.path())) {
+                // A client has deleted the znode since the dry run, which is a conflict.
                 plan.record(ErrorCode.BAD_VERSION);
             }
             return false;

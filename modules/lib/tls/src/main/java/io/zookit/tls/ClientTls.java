@@ -42,8 +42,8 @@ public final class ClientTls {
     // These fields are guarded by this.
     private final RevocationFileReader reader;
     private RevocationFile lists = RevocationFile.NONE;
-    private Optional<String> listProblem = Optional.empty();
-    private byte[] seen;
+    private Optional<String> revocationFileProblem = Optional.empty();
+    private byte[] loadedDigest;
     private Supplier<SSLContext> contexts;
 
     private ClientTls(
@@ -54,9 +54,9 @@ public final class ClientTls {
         this.rules = rules;
         this.revocation = revocation;
         this.reader = new RevocationFileReader(revocation, true);
-        Files now = read(revocation.lists());
-        this.seen = now.digest();
-        this.contexts = now.contexts(revocation);
+        LoadedFiles files = read(revocation.lists());
+        this.loadedDigest = files.digest();
+        this.contexts = files.contexts(revocation);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class ClientTls {
      * @param host the server name as configured, which hostname verification compares with the certificate
      */
     public SSLEngine engine(String host, int port) {
-        SSLEngine engine = current().createSSLEngine(host, port);
+        SSLEngine engine = currentContext().createSSLEngine(host, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         rules.applyTo(parameters);
@@ -116,7 +116,7 @@ public final class ClientTls {
      * @param host the server name, as in {@link #engine}
      */
     public SSLSocket socket(Socket connected, String host, int port) throws IOException {
-        SSLSocket socket = (SSLSocket) current().getSocketFactory().createSocket(connected, host, port, true);
+        SSLSocket socket = (SSLSocket) currentContext().getSocketFactory().createSocket(connected, host, port, true);
         SSLParameters parameters = socket.getSSLParameters();
         rules.applyTo(parameters);
         socket.setSSLParameters(parameters);
@@ -130,7 +130,7 @@ public final class ClientTls {
 
     /** Returns why the revocation file beside the trust store is not applied. */
     public synchronized Optional<String> revocationProblem() {
-        return listProblem;
+        return revocationFileProblem;
     }
 
     /** Returns why a server would reject the client's certificate at a time, if it is outside its validity period. */
@@ -155,13 +155,13 @@ public final class ClientTls {
         }
     }
 
-    private synchronized SSLContext current() {
+    private synchronized SSLContext currentContext() {
         try {
-            Files now = read(false);
-            byte[] digest = now.digest();
-            if (!Arrays.equals(digest, seen)) {
-                contexts = now.contexts(revocation);
-                seen = digest;
+            LoadedFiles files = read(false);
+            byte[] digest = files.digest();
+            if (!Arrays.equals(digest, loadedDigest)) {
+                contexts = files.contexts(revocation);
+                loadedDigest = digest;
             }
         } catch (StoreException unusable) {
             // Related files are often updated one after another, so the next connection checks again.
@@ -171,28 +171,28 @@ public final class ClientTls {
     }
 
     /** @param needsList whether an unreadable revocation file is an error; otherwise the last good one applies */
-    private Files read(boolean needsList) throws StoreException {
+    private LoadedFiles read(boolean needsList) throws StoreException {
         Optional<StoreContent> own = keys.isPresent() ? Optional.of(StoreContent.ofKeys(keys.get())) : Optional.empty();
         Optional<StoreContent> trusted =
                 authorities.isPresent() ? Optional.of(StoreContent.ofAuthorities(authorities.get())) : Optional.empty();
         try {
             lists = reader.read(trusted);
-            listProblem = Optional.empty();
+            revocationFileProblem = Optional.empty();
         } catch (StoreException unusable) {
             if (needsList && !(unusable instanceof RevocationFileReader.EmptyFileException)) {
                 throw unusable;
             }
-            if (!listProblem.equals(Optional.of(unusable.text()))) {
+            if (!revocationFileProblem.equals(Optional.of(unusable.text()))) {
                 LOG.warn(
                         "Cannot load the certificate revocation list; continuing without its changes: {}",
                         unusable.text());
             }
-            listProblem = Optional.of(unusable.text());
+            revocationFileProblem = Optional.of(unusable.text());
         }
-        return new Files(own, trusted, lists);
+        return new LoadedFiles(own, trusted, lists);
     }
 
-    private record Files(Optional<StoreContent> keys, Optional<StoreContent> authorities, RevocationFile lists) {
+    private record LoadedFiles(Optional<StoreContent> keys, Optional<StoreContent> authorities, RevocationFile lists) {
         byte[] digest() {
             MessageDigest digest = StoreContent.newDigest();
             keys.ifPresent(content -> content.addTo(digest));

@@ -32,9 +32,11 @@ final class Der {
         if (limit - start < 2) {
             throw truncated();
         }
-        int first = source[start + 1] & 0xff;
-        int lengthBytes = first < 0x80 ? 0 : first - 0x80;
-        if (first == 0x80 || lengthBytes > Integer.BYTES) {
+        // A value below 0x80 is the length itself. 0x80 means an indefinite length, and 0x80 + n announces n length
+        // bytes.
+        int lengthOctet = source[start + 1] & 0xff;
+        int lengthBytes = lengthOctet < 0x80 ? 0 : lengthOctet - 0x80;
+        if (lengthOctet == 0x80 || lengthBytes > Integer.BYTES) {
             throw new IOException("invalid DER length");
         }
         this.source = source;
@@ -43,7 +45,7 @@ final class Der {
         if (contentStart > limit) {
             throw truncated();
         }
-        long length = lengthBytes == 0 ? first : new BigInteger(1, source, start + 2, lengthBytes).longValue();
+        long length = lengthBytes == 0 ? lengthOctet : new BigInteger(1, source, start + 2, lengthBytes).longValue();
         if (length > limit - contentStart) {
             throw truncated();
         }

@@ -29,12 +29,12 @@ public final class HandshakeFailure {
      * Describes a failed handshake, for the server log.
      *
      * @param failure the exception that the engine threw
-     * @param other how the message refers to the peer
+     * @param peer how the message refers to the peer
      * @param prefix the prefix of the ZooKeeper keys for this port
      * @return one clause without a final period
      */
-    public static String reason(Throwable failure, String other, String prefix) {
-        return reason(failure, other, "this server", prefix);
+    public static String reason(Throwable failure, String peer, String prefix) {
+        return reason(failure, peer, "this server", prefix);
     }
 
     /**
@@ -48,11 +48,11 @@ public final class HandshakeFailure {
         return reason(failure, "the server", CLIENT, prefix);
     }
 
-    private static String reason(Throwable failure, String other, String own, String prefix) {
-        return ConnectionFailures.oneLine(diagnose(failure, other, own, prefix));
+    private static String reason(Throwable failure, String peer, String self, String prefix) {
+        return ConnectionFailures.oneLine(diagnose(failure, peer, self, prefix));
     }
 
-    private static String diagnose(Throwable failure, String other, String own, String prefix) {
+    private static String diagnose(Throwable failure, String peer, String self, String prefix) {
         List<Throwable> causes = new ArrayList<>();
         for (Throwable cause = failure; cause != null && causes.size() < DEPTH_MAX; cause = cause.getCause()) {
             causes.add(cause);
@@ -62,56 +62,57 @@ public final class HandshakeFailure {
                 return String.valueOf(cause.getMessage());
             }
             if (cause instanceof OtherNameException name) {
-                return other + "'s certificate is for " + name.found() + ", and not for " + name.expected()
+                return peer + "'s certificate is for " + name.found() + ", and not for " + name.expected()
                         + "; issue a certificate with that name, or correct "
-                        + (other.equals("the client") ? "the client's entry in reverse DNS" : "the server.N entries");
+                        + (peer.equals("the client") ? "the client's entry in reverse DNS" : "the server.N entries");
             }
             if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-                return other + "'s certificate is not valid now (" + cause.getMessage() + "); renew the certificate";
+                return peer + "'s certificate is not valid now (" + cause.getMessage() + "); renew the certificate";
             }
             if (cause instanceof CertPathValidatorException path
                     && path.getReason() == CertPathValidatorException.BasicReason.REVOKED) {
-                return other + "'s certificate was revoked";
+                return peer + "'s certificate was revoked";
             }
         }
-        String text = String.valueOf(causes.get(causes.size() - 1).getMessage());
-        String all = causes.stream()
+        String rootMessage = String.valueOf(causes.get(causes.size() - 1).getMessage());
+        String messages = causes.stream()
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .reduce("", (before, next) -> before + "\n" + next)
                 .toLowerCase(Locale.ROOT);
-        return byWords(all, other, own, prefix) + " (" + text + ")";
+        return diagnoseByMessage(messages, peer, self, prefix) + " (" + rootMessage + ")";
     }
 
     /** Recognizes known causes by the message text of the JDK or BoringSSL, the only indication available. */
-    private static String byWords(String all, String other, String own, String prefix) {
-        if (all.contains("empty client certificate chain") || all.contains("peer_did_not_return_a_certificate")) {
-            return other + " presented no certificate from a CA in " + prefix
+    private static String diagnoseByMessage(String messages, String peer, String self, String prefix) {
+        if (messages.contains("empty client certificate chain")
+                || messages.contains("peer_did_not_return_a_certificate")) {
+            return peer + " presented no certificate from a CA in " + prefix
                     + "trustStore.location; configure one, or set " + prefix + "clientAuth=want";
         }
         if (Stream.of("unable to find valid certification path", "path does not chain", "signature does not match")
-                .anyMatch(all::contains)) {
-            return other + "'s certificate is not signed by a CA in " + prefix + "trustStore.location";
+                .anyMatch(messages::contains)) {
+            return peer + "'s certificate is not signed by a CA in " + prefix + "trustStore.location";
         }
-        if (all.contains("extended key usage") || all.contains("extendedkeyusage")) {
-            return other
+        if (messages.contains("extended key usage") || messages.contains("extendedkeyusage")) {
+            return peer
                     + "'s certificate has the wrong key usage; issue one without extendedKeyUsage, or with serverAuth"
                     + " and clientAuth";
         }
-        if (all.contains("revocation status")) {
-            return "cannot determine whether " + other
+        if (messages.contains("revocation status")) {
+            return "cannot determine whether " + peer
                     + "'s certificate was revoked; see docs/operate/tls.md#revocation";
         }
-        if (Stream.of("no subject alternative", "no name matching").anyMatch(all::contains)) {
-            return other + "'s certificate does not match its host; see " + prefix + "hostnameVerification";
+        if (Stream.of("no subject alternative", "no name matching").anyMatch(messages::contains)) {
+            return peer + "'s certificate does not match its host; see " + prefix + "hostnameVerification";
         }
-        if (own.equals(CLIENT)
+        if (self.equals(CLIENT)
                 && Stream.of("alert: bad_certificate", "alert: certificate_required")
-                        .anyMatch(all::contains)) {
+                        .anyMatch(messages::contains)) {
             return "the server requires a certificate from a trusted CA; see " + prefix
                     + "keyStore.location and the server's log";
         }
-        if (all.contains("alert: protocol_version")) {
-            return other + " accepts none of the TLS versions that " + own + " offers; enable a common version with "
+        if (messages.contains("alert: protocol_version")) {
+            return peer + " accepts none of the TLS versions that " + self + " offers; enable a common version with "
                     + prefix + "enabledProtocols on either side";
         }
         if (Stream.of(
@@ -119,15 +120,15 @@ public final class HandshakeFailure {
                         "client requested protocol",
                         "no appropriate protocol",
                         "unsupported_protocol")
-                .anyMatch(all::contains)) {
-            return other + " offers no TLS version that is enabled here; to accept TLS 1.2, set " + prefix
+                .anyMatch(messages::contains)) {
+            return peer + " offers no TLS version that is enabled here; to accept TLS 1.2, set " + prefix
                     + "enabledProtocols=TLSv1.3,TLSv1.2";
         }
-        if (all.contains("received fatal alert") || all.contains("_alert_")) {
-            return other + " rejected " + own + "'s certificate or TLS parameters; see the peer's log";
+        if (messages.contains("received fatal alert") || messages.contains("_alert_")) {
+            return peer + " rejected " + self + "'s certificate or TLS parameters; see the peer's log";
         }
-        if (all.contains("no cipher suites in common") || all.contains("no_shared_cipher")) {
-            return other + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
+        if (messages.contains("no cipher suites in common") || messages.contains("no_shared_cipher")) {
+            return peer + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
         }
         if (Stream.of(
                         "unrecognized ssl message",
@@ -135,8 +136,8 @@ public final class HandshakeFailure {
                         "remote host closed",
                         "connection reset",
                         "broken pipe")
-                .anyMatch(all::contains)) {
-            return other + " ended the handshake; check that the peer uses TLS, and see the peer's log";
+                .anyMatch(messages::contains)) {
+            return peer + " ended the handshake; check that the peer uses TLS, and see the peer's log";
         }
         return "the handshake failed";
     }

@@ -42,16 +42,16 @@ public final class PeerTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerTls.class);
 
-    private static final String REVERSE = ServerTls.REVERSE_DNS;
+    private static final String REVERSE_DNS = ServerTls.REVERSE_DNS;
 
-    private static final Pattern ANY_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
+    private static final Pattern WILDCARD_ADDRESS = Pattern.compile("\\[?[0.:]+\\]?");
 
     private final PortCertificates certificates;
     private final TlsRules rules;
-    private final boolean checksDialed;
-    private final boolean checksDialers;
-    private final boolean looksUp;
-    private final Function<InetAddress, String> names;
+    private final boolean verifiesServerNames;
+    private final boolean verifiesClientNames;
+    private final boolean allowsReverseDns;
+    private final Function<InetAddress, String> reverseDns;
 
     /** The faults that a peer has disproved by accepting this server. Its trust store or its server lines may differ from the local ones. */
     private final Set<Fault> disproved = ConcurrentHashMap.newKeySet();
@@ -60,13 +60,13 @@ public final class PeerTls {
     private final Set<Fault> presentSinceStartup = EnumSet.allOf(Fault.class);
     private Optional<List<String>> checkedHosts = Optional.empty();
 
-    private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> names) {
+    private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> reverseDns) {
         this.certificates = certificates;
         this.rules = certificates.rules().withoutNames();
-        this.checksDialed = settings.flag(TlsRules.NAMES);
-        this.checksDialers = checksDialed && settings.flag(TlsRules.CLIENT_NAMES);
-        this.looksUp = settings.flag(REVERSE);
-        this.names = names;
+        this.verifiesServerNames = settings.flag(TlsRules.NAMES);
+        this.verifiesClientNames = verifiesServerNames && settings.flag(TlsRules.CLIENT_NAMES);
+        this.allowsReverseDns = settings.flag(REVERSE_DNS);
+        this.reverseDns = reverseDns;
     }
 
     /** Returns the settings that a plugin declares for quorum TLS. Their names start with {@code ssl.}. */
@@ -88,12 +88,12 @@ public final class PeerTls {
     /**
      * Reads the settings and loads the files, with a custom resolver.
      *
-     * @param names performs the reverse lookup of an address
+     * @param reverseDns performs the reverse lookup of an address
      */
-    static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> names) {
+    static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> reverseDns) {
         boolean separate = Stream.of(Direction.values()).anyMatch(side -> side.hasOwnStore(settings, PREFIX));
         List<Direction> directions = separate ? List.of(Direction.values()) : List.of(Direction.INCOMING);
-        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions, true), settings, names);
+        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions, true), settings, reverseDns);
     }
 
     /** Returns the expiry dates and problems. */
@@ -135,6 +135,8 @@ public final class PeerTls {
             checkedHosts = Optional.of(ownHosts);
             Map<Fault, String> faults = certificates.check(selfCheck(ownHosts));
             presentSinceStartup.retainAll(faults.keySet());
+            // Ignore a fault that has existed since startup and that a peer has disproved. A new fault is always
+            // reported.
             health().setRejection(faults.entrySet().stream()
                     .filter(fault ->
                             !(presentSinceStartup.contains(fault.getKey()) && disproved.contains(fault.getKey())))
@@ -153,7 +155,7 @@ public final class PeerTls {
     public void acceptedByPeer(Collection<String> hosts) {
         if (rules.clientAuth() == ClientAuth.NEED) {
             disproved.add(Fault.UNTRUSTED);
-            if (checksDialers && certificates.outgoing().names().stream().noneMatch(own -> own.isForAny(hosts))) {
+            if (verifiesClientNames && certificates.outgoing().names().stream().noneMatch(own -> own.isForAny(hosts))) {
                 disproved.add(Fault.WRONG_NAME);
             }
         }
@@ -162,17 +164,18 @@ public final class PeerTls {
     private SelfCheck selfCheck(List<String> ownHosts) {
         // A wildcard address does not reveal the host name that the other members use for this server.
         List<String> hosts = ownHosts.stream()
-                .filter(host -> !ANY_ADDRESS.matcher(host).matches())
+                .filter(host -> !WILDCARD_ADDRESS.matcher(host).matches())
                 .toList();
         NameCheck nameCheck = hosts.isEmpty()
                 ? acceptedNames()
-                : (found, direction) ->
-                        direction == Direction.INCOMING || checksDialers ? mismatch(found, hosts) : Optional.empty();
+                : (found, direction) -> direction == Direction.INCOMING || verifiesClientNames
+                        ? mismatch(found, hosts)
+                        : Optional.empty();
         return new SelfCheck(
                 rules,
                 rules.clientAuth() != ClientAuth.NONE,
                 certificates.revocation(),
-                checksDialed ? nameCheck : NameCheck.NONE);
+                verifiesServerNames ? nameCheck : NameCheck.NONE);
     }
 
     /** Requires a name of the certificate in use, once a peer has shown that one of them is right. */
@@ -184,13 +187,13 @@ public final class PeerTls {
     }
 
     private Optional<String> mismatch(CertificateNames found, List<String> hosts) {
-        if (found.isForAny(hosts) || (looksUp && found.isForAny(resolved(hosts)))) {
+        if (found.isForAny(hosts) || (allowsReverseDns && found.isForAny(resolved(hosts)))) {
             return Optional.empty();
         }
         return Optional.of("is for " + found + ", but this server's server.N entry names " + String.join(", ", hosts)
                 + ", so the other members will reject it. Use a name from the certificate in the server.N entries, or issue"
                 + " a certificate for " + String.join(", ", hosts) + "."
-                + (looksUp
+                + (allowsReverseDns
                         ? ""
                         : " If the certificate has the host's address or its name in reverse DNS, you can instead set "
                                 + PREFIX + "allowReverseDnsLookup=true on all members."));
@@ -202,7 +205,7 @@ public final class PeerTls {
         for (String host : hosts) {
             try {
                 for (InetAddress address : InetAddress.getAllByName(host)) {
-                    found.addAll(lookedUp(address));
+                    found.addAll(reverseDnsNames(address));
                 }
             } catch (UnknownHostException unresolved) {
                 LOG.debug("Cannot resolve {} to compare it with the certificate", host, unresolved);
@@ -219,19 +222,19 @@ public final class PeerTls {
      */
     public SSLSocket dialed(Socket socket, Collection<String> hosts) throws IOException {
         String address = socket.getInetAddress().getHostAddress();
-        Link link = new Link(certificates.outgoing(), socket, hosts, checksDialed);
-        return link.agreed(link.sockets().createSocket(socket, address, socket.getPort(), true), true);
+        Link link = new Link(certificates.outgoing(), socket, hosts, verifiesServerNames);
+        return link.handshake(link.sockets().createSocket(socket, address, socket.getPort(), true), true);
     }
 
     /**
      * Performs the handshake on an incoming connection. Blocks; the socket's timeout applies to each read.
      *
-     * @param begun the bytes that were already read from the socket
+     * @param consumed the bytes that were already read from the socket
      */
-    public SSLSocket accepted(Socket socket, byte[] begun, Collection<String> hosts) throws IOException {
-        Link link = new Link(certificates.incoming(), socket, hosts, checksDialers);
+    public SSLSocket accepted(Socket socket, byte[] consumed, Collection<String> hosts) throws IOException {
+        Link link = new Link(certificates.incoming(), socket, hosts, verifiesClientNames);
         SSLSocket secure =
-                link.agreed(link.sockets().createSocket(socket, new ByteArrayInputStream(begun), true), false);
+                link.handshake(link.sockets().createSocket(socket, new ByteArrayInputStream(consumed), true), false);
         disproved.addAll(List.of(Fault.UNTRUSTED, Fault.WRONG_NAME));
         return secure;
     }
@@ -240,23 +243,23 @@ public final class PeerTls {
     private final class Link {
         private final ServerContext context;
         private final Collection<String> hosts;
-        private final boolean checks;
-        private final Supplier<List<String>> further;
+        private final boolean verifiesName;
+        private final Supplier<List<String>> resolvedNames;
 
-        Link(ServerContext context, Socket socket, Collection<String> hosts, boolean checks) {
+        Link(ServerContext context, Socket socket, Collection<String> hosts, boolean verifiesName) {
             this.context = context;
             InetAddress address = socket.getInetAddress();
             this.hosts = hosts;
-            this.checks = checks;
-            this.further = () -> lookedUp(address);
+            this.verifiesName = verifiesName;
+            this.resolvedNames = () -> reverseDnsNames(address);
         }
 
         SSLSocketFactory sockets() {
-            return context.forOneLink(trust -> new PeerTrust(trust, hosts, further, checks))
+            return context.forOneLink(trust -> new PeerTrust(trust, hosts, resolvedNames, verifiesName))
                     .getSocketFactory();
         }
 
-        SSLSocket agreed(Socket layered, boolean client) throws IOException {
+        SSLSocket handshake(Socket layered, boolean client) throws IOException {
             SSLSocket socket = (SSLSocket) layered;
             socket.setUseClientMode(client);
             SSLParameters parameters = socket.getSSLParameters();
@@ -275,8 +278,9 @@ public final class PeerTls {
          */
         private void check(SSLSocket socket) throws IOException {
             try {
-                X509Certificate other = (X509Certificate) socket.getSession().getPeerCertificates()[0];
-                PeerTrust.check(other, hosts, further, checks);
+                X509Certificate peerCertificate =
+                        (X509Certificate) socket.getSession().getPeerCertificates()[0];
+                PeerTrust.check(peerCertificate, hosts, resolvedNames, verifiesName);
             } catch (SSLPeerUnverifiedException none) {
                 LOG.debug("The peer presented no certificate, which ssl.quorum.clientAuth allows", none);
             } catch (CertificateException refused) {
@@ -286,7 +290,9 @@ public final class PeerTls {
         }
     }
 
-    private List<String> lookedUp(InetAddress address) {
-        return looksUp ? List.of(address.getHostAddress(), address.getHostName(), names.apply(address)) : List.of();
+    private List<String> reverseDnsNames(InetAddress address) {
+        return allowsReverseDns
+                ? List.of(address.getHostAddress(), address.getHostName(), reverseDns.apply(address))
+                : List.of();
     }
 }

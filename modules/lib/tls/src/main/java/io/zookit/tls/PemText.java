@@ -25,7 +25,7 @@ final class PemText {
     static final String BEGIN = "-----BEGIN ";
 
     /** The BEGIN or END line of a block. Some programs write fewer than five hyphens. */
-    private static final Pattern EDGE = Pattern.compile("-{1,5}(BEGIN|END) ([A-Z0-9 ]+)-{1,5}");
+    private static final Pattern BOUNDARY = Pattern.compile("-{1,5}(BEGIN|END) ([A-Z0-9 ]+)-{1,5}");
     /** Header that marks the legacy encryption that preceded PKCS#8. */
     private static final String OLD_ENCRYPTION = "Proc-Type:";
 
@@ -89,28 +89,31 @@ final class PemText {
     /** Splits a file into blocks. Corruption is reported only when a block is decoded. */
     static PemText of(byte[] file) {
         String text = new String(file, StandardCharsets.ISO_8859_1);
-        Matcher edge = EDGE.matcher(text);
+        Matcher boundary = BOUNDARY.matcher(text);
         List<Block> blocks = new ArrayList<>();
-        String open = null;
+        String openLabel = null;
         int start = 0;
-        while (edge.find()) {
-            String label = edge.group(2);
-            boolean begins = edge.group(1).equals("BEGIN");
-            boolean closes = !begins && label.equals(open);
-            ByteBuffer between = ByteBuffer.wrap(file, start, edge.start() - start);
-            if (open != null) {
-                blocks.add(new Block(open, between, closes ? null : "END"));
+        while (boundary.find()) {
+            String label = boundary.group(2);
+            boolean begins = boundary.group(1).equals("BEGIN");
+            boolean closes = !begins && label.equals(openLabel);
+            ByteBuffer between = ByteBuffer.wrap(file, start, boundary.start() - start);
+            if (openLabel != null) {
+                blocks.add(new Block(openLabel, between, closes ? null : "END"));
             }
             // Ignore a duplicated END line, which has no text before it.
             if (!begins && !closes && !isBlank(between)) {
                 blocks.add(new Block(label, between, "BEGIN"));
             }
-            open = begins ? label : null;
-            start = edge.end();
+            openLabel = begins ? label : null;
+            start = boundary.end();
         }
-        if (open != null) {
-            blocks.add(new Block(open, ByteBuffer.wrap(file, start, file.length - start), "END"));
+        if (openLabel != null) {
+            blocks.add(new Block(openLabel, ByteBuffer.wrap(file, start, file.length - start), "END"));
         }
+        // The DER tag of an object identifier is a control character, which text does not contain. In UTF-16, hyphens
+        // alternate with
+        // zero bytes.
         return new PemText(blocks, text.indexOf(Der.OBJECT_IDENTIFIER) >= 0 || text.contains("-\0-\0"));
     }
 

@@ -151,9 +151,9 @@ final class PortCertificates {
         return hasFiles() ? check(check, contexts, Set.of(Fault.values())) : Map.of();
     }
 
-    private Map<Fault, String> check(SelfCheck check, List<ServerContext> of, Set<Fault> relevant) {
-        Map<Fault, String> faults =
-                check.run(of.get(0).loaded(), of.get(of.size() - 1).loaded(), health.now());
+    private Map<Fault, String> check(SelfCheck check, List<ServerContext> checked, Set<Fault> relevant) {
+        Map<Fault, String> faults = check.run(
+                checked.get(0).loaded(), checked.get(checked.size() - 1).loaded(), health.now());
         faults.keySet().retainAll(relevant);
         return faults;
     }
@@ -199,6 +199,10 @@ final class PortCertificates {
         version.incrementAndGet();
     }
 
+    /**
+     * Records when each certificate and revocation list expires. The expiry of some makes other members reject this one; that of
+     * others affects only clients.
+     */
     private void findExpiries() {
         List<Expiry> forMembers = new ArrayList<>();
         List<Expiry> forClients = new ArrayList<>();

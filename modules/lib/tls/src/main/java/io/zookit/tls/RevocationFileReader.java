@@ -50,7 +50,7 @@ final class RevocationFileReader {
 
     private final boolean verifiesSignatures;
     private final boolean trustsAttributes;
-    private final Map<Path, Parsed> last = new HashMap<>();
+    private final Map<Path, Parsed> lastParsed = new HashMap<>();
 
     /** @param trustsAttributes whether a large file with the same size and time counts as unchanged, for a caller that reads it for each connection */
     RevocationFileReader(Revocation revocation, boolean trustsAttributes) {
@@ -71,7 +71,7 @@ final class RevocationFileReader {
         } catch (IOException unreadable) {
             throw settings.wrongLocation(StoreContent.reason(file, unreadable), unreadable);
         }
-        last.put(file, parsed);
+        lastParsed.put(file, parsed);
         if (parsed.failure() != null) {
             throw parsed.failure();
         }
@@ -80,19 +80,23 @@ final class RevocationFileReader {
 
     @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     private Parsed readIfChanged(Path file, StoreSettings settings) throws IOException, StoreException {
-        BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-        if (now.size() > BYTES_MAX) {
+        BasicFileAttributes fileAttributes = Files.readAttributes(file, BasicFileAttributes.class);
+        if (fileAttributes.size() > BYTES_MAX) {
             throw settings.wrongLocation(
                     file + " is larger than " + (BYTES_MAX >> 20) + " MB, the limit for certificate revocation lists."
                             + " Convert it to DER, or omit the lists of CAs that are not in the trust store.",
                     new IOException("the file is too large"));
         }
-        if (now.isOther()) {
+        if (fileAttributes.isOther()) {
             throw new EmptyFileException(settings, file);
         }
-        List<Object> attributes = Arrays.asList(now.size(), now.lastModifiedTime(), now.fileKey());
-        Parsed before = last.get(file);
-        if (before != null && trustsAttributes && now.size() > LARGE_BYTES && attributes.equals(before.attributes())) {
+        List<Object> attributes =
+                Arrays.asList(fileAttributes.size(), fileAttributes.lastModifiedTime(), fileAttributes.fileKey());
+        Parsed before = lastParsed.get(file);
+        if (before != null
+                && trustsAttributes
+                && fileAttributes.size() > LARGE_BYTES
+                && attributes.equals(before.attributes())) {
             return before;
         }
         if (before != null && checksum(Files.newInputStream(file)) == before.checksum()) {
@@ -101,7 +105,7 @@ final class RevocationFileReader {
         // Parsing needs three times the size of the file, and all ports notice a change at about the same time.
         // The lock is a class of the JDK, because each plugin loads its own copy of this one.
         synchronized (X509CRL.class) {
-            return readAndParse(file, (int) now.size(), attributes, settings);
+            return readAndParse(file, (int) fileAttributes.size(), attributes, settings);
         }
     }
 

@@ -65,11 +65,11 @@ record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameChec
             for (Direction direction : mutual ? List.of(Direction.values()) : List.of(Direction.INCOMING)) {
                 boolean asServer = direction == Direction.INCOMING;
                 List<X509Certificate> chain = asServer ? handshake.serverChain() : handshake.clientChain();
-                FromFiles own = asServer ? incoming : outgoing;
+                FromFiles local = asServer ? incoming : outgoing;
                 check(
-                                chain.isEmpty() ? own.chains().get(0) : chain,
+                                chain.isEmpty() ? local.chains().get(0) : chain,
                                 direction,
-                                own,
+                                local,
                                 asServer ? outgoing : incoming,
                                 now)
                         .forEach(faults::putIfAbsent);
@@ -86,17 +86,17 @@ record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameChec
     }
 
     private Map<Fault, String> check(
-            List<X509Certificate> chain, Direction direction, FromFiles own, FromFiles peer, Instant now)
+            List<X509Certificate> chain, Direction direction, FromFiles local, FromFiles peer, Instant now)
             throws CertificateParsingException {
         Map<Fault, String> faults = new EnumMap<>(Fault.class);
         boolean asServer = direction == Direction.INCOMING;
         CertificatePath path = CertificatePath.of(chain, peer.trusted());
-        String subject = "the certificate in " + own.source().keys().file() + " ";
+        String subject = "the certificate in " + local.source().keys().file() + " ";
         Optional<String> usage = wrongUsage(path, asServer);
         CertificatePath.outOfDate(path.leafAndIntermediates(), now)
                 .or(() -> peer.revoked(chain))
                 .map(cause -> cause + ". Put a valid certificate into "
-                        + own.source().keys().file() + ".")
+                        + local.source().keys().file() + ".")
                 .or(() -> usage.or(() -> rejection(chain, path, asServer, now)).map(subject::concat))
                 .ifPresent(text -> faults.put(asServer ? Fault.INVALID : Fault.INVALID_FOR_QUORUM, text));
         peer.missingList(revocation, path, now)

@@ -44,7 +44,7 @@ public final class ServerTls {
     private final Optional<Function<InetAddress, String>> reverseDns;
 
     /** The faults for which changed files are not loaded. */
-    private final Set<Fault> refused;
+    private final Set<Fault> blockingFaults;
 
     private final SelfCheck selfCheck;
     private final AtomicBoolean hasExpiredSession = new AtomicBoolean();
@@ -62,7 +62,7 @@ public final class ServerTls {
         this.reverseDns = certificates.hasFiles() && rules.clientNames() && settings.flag(REVERSE_DNS)
                 ? Optional.of(names)
                 : Optional.empty();
-        this.refused = shared.refused();
+        this.blockingFaults = shared.refused();
         this.selfCheck = shared.selfCheck(rules);
         check(true);
     }
@@ -206,6 +206,8 @@ public final class ServerTls {
         if (problem.isPresent()) {
             throw new SSLException(new RejectedCertificateException(problem.get()));
         }
+        // A client has passed validation although a list is missing from the file, so its list must have been
+        // downloaded.
         if (missingList.isPresent() && !RevocationFile.isOnlySourceFor(chain.get(0))) {
             hasDownloadedList = true;
         }
@@ -250,7 +252,7 @@ public final class ServerTls {
 
     /** Reloads the changed files that pass the self-check, and updates {@link #health}. Performs file I/O. Call periodically. */
     public synchronized void refresh() {
-        check(certificates.reload(selfCheck, refused));
+        check(certificates.reload(selfCheck, blockingFaults));
     }
 
     /** Like {@link #refresh}, for a port that does not reload its files. */
@@ -283,20 +285,21 @@ public final class ServerTls {
         }
         ServerContext.FromFiles files = certificates.incoming().loaded();
         Instant now = health().now();
-        List<CertificatePath> own = files.paths(files).stream()
+        List<CertificatePath> ownPaths = files.paths(files).stream()
                 .filter(path -> !path.anchors().isEmpty())
                 .toList();
-        List<Optional<MissingList>> others = files.trusted().stream()
-                .filter(ca -> own.stream().noneMatch(path -> path.anchors().contains(ca)))
+        List<Optional<MissingList>> missingForOtherCas = files.trusted().stream()
+                .filter(ca -> ownPaths.stream().noneMatch(path -> path.anchors().contains(ca)))
                 .map(X509Certificate::getSubjectX500Principal)
                 .filter(ca -> files.source().lists().expiry(ca).isPresent())
                 .map(ca -> files.missingList(ca, List.of(), now))
                 .toList();
-        if (others.stream().anyMatch(Optional::isEmpty)) {
+        // If another trusted CA has a usable list, clients may have their certificates from that CA.
+        if (missingForOtherCas.stream().anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        return own.isEmpty()
-                ? others.stream().flatMap(Optional::stream).findFirst()
-                : files.missingList(revocation, own.get(0), now);
+        return ownPaths.isEmpty()
+                ? missingForOtherCas.stream().flatMap(Optional::stream).findFirst()
+                : files.missingList(revocation, ownPaths.get(0), now);
     }
 }

@@ -36,12 +36,12 @@ record StoreContent(
                 || PemText.of(content.bytes).privateKey().isPresent()) {
             return content;
         }
-        Path beside = settings.keyLocation().orElse(beside(content.file, ".key"));
-        if (!Files.exists(beside)) {
-            throw settings.wrongLocation(content.file + " has no private key, and there is no file " + beside
+        Path keyFile = settings.keyLocation().orElse(beside(content.file, ".key"));
+        if (!Files.exists(keyFile)) {
+            throw settings.wrongLocation(content.file + " has no private key, and there is no file " + keyFile
                     + ". Put the key into one of them.");
         }
-        Optional<byte[]> key = Optional.of(bytesOf(beside, settings));
+        Optional<byte[]> key = Optional.of(bytesOf(keyFile, settings));
         return new StoreContent(settings, content.file, content.bytes, content.type, key, content.password);
     }
 

@@ -110,26 +110,28 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
             Function<List<ServerContext>, Map<Fault, String>> check,
             List<String> failures,
             List<String> warnings) {
-        List<Contents> all = new ArrayList<>();
+        List<Contents> withAllChanges = new ArrayList<>();
         List<Contents> withOldKeys = new ArrayList<>();
         List<Contents> withOldStores = new ArrayList<>();
         for (ServerContext context : inUse) {
             Contents old = context.loaded().source();
             StoreContent keys = readOr(() -> StoreContent.ofKeys(old.keys().settings()), old.keys(), failures);
-            Optional<StoreContent> trusted =
+            Optional<StoreContent> authorityContent =
                     readOr(() -> read(old.authorities().map(StoreContent::settings)), old.authorities(), failures);
             // A directory that is being replaced must not look like one without revocations.
-            RevocationFile lists = readOr(() -> nextLists(trusted, old.lists(), warnings), old.lists(), failures);
+            RevocationFile lists =
+                    readOr(() -> nextLists(authorityContent, old.lists(), warnings), old.lists(), failures);
             lists = lists.lists().isEmpty() && !failures.isEmpty() ? old.lists() : lists;
-            all.add(new Contents(keys, trusted, lists));
-            withOldKeys.add(new Contents(old.keys(), trusted, lists));
+            withAllChanges.add(new Contents(keys, authorityContent, lists));
+            withOldKeys.add(new Contents(old.keys(), authorityContent, lists));
             withOldStores.add(new Contents(old.keys(), old.authorities(), lists));
         }
-        List<ServerContext> kept = readOr(() -> rebuild(inUse, withOldStores), inUse, failures);
-        for (List<Contents> contents : List.of(all, withOldKeys)) {
-            List<ServerContext> next = readOr(() -> rebuild(kept, contents), kept, failures);
-            if (!next.equals(kept)) {
-                Map<Fault, String> before = check.apply(kept);
+        // New revocation lists always take effect. Then try all changes, and failing that, only the new trust stores.
+        List<ServerContext> withNewLists = readOr(() -> rebuild(inUse, withOldStores), inUse, failures);
+        for (List<Contents> contents : List.of(withAllChanges, withOldKeys)) {
+            List<ServerContext> next = readOr(() -> rebuild(withNewLists, contents), withNewLists, failures);
+            if (!next.equals(withNewLists)) {
+                Map<Fault, String> before = check.apply(withNewLists);
                 Map<Fault, String> added = check.apply(next);
                 added.keySet().removeAll(before.keySet());
                 if (added.isEmpty() || before.containsKey(Fault.INVALID)) {
@@ -138,7 +140,7 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
                 failures.add(added.values().iterator().next());
             }
         }
-        return kept;
+        return withNewLists;
     }
 
     private List<ServerContext> rebuild(List<ServerContext> old, List<Contents> contents) throws StoreException {

@@ -36,14 +36,14 @@ final class Stores {
     }
 
     static OwnKeys keys(StoreContent content) throws StoreException {
-        KeyStore ready = empty();
+        KeyStore inMemory = newInMemoryStore();
         List<X509Certificate> leaves = new ArrayList<>();
         try {
             if (content.type() == StoreType.PEM) {
                 PemIdentity identity = PemIdentity.read(content, pemCertificates(content));
-                ready.setKeyEntry(
+                inMemory.setKeyEntry(
                         "key", identity.key(), NO_PASSWORD, identity.chain().toArray(new Certificate[0]));
-                return new OwnKeys(ready, List.of(identity.chain().get(0)));
+                return new OwnKeys(inMemory, List.of(identity.chain().get(0)));
             }
             if (!bareCertificates(content).isEmpty()) {
                 throw content.settings()
@@ -51,18 +51,18 @@ final class Stores {
                                 + " private key: openssl x509 -inform DER -in " + content.file()
                                 + " -out converted.pem");
             }
-            KeyStore store = binary(content);
+            KeyStore store = loadKeyStore(content);
             for (String alias : Collections.list(store.aliases())) {
                 if (store.isKeyEntry(alias)) {
                     PrivateKey key = checkedKey(content, store, alias);
-                    ready.setKeyEntry(alias, key, NO_PASSWORD, store.getCertificateChain(alias));
+                    inMemory.setKeyEntry(alias, key, NO_PASSWORD, store.getCertificateChain(alias));
                     leaves.add((X509Certificate) store.getCertificate(alias));
                 }
             }
             if (store.size() == 0 && content.type() == StoreType.PKCS12) {
                 throw content.settings()
                         .wrongLocation(content.file() + " has no private key that Java can read. Java skips keys that"
-                                + " are stored without encryption. " + toPem(content, "-nodes"));
+                                + " are stored without encryption. " + pemConversionAdvice(content, "-nodes"));
             }
         } catch (KeyStoreException impossible) {
             throw new IllegalStateException("the key store is not loaded", impossible);
@@ -71,7 +71,7 @@ final class Stores {
             throw content.settings()
                     .wrongLocation(content.file() + " has no private key. Use the store that holds the key.");
         }
-        return new OwnKeys(ready, leaves);
+        return new OwnKeys(inMemory, leaves);
     }
 
     private static PrivateKey checkedKey(StoreContent content, KeyStore store, String alias) throws StoreException {
@@ -80,19 +80,20 @@ final class Stores {
         try {
             Key key = store.getKey(alias, content.password().toCharArray());
             Certificate certificate = store.getCertificate(alias);
-            if (!(key instanceof PrivateKey own) || !(certificate instanceof X509Certificate)) {
+            if (!(key instanceof PrivateKey privateKey) || !(certificate instanceof X509Certificate)) {
                 throw settings.wrongLocation(entry + " is not a private key with an X.509 certificate. Remove it.");
             }
-            if (!PrivateKeys.belongTogether(own, certificate.getPublicKey())) {
+            if (!PrivateKeys.belongTogether(privateKey, certificate.getPublicKey())) {
                 throw settings.wrongLocation("the key and the certificate in " + entry
                         + " do not belong together. Import the certificate that was issued for this key.");
             }
-            return own;
+            return privateKey;
         } catch (UnrecoverableKeyException unreadable) {
             if (content.type() == StoreType.PKCS12) {
                 throw settings.wrongLocation(
                         entry + " cannot be decrypted: its cipher is not supported, or its password differs from the"
-                                + " store's (" + unreadable.getMessage() + "). " + toPem(content, "-nodes"),
+                                + " store's (" + unreadable.getMessage() + "). "
+                                + pemConversionAdvice(content, "-nodes"),
                         unreadable);
             }
             throw settings.wrongLocation(
@@ -133,7 +134,7 @@ final class Stores {
     }
 
     static KeyStore trustStore(List<? extends Certificate> certificates) throws KeyStoreException {
-        KeyStore store = empty();
+        KeyStore store = newInMemoryStore();
         for (Certificate certificate : certificates) {
             store.setCertificateEntry("authority-" + store.size(), certificate);
         }
@@ -145,20 +146,21 @@ final class Stores {
      * because the store may be a key store that all servers share.
      */
     private static List<Certificate> trustedEntries(StoreContent content) throws StoreException, KeyStoreException {
-        KeyStore store = binary(content);
+        KeyStore store = loadKeyStore(content);
         if (store.size() == 0 && content.type() == StoreType.PKCS12) {
             throw content.settings()
                     .wrongLocation(content.file() + " has no certificate that is marked as trusted. Java ignores the"
-                            + " certificates that openssl pkcs12 -export -nokeys writes. " + toPem(content, "-nokeys"));
+                            + " certificates that openssl pkcs12 -export -nokeys writes. "
+                            + pemConversionAdvice(content, "-nokeys"));
         }
         List<Certificate> trusted = new ArrayList<>();
         List<Certificate> selfSigned = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
             if (store.isCertificateEntry(alias)) {
                 trusted.add(store.getCertificate(alias));
-            } else if (store.getCertificate(alias) instanceof X509Certificate own
-                    && own.getSubjectX500Principal().equals(own.getIssuerX500Principal())) {
-                selfSigned.add(own);
+            } else if (store.getCertificate(alias) instanceof X509Certificate certificate
+                    && certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+                selfSigned.add(certificate);
             }
         }
         return trusted.isEmpty() ? selfSigned : trusted;
@@ -177,7 +179,7 @@ final class Stores {
         }
     }
 
-    private static KeyStore binary(StoreContent content) throws StoreException {
+    private static KeyStore loadKeyStore(StoreContent content) throws StoreException {
         StoreSettings settings = content.settings();
         if (StoreType.isJceks(content.bytes())) {
             throw settings.wrongLocation(content.file() + " is a JCEKS store, which is not supported. Convert it:"
@@ -208,11 +210,11 @@ final class Stores {
         boolean unsupported = messages.indexOf("PBE") >= 0 || messages.indexOf("Algorithm ") >= 0;
         if (messages.indexOf("Password is not ASCII") >= 0) {
             return "the password of " + content.file() + " has non-ASCII characters, which this Java runtime does not"
-                    + " support for PKCS12. " + toPem(content, "-nodes");
+                    + " support for PKCS12. " + pemConversionAdvice(content, "-nodes");
         }
         if (unsupported && content.type() == StoreType.PKCS12) {
             return content.file() + " is encrypted with an algorithm that this Java runtime does not support ("
-                    + failure.getMessage() + "). " + toPem(content, "-nodes");
+                    + failure.getMessage() + "). " + pemConversionAdvice(content, "-nodes");
         }
         if (failure.getCause() instanceof UnrecoverableKeyException) {
             return "the password does not open " + content.file() + ". Correct "
@@ -221,7 +223,7 @@ final class Stores {
         return content.file() + " is not a valid " + content.type() + " store (" + failure.getMessage() + ").";
     }
 
-    private static String toPem(StoreContent content, String option) {
+    private static String pemConversionAdvice(StoreContent content, String option) {
         return "Convert it: openssl pkcs12 " + option + " -in " + content.file() + " -out converted.pem";
     }
 
@@ -242,7 +244,7 @@ final class Stores {
      * PKCS12, which protects a key with 10,000 hash iterations: fetching the key would then take many times as long as
      * the handshake itself.
      */
-    private static KeyStore empty() {
+    private static KeyStore newInMemoryStore() {
         try {
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);

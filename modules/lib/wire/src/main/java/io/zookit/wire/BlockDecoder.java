@@ -33,42 +33,45 @@ public final class BlockDecoder {
         JuteReader in = new JuteReader(bytes);
         while (bytes.hasRemaining()) {
             byte kind = in.readByte();
-            require(hasHeader != (kind == BlockEncoder.HEADER), "the header is missing or repeated");
+            boolean isHeader = kind == BlockEncoder.HEADER;
+            require(hasHeader ? !isHeader : isHeader, "the header is missing or repeated");
             switch (kind) {
-                case BlockEncoder.HEADER -> header(in);
+                case BlockEncoder.HEADER -> readHeader(in);
                 case BlockEncoder.ACL -> acls.add(List.copyOf(in.readAcls()));
-                case BlockEncoder.PARENT -> parent(in);
-                case BlockEncoder.NODE -> node(in, bytes);
-                case BlockEncoder.LEAVES -> leaves(in);
+                case BlockEncoder.PARENT -> readParent(in);
+                case BlockEncoder.NODE -> readNode(in, bytes);
+                case BlockEncoder.LEAVES -> readLeaves(in);
                 default -> throw new WireFormatException("an entry is of the unknown kind " + kind);
             }
         }
     }
 
-    private void header(JuteReader in) {
+    private void readHeader(JuteReader in) {
         int version = in.readInt();
         require(version == BlockEncoder.VERSION, "the blocks have the unknown version " + version);
         hasHeader = true;
         content.hashSalt(in.readLong());
     }
 
-    private void parent(JuteReader in) {
-        int kept = in.readInt();
-        require(kept >= 0 && kept <= parent.length(), "a path is longer than the one that it refers to");
-        parent = parent.substring(0, kept).concat(in.readRequiredString());
+    private void readParent(JuteReader in) {
+        int sharedPrefixLength = in.readInt();
+        require(
+                sharedPrefixLength >= 0 && sharedPrefixLength <= parent.length(),
+                "a path is longer than the one that it refers to");
+        parent = parent.substring(0, sharedPrefixLength).concat(in.readRequiredString());
         require(parent.isEmpty() || (parent.startsWith("/") && !parent.endsWith("/")), "a path is invalid");
     }
 
-    private void node(JuteReader in, ByteBuffer bytes) {
+    private void readNode(JuteReader in, ByteBuffer bytes) {
         String name = in.readRequiredString();
         require(name.indexOf('/') < 0 && (parent.isEmpty() || !name.isEmpty()), "a name is invalid");
-        List<Acl> acl = acl(in);
+        List<Acl> acl = readAclReference(in);
         require(bytes.remaining() >= PersistedStat.BYTES, "the stat of a znode is truncated");
         PersistedStat stat = PersistedStat.read(bytes);
-        content.node(parent + "/" + name, data(in.readInt(), bytes), acl, stat);
+        content.node(parent + "/" + name, readData(in.readInt(), bytes), acl, stat);
     }
 
-    private static @Nullable ByteBuffer data(int length, ByteBuffer bytes) {
+    private static @Nullable ByteBuffer readData(int length, ByteBuffer bytes) {
         require(length >= -1 && length <= bytes.remaining(), "the data of a znode is truncated");
         if (length < 0) {
             return null;
@@ -78,8 +81,8 @@ public final class BlockDecoder {
         return data;
     }
 
-    private void leaves(JuteReader in) {
-        List<Acl> acl = acl(in);
+    private void readLeaves(JuteReader in) {
+        List<Acl> acl = readAclReference(in);
         int length = in.readInt();
         require(length > 0, "an entry has no leaves");
         require(
@@ -94,7 +97,7 @@ public final class BlockDecoder {
         content.leaves(new Leaves(parent, acl, records, count));
     }
 
-    private List<Acl> acl(JuteReader in) {
+    private List<Acl> readAclReference(JuteReader in) {
         int number = in.readInt();
         require(number >= 0 && number < acls.size(), "a znode refers to an ACL that does not exist");
         return acls.get(number);

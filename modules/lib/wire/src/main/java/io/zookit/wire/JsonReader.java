@@ -13,7 +13,7 @@ public final class JsonReader {
     private static final int UNICODE_DIGITS = 4;
 
     private final String text;
-    private int at;
+    private int position;
 
     private JsonReader(String text) {
         this.text = text;
@@ -28,7 +28,7 @@ public final class JsonReader {
         JsonReader json = new JsonReader(text);
         Object value = json.value(0);
         json.skipBlanks();
-        if (json.at < text.length()) {
+        if (json.position < text.length()) {
             throw json.syntaxError();
         }
         return value;
@@ -36,10 +36,10 @@ public final class JsonReader {
 
     private @Nullable Object value(int depth) {
         skipBlanks();
-        if (depth > DEPTH_MAX || at >= text.length()) {
+        if (depth > DEPTH_MAX || position >= text.length()) {
             throw syntaxError();
         }
-        return switch (text.charAt(at)) {
+        return switch (text.charAt(position)) {
             case '{' -> object(depth);
             case '[' -> array(depth);
             case '"' -> string();
@@ -49,10 +49,10 @@ public final class JsonReader {
 
     private Map<String, @Nullable Object> object(int depth) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        at++;
-        while (!ends('}', members.isEmpty())) {
+        position++;
+        while (!consumeEndOrComma('}', members.isEmpty())) {
             skipBlanks();
-            if (at >= text.length() || text.charAt(at) != '"') {
+            if (position >= text.length() || text.charAt(position) != '"') {
                 throw syntaxError();
             }
             String name = string();
@@ -65,18 +65,18 @@ public final class JsonReader {
 
     private List<@Nullable Object> array(int depth) {
         List<@Nullable Object> elements = new ArrayList<>();
-        at++;
-        while (!ends(']', elements.isEmpty())) {
+        position++;
+        while (!consumeEndOrComma(']', elements.isEmpty())) {
             elements.add(value(depth + 1));
         }
         return elements;
     }
 
     /** Returns whether the object or array ends here. Otherwise consumes the comma between two elements. */
-    private boolean ends(char end, boolean first) {
+    private boolean consumeEndOrComma(char end, boolean first) {
         skipBlanks();
-        if (at < text.length() && text.charAt(at) == end) {
-            at++;
+        if (position < text.length() && text.charAt(position) == end) {
+            position++;
             return true;
         }
         if (!first) {
@@ -86,17 +86,17 @@ public final class JsonReader {
     }
 
     private void expect(char character) {
-        if (at >= text.length() || text.charAt(at) != character) {
+        if (position >= text.length() || text.charAt(position) != character) {
             throw syntaxError();
         }
-        at++;
+        position++;
     }
 
     private String string() {
         StringBuilder string = new StringBuilder();
-        at++;
-        while (at < text.length() && text.charAt(at) != '"') {
-            char character = text.charAt(at++);
+        position++;
+        while (position < text.length() && text.charAt(position) != '"') {
+            char character = text.charAt(position++);
             string.append(character == '\\' ? escaped() : character);
         }
         expect('"');
@@ -104,10 +104,10 @@ public final class JsonReader {
     }
 
     private char escaped() {
-        if (at >= text.length()) {
+        if (position >= text.length()) {
             throw syntaxError();
         }
-        char character = text.charAt(at++);
+        char character = text.charAt(position++);
         return switch (character) {
             case '"', '\\', '/' -> character;
             case 'b' -> '\b';
@@ -121,21 +121,21 @@ public final class JsonReader {
     }
 
     private char unicode() {
-        int end = at + UNICODE_DIGITS;
-        if (end > text.length() || !text.substring(at, end).matches("[0-9a-fA-F]+")) {
+        int end = position + UNICODE_DIGITS;
+        if (end > text.length() || !text.substring(position, end).matches("[0-9a-fA-F]+")) {
             throw syntaxError();
         }
-        char character = (char) Integer.parseInt(text.substring(at, end), HEXADECIMAL);
-        at = end;
+        char character = (char) Integer.parseInt(text.substring(position, end), HEXADECIMAL);
+        position = end;
         return character;
     }
 
     private @Nullable Object literal() {
-        int begin = at;
-        while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
-            at++;
+        int begin = position;
+        while (position < text.length() && ",]} \t\r\n".indexOf(text.charAt(position)) < 0) {
+            position++;
         }
-        String word = text.substring(begin, at);
+        String word = text.substring(begin, position);
         return switch (word) {
             case "true" -> true;
             case "false" -> false;
@@ -152,12 +152,12 @@ public final class JsonReader {
     }
 
     private void skipBlanks() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
+        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            position++;
         }
     }
 
     private IllegalArgumentException syntaxError() {
-        return new IllegalArgumentException("invalid JSON at character " + at);
+        return new IllegalArgumentException("invalid JSON at character " + position);
     }
 }

@@ -37,7 +37,8 @@ public final class JuteWriter {
 
     private int piecesSize;
     private byte[] bytes;
-    private int size;
+    /** The number of bytes in use in {@link #bytes}. */
+    private int bufferedBytes;
 
     private record Piece(byte[] source, int offset, int length) {}
 
@@ -75,7 +76,7 @@ public final class JuteWriter {
 
     /** Returns the number of bytes written, which is also a position for {@link #truncate} and {@link #insert}. */
     public int size() {
-        return piecesSize + size;
+        return piecesSize + bufferedBytes;
     }
 
     /** Returns the capacity of the array, which is the memory that the writer retains. */
@@ -91,16 +92,16 @@ public final class JuteWriter {
             piecesSize -= last.length();
         }
         if (last == null) {
-            size = position - piecesSize;
+            bufferedBytes = position - piecesSize;
         } else {
-            size = 0;
+            bufferedBytes = 0;
             writeRaw(last.source(), last.offset(), position - piecesSize);
         }
     }
 
     /** Discards the content and keeps the capacity. */
     public void clear() {
-        size = 0;
+        bufferedBytes = 0;
         pieces = List.of();
         piecesSize = 0;
     }
@@ -118,8 +119,8 @@ public final class JuteWriter {
             }
             skip = Math.max(0, skip - piece.length());
         }
-        if (skip < size) {
-            consumer.take(bytes, skip, size - skip, false);
+        if (skip < bufferedBytes) {
+            consumer.take(bytes, skip, bufferedBytes - skip, false);
         }
     }
 
@@ -138,12 +139,12 @@ public final class JuteWriter {
             System.arraycopy(piece.source(), piece.offset(), target, position, piece.length());
             position += piece.length();
         }
-        System.arraycopy(bytes, 0, target, position, size);
+        System.arraycopy(bytes, 0, target, position, bufferedBytes);
     }
 
     /** Returns a view of the output that is valid until the next write. The output must not be in pieces. */
     public ByteBuffer toByteBuffer() {
-        return ByteBuffer.wrap(bytes, 0, size);
+        return ByteBuffer.wrap(bytes, 0, bufferedBytes);
     }
 
     /**
@@ -166,6 +167,8 @@ public final class JuteWriter {
         int length = size() - start - 4;
         byte[] target = bytes;
         int offset = start - piecesSize;
+        // A negative offset means that the prefix has moved to a piece. Such a piece is a private copy that starts at
+        // offset 0.
         for (int i = pieces.size() - 1; offset < 0; i--) {
             target = pieces.get(i).source();
             offset += pieces.get(i).length();
@@ -177,7 +180,7 @@ public final class JuteWriter {
     /** Writes one byte. */
     public void writeByte(int value) {
         reserve(1);
-        bytes[size++] = (byte) value;
+        bytes[bufferedBytes++] = (byte) value;
     }
 
     /** Writes 1 or 0. */
@@ -188,22 +191,22 @@ public final class JuteWriter {
     /** Writes 4 bytes. */
     public void writeInt(int value) {
         reserve(4);
-        INT.set(bytes, size, value);
-        size += 4;
+        INT.set(bytes, bufferedBytes, value);
+        bufferedBytes += 4;
     }
 
     /** Writes 8 bytes. */
     public void writeLong(long value) {
         reserve(8);
-        LONG.set(bytes, size, value);
-        size += 8;
+        LONG.set(bytes, bufferedBytes, value);
+        bufferedBytes += 8;
     }
 
     /** Writes bytes without a length prefix. */
     public void writeRaw(byte[] source, int offset, int length) {
         reserve(length);
-        System.arraycopy(source, offset, bytes, size, length);
-        size += length;
+        System.arraycopy(source, offset, bytes, bufferedBytes, length);
+        bufferedBytes += length;
     }
 
     /** Inserts the content of another writer at a position. All frames must have been ended. */
@@ -266,9 +269,9 @@ public final class JuteWriter {
 
     /** Moves the content of the array to a piece. */
     private void endPiece() {
-        if (size > 0) {
-            add(new Piece(Arrays.copyOf(bytes, size), 0, size));
-            size = 0;
+        if (bufferedBytes > 0) {
+            add(new Piece(Arrays.copyOf(bytes, bufferedBytes), 0, bufferedBytes));
+            bufferedBytes = 0;
         }
     }
 
@@ -291,7 +294,7 @@ public final class JuteWriter {
         }
         int length = value.length();
         reserve(4 + 3 * length);
-        int start = size;
+        int start = bufferedBytes;
         int position = start + 4;
         byte[] target = bytes;
         for (int i = 0; i < length; i++) {
@@ -313,7 +316,7 @@ public final class JuteWriter {
             }
         }
         INT.set(target, start, position - start - 4);
-        size = position;
+        bufferedBytes = position;
     }
 
     private static int putSupplementary(byte[] target, int start, int codePoint) {
@@ -361,19 +364,19 @@ public final class JuteWriter {
 
     void writePersistedStat(PersistedStat stat) {
         reserve(PersistedStat.BYTES);
-        stat.write(ByteBuffer.wrap(bytes, size, PersistedStat.BYTES));
-        size += PersistedStat.BYTES;
+        stat.write(ByteBuffer.wrap(bytes, bufferedBytes, PersistedStat.BYTES));
+        bufferedBytes += PersistedStat.BYTES;
     }
 
     // Kept short, so that the JIT compiler always inlines it.
     private void reserve(int count) {
-        if (count > bytes.length - size) {
+        if (count > bytes.length - bufferedBytes) {
             grow(count);
         }
     }
 
     private void grow(int count) {
-        if (sharedBytesMin != Integer.MAX_VALUE && size >= PIECE_BYTES) {
+        if (sharedBytesMin != Integer.MAX_VALUE && bufferedBytes >= PIECE_BYTES) {
             endPiece();
             // One long value must not make all later pieces as long.
             if (count > bytes.length || bytes.length > 4 * PIECE_BYTES) {
@@ -381,12 +384,12 @@ public final class JuteWriter {
             }
             return;
         }
-        if (count > PIECE_BYTES && count > size) {
+        if (count > PIECE_BYTES && count > bufferedBytes) {
             // Leave space for the fields after a long value, which would otherwise double the array.
-            bytes = Arrays.copyOf(bytes, Math.addExact(size + TRAILER_BYTES, count));
+            bytes = Arrays.copyOf(bytes, Math.addExact(bufferedBytes + TRAILER_BYTES, count));
             return;
         }
         int doubled = (int) Math.min(Integer.MAX_VALUE - 8L, 2L * bytes.length);
-        bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), doubled));
+        bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(bufferedBytes, count), doubled));
     }
 }
