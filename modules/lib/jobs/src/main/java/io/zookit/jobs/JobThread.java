@@ -21,6 +21,8 @@ public final class JobThread implements JobRunner.Handle {
 
     private static void run(JobRunner.Job job) {
         for (long delayMillis = job.work(); delayMillis != JobRunner.OVER; delayMillis = job.work()) {
+            // Clears an interrupt from a plugin or an embedding application, which would keep the thread from parking.
+            Thread.interrupted();
             if (delayMillis == JobRunner.UNTIL_WOKEN) {
                 LockSupport.park(job);
             } else if (delayMillis > 0) {

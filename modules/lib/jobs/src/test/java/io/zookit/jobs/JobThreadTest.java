@@ -87,6 +87,18 @@ class JobThreadTest {
     }
 
     @Test
+    void anInterruptDoesNotOutlastItsStep() {
+        Queue<Boolean> interruptedAtStart = new ArrayDeque<>();
+        JobThread.start(threads, () -> {
+                    interruptedAtStart.add(Thread.currentThread().isInterrupted());
+                    Thread.currentThread().interrupt();
+                    return interruptedAtStart.size() < 2 ? 1 : JobRunner.OVER;
+                })
+                .join();
+        assertEquals(List.of(false, false), List.copyOf(interruptedAtStart));
+    }
+
+    @Test
     void aJobCanStopItsOwnWorker() {
         worker.start(threads, () -> {
             worker.stop();
