@@ -45,8 +45,8 @@ public final class QuorumCodec {
     private static final int RELAY_CHANNEL = 1008;
 
     private static final long NO_ZXID = -1;
-    private static final int ZXID = 4;
-    private static final int DATA_LENGTH = 12;
+    private static final int ZXID_OFFSET = 4;
+    private static final int DATA_LENGTH_OFFSET = 12;
     private static final int HEAD_BYTES = 16;
     private static final int REQUEST_HEAD_BYTES = 16;
     private static final int SMALLEST_ID_BYTES = 8;
@@ -72,18 +72,18 @@ public final class QuorumCodec {
             return null;
         }
         int type = bytes.getInt(start);
-        long zxid = bytes.getLong(start + ZXID);
-        int dataLength = bytes.getInt(start + DATA_LENGTH);
+        long zxid = bytes.getLong(start + ZXID_OFFSET);
+        int dataLength = bytes.getInt(start + DATA_LENGTH_OFFSET);
         bytes.position(start + length);
         if (type == REQUEST) {
-            return request(bytes.slice(start + HEAD_BYTES, length - HEAD_BYTES), dataLength);
+            return decodeRequest(bytes.slice(start + HEAD_BYTES, length - HEAD_BYTES), dataLength);
         }
         byte[] data = null;
         if (dataLength >= 0) {
             data = new byte[dataLength];
             bytes.get(start + HEAD_BYTES, data);
         }
-        return message(type, zxid, data);
+        return decodeMessage(type, zxid, data);
     }
 
     /**
@@ -95,9 +95,9 @@ public final class QuorumCodec {
     public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
         QuorumMessage message = decode(bytes, dataBytesMax);
         if (message instanceof ChannelRequest request && request.type() == ChannelRequest.LEASES) {
-            return new QuorumMessage.RenewLeases(touched(request.body()));
+            return new QuorumMessage.RenewLeases(readSessions(request.body()));
         } else if (message instanceof ChannelResponse response && response.type() == ChannelRequest.LEASES) {
-            return new QuorumMessage.LeasesRenewed(list(response.body(), JuteReader::readLong));
+            return new QuorumMessage.LeasesRenewed(readList(response.body(), JuteReader::readLong));
         } else if (message instanceof QuorumMessage.SessionFencing fencing) {
             // Such a plugin cannot relay other types, so it must not announce them to its observers.
             return new QuorumMessage.SessionFencing(fencing.previousEpoch());
@@ -109,7 +109,7 @@ public final class QuorumCodec {
     public static long announcedBytes(ByteBuffer bytes) {
         return bytes.remaining() < HEAD_BYTES
                 ? 0
-                : (long) HEAD_BYTES + Math.max(0, bytes.getInt(bytes.position() + DATA_LENGTH));
+                : (long) HEAD_BYTES + Math.max(0, bytes.getInt(bytes.position() + DATA_LENGTH_OFFSET));
     }
 
     /** Returns the length of the packet at {@code start}, or -1 if it is incomplete. */
@@ -118,7 +118,7 @@ public final class QuorumCodec {
         if (end - start < HEAD_BYTES) {
             return -1;
         }
-        int dataLength = bytes.getInt(start + DATA_LENGTH);
+        int dataLength = bytes.getInt(start + DATA_LENGTH_OFFSET);
         if (dataLength < -1 || dataLength > dataBytesMax) {
             throw new WireFormatException("a quorum packet of type " + bytes.getInt(start) + " claims " + dataLength
                     + " bytes of data; the limit is " + dataBytesMax);
@@ -132,6 +132,7 @@ public final class QuorumCodec {
         if (count > IDS_MAX) {
             throw new WireFormatException("a quorum packet claims " + count + " identities; the limit is " + IDS_MAX);
         }
+        // Each identity consists of two strings, the scheme and the id.
         for (int i = 0; i < 2 * count; i++) {
             if (end - position < 4) {
                 return -1;
@@ -159,13 +160,13 @@ public final class QuorumCodec {
         return ids;
     }
 
-    private static QuorumMessage message(int type, long zxid, byte @Nullable [] data) {
+    private static QuorumMessage decodeMessage(int type, long zxid, byte @Nullable [] data) {
         return switch (type) {
             case PROPOSAL -> new QuorumMessage.Proposal(zxid, required(data, "PROPOSAL"));
             case ACK -> new QuorumMessage.Ack(zxid);
             case COMMIT -> new QuorumMessage.Commit(zxid);
-            case PING -> data == null ? new QuorumMessage.Ping(zxid) : new QuorumMessage.Pong(zxid, touched(data));
-            case REVALIDATE -> revalidation(required(data, "REVALIDATE"));
+            case PING -> data == null ? new QuorumMessage.Ping(zxid) : new QuorumMessage.Pong(zxid, readSessions(data));
+            case REVALIDATE -> decodeRevalidation(required(data, "REVALIDATE"));
             case SYNC -> new QuorumMessage.Sync();
             case INFORM -> new QuorumMessage.Inform(zxid, required(data, "INFORM"));
             case COMMIT_AND_ACTIVATE ->
@@ -191,21 +192,21 @@ public final class QuorumCodec {
             }
             case SESSION_FENCING ->
                 new QuorumMessage.SessionFencing(
-                        Zxid.epoch(zxid), data == null ? List.of() : list(data, JuteReader::readInt));
+                        Zxid.epoch(zxid), data == null ? List.of() : readList(data, JuteReader::readInt));
             case HEARTBEAT ->
                 new QuorumMessage.Heartbeat(
                         Math.max(JuteReader.of(required(data, "HEARTBEAT")).readInt(), 0));
             case MEMBER_UPDATE ->
                 new QuorumMessage.MemberUpdate(MemberInfo.read(JuteReader.of(required(data, "MEMBERUPDATE"))));
             case MEMBER_STATES ->
-                new QuorumMessage.MemberStates(list(required(data, "MEMBERSTATES"), MemberInfo::read));
+                new QuorumMessage.MemberStates(readList(required(data, "MEMBERSTATES"), MemberInfo::read));
             case LEADER_TRANSFER ->
                 new QuorumMessage.LeaderTransfer(
                         JuteReader.of(required(data, "LEADERTRANSFER")).readLong());
             case RELAY_CHANNEL ->
                 new QuorumMessage.RelayChannel(
                         JuteReader.of(required(data, "RELAYCHANNEL")).readInt());
-            default -> channelMessage(type, data);
+            default -> decodeChannelMessage(type, data);
         };
     }
 
@@ -217,7 +218,7 @@ public final class QuorumCodec {
     }
 
     /** Decodes a REQUEST in a single pass. It is the only packet type whose list of client identities is used. */
-    private static QuorumMessage request(ByteBuffer dataAndIds, int dataLength) {
+    private static QuorumMessage decodeRequest(ByteBuffer dataAndIds, int dataLength) {
         if (dataLength < REQUEST_HEAD_BYTES) {
             throw new WireFormatException("a REQUEST packet has only " + dataLength + " bytes of data");
         }
@@ -230,12 +231,12 @@ public final class QuorumCodec {
                 readIds(reader));
     }
 
-    private static List<TouchedSession> touched(byte[] data) {
-        return list(data, reader -> new TouchedSession(reader.readLong(), reader.readInt()));
+    private static List<TouchedSession> readSessions(byte[] data) {
+        return readList(data, reader -> new TouchedSession(reader.readLong(), reader.readInt()));
     }
 
     /** Decodes data that consists of elements without a count. */
-    private static <T> List<T> list(byte[] data, Function<JuteReader, T> element) {
+    private static <T> List<T> readList(byte[] data, Function<JuteReader, T> element) {
         List<T> elements = new ArrayList<>();
         for (JuteReader reader = JuteReader.of(data); reader.remaining() > 0; ) {
             elements.add(element.apply(reader));
@@ -243,7 +244,8 @@ public final class QuorumCodec {
         return elements;
     }
 
-    private static QuorumMessage channelMessage(int packetType, byte @Nullable [] data) {
+    private static QuorumMessage decodeChannelMessage(int packetType, byte @Nullable [] data) {
+        // A request has an even packet type, and its response has the next odd one.
         int type = packetType & ~1;
         if (!ChannelRequest.isType(type)) {
             return new QuorumMessage.Unknown(packetType);
@@ -257,7 +259,8 @@ public final class QuorumCodec {
         return request ? new ChannelRequest(type, body) : new ChannelResponse(type, body);
     }
 
-    private static QuorumMessage revalidation(byte[] data) {
+    /** Decodes a REVALIDATE packet. Only the length distinguishes the request from the shorter response. */
+    private static QuorumMessage decodeRevalidation(byte[] data) {
         JuteReader reader = JuteReader.of(data);
         long sessionId = reader.readLong();
         return data.length >= REVALIDATE_BYTES
@@ -268,39 +271,39 @@ public final class QuorumCodec {
     /** Appends a packet to the writer. */
     public static void write(JuteWriter writer, QuorumMessage message) {
         if (message instanceof QuorumMessage.Proposal proposal) {
-            data(writer, PROPOSAL, proposal.zxid(), proposal.txn());
+            writePacket(writer, PROPOSAL, proposal.zxid(), proposal.txn());
         } else if (message instanceof QuorumMessage.Commit commit) {
-            bare(writer, COMMIT, commit.zxid());
+            writeEmpty(writer, COMMIT, commit.zxid());
         } else if (message instanceof QuorumMessage.Ack ack) {
-            bare(writer, ACK, ack.zxid());
+            writeEmpty(writer, ACK, ack.zxid());
         } else if (message instanceof QuorumMessage.Inform inform) {
-            data(writer, INFORM, inform.zxid(), inform.txn());
+            writePacket(writer, INFORM, inform.zxid(), inform.txn());
         } else if (message instanceof QuorumMessage.Request request) {
             writeRequest(writer, request);
         } else if (message instanceof QuorumMessage.Ping ping) {
-            bare(writer, PING, ping.zxid());
+            writeEmpty(writer, PING, ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
             writeSessions(writer, PING, pong.zxid(), pong.sessions());
         } else if (message instanceof ChannelRequest request) {
-            data(writer, request.type(), NO_ZXID, request.body());
+            writePacket(writer, request.type(), NO_ZXID, request.body());
         } else if (message instanceof ChannelResponse response) {
-            data(writer, response.type() + 1, NO_ZXID, response.body());
+            writePacket(writer, response.type() + 1, NO_ZXID, response.body());
         } else if (message instanceof QuorumMessage.Heartbeat heartbeat) {
             writeInt(writer, HEARTBEAT, NO_ZXID, heartbeat.timeoutMillis());
         } else if (message instanceof QuorumMessage.RelayChannel relay) {
             writeInt(writer, RELAY_CHANNEL, NO_ZXID, relay.channel());
         } else if (message instanceof QuorumMessage.Sync) {
-            bare(writer, SYNC, 0);
+            writeEmpty(writer, SYNC, 0);
         } else if (message instanceof QuorumMessage.Revalidate revalidate) {
-            head(writer, REVALIDATE, NO_ZXID, REVALIDATE_BYTES);
+            writeHeader(writer, REVALIDATE, NO_ZXID, REVALIDATE_BYTES);
             writer.writeLong(revalidate.sessionId());
             writer.writeInt(revalidate.timeoutMillis());
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.Revalidated revalidated) {
-            head(writer, REVALIDATE, NO_ZXID, 9);
+            writeHeader(writer, REVALIDATE, NO_ZXID, Long.BYTES + 1);
             writer.writeLong(revalidated.sessionId());
             writer.writeBoolean(revalidated.valid());
-            noIds(writer);
+            writeNoIds(writer);
         } else {
             writeRare(writer, message);
         }
@@ -317,57 +320,65 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.AckEpoch ack) {
             writeInt(writer, ACK_EPOCH, ack.lastZxid(), ack.currentEpoch());
         } else if (message instanceof QuorumMessage.Diff diff) {
-            bare(writer, DIFF, diff.zxid());
+            writeEmpty(writer, DIFF, diff.zxid());
         } else if (message instanceof QuorumMessage.Trunc trunc) {
-            bare(writer, TRUNC, trunc.zxid());
+            writeEmpty(writer, TRUNC, trunc.zxid());
         } else if (message instanceof QuorumMessage.Snap snap) {
-            bare(writer, SNAP, snap.zxid());
+            writeEmpty(writer, SNAP, snap.zxid());
         } else if (message instanceof QuorumMessage.NewLeader leader) {
-            data(writer, NEW_LEADER, Zxid.of(leader.epoch(), 0), leader.config());
+            writePacket(writer, NEW_LEADER, Zxid.of(leader.epoch(), 0), leader.config());
         } else if (message instanceof QuorumMessage.UpToDate) {
-            bare(writer, UP_TO_DATE, NO_ZXID);
+            writeEmpty(writer, UP_TO_DATE, NO_ZXID);
         } else if (message instanceof QuorumMessage.SessionFencing fencing) {
             List<Integer> types = fencing.channelTypes();
-            head(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0), types.isEmpty() ? -1 : types.size() * 4);
+            writeHeader(
+                    writer,
+                    SESSION_FENCING,
+                    Zxid.of(fencing.previousEpoch(), 0),
+                    types.isEmpty() ? -1 : types.size() * 4);
             types.forEach(writer::writeInt);
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.MemberUpdate update) {
             writeMembers(writer, MEMBER_UPDATE, List.of(update.state()));
         } else if (message instanceof QuorumMessage.MemberStates states) {
             writeMembers(writer, MEMBER_STATES, states.members());
         } else if (message instanceof QuorumMessage.LeaderTransfer transfer) {
-            head(writer, LEADER_TRANSFER, NO_ZXID, Long.BYTES);
+            writeHeader(writer, LEADER_TRANSFER, NO_ZXID, Long.BYTES);
             writer.writeLong(transfer.successor());
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.CommitAndActivate activate) {
-            head(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
+            writeHeader(writer, COMMIT_AND_ACTIVATE, activate.zxid(), 8);
             writer.writeLong(activate.designatedLeader());
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.InformAndActivate activate) {
-            head(writer, INFORM_AND_ACTIVATE, activate.zxid(), 8 + activate.txn().length);
+            writeHeader(writer, INFORM_AND_ACTIVATE, activate.zxid(), 8 + activate.txn().length);
             writer.writeLong(activate.designatedLeader());
             writer.writeRaw(activate.txn(), 0, activate.txn().length);
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.RenewLeases renew) {
             writeSessions(writer, ChannelRequest.LEASES, NO_ZXID, renew.sessions());
         } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
-            head(writer, ChannelRequest.LEASES + 1, NO_ZXID, renewed.refused().size() * Long.BYTES);
+            writeHeader(
+                    writer,
+                    ChannelRequest.LEASES + 1,
+                    NO_ZXID,
+                    renewed.refused().size() * Long.BYTES);
             renewed.refused().forEach(writer::writeLong);
-            noIds(writer);
+            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.Unknown unknown) {
             throw new IllegalArgumentException("a packet of the unknown type " + unknown.type() + " cannot be sent");
         }
     }
 
     private static void writeRequest(JuteWriter writer, QuorumMessage.Request request) {
-        head(writer, REQUEST, NO_ZXID, REQUEST_HEAD_BYTES + request.body().length);
+        writeHeader(writer, REQUEST, NO_ZXID, REQUEST_HEAD_BYTES + request.body().length);
         writer.writeLong(request.sessionId());
         writer.writeInt(request.cxid());
         writer.writeInt(request.opCode());
         writer.writeRawUnchanging(request.body());
         List<Id> ids = request.ids();
         if (ids == null) {
-            noIds(writer);
+            writeNoIds(writer);
             return;
         }
         writer.writeInt(ids.size());
@@ -378,52 +389,52 @@ public final class QuorumCodec {
     }
 
     private static void writeSessions(JuteWriter writer, int type, long zxid, List<TouchedSession> sessions) {
-        head(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
+        writeHeader(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
         for (TouchedSession session : sessions) {
             writer.writeLong(session.sessionId());
             writer.writeInt(session.timeoutMillis());
         }
-        noIds(writer);
+        writeNoIds(writer);
     }
 
     private static void writeMembers(JuteWriter writer, int type, List<MemberInfo> members) {
         JuteWriter body = new JuteWriter(256);
         members.forEach(member -> member.write(body));
-        data(writer, type, NO_ZXID, body.toByteArray());
+        writePacket(writer, type, NO_ZXID, body.toByteArray());
     }
 
     private static void writeInfo(JuteWriter writer, int type, long acceptedEpoch, LearnerInfo info) {
         writer.writeInt(type);
         writer.writeLong(Zxid.of(acceptedEpoch, 0));
         info.write(writer);
-        noIds(writer);
+        writeNoIds(writer);
     }
 
     private static void writeInt(JuteWriter writer, int type, long zxid, int value) {
-        head(writer, type, zxid, 4);
+        writeHeader(writer, type, zxid, 4);
         writer.writeInt(value);
-        noIds(writer);
+        writeNoIds(writer);
     }
 
-    private static void bare(JuteWriter writer, int type, long zxid) {
-        data(writer, type, zxid, null);
+    private static void writeEmpty(JuteWriter writer, int type, long zxid) {
+        writePacket(writer, type, zxid, null);
     }
 
-    private static void data(JuteWriter writer, int type, long zxid, byte @Nullable [] data) {
-        head(writer, type, zxid, data == null ? -1 : data.length);
+    private static void writePacket(JuteWriter writer, int type, long zxid, byte @Nullable [] data) {
+        writeHeader(writer, type, zxid, data == null ? -1 : data.length);
         if (data != null) {
             writer.writeRawUnchanging(data);
         }
-        noIds(writer);
+        writeNoIds(writer);
     }
 
-    private static void head(JuteWriter writer, int type, long zxid, int dataBytes) {
+    private static void writeHeader(JuteWriter writer, int type, long zxid, int dataBytes) {
         writer.writeInt(type);
         writer.writeLong(zxid);
         writer.writeInt(dataBytes);
     }
 
-    private static void noIds(JuteWriter writer) {
+    private static void writeNoIds(JuteWriter writer) {
         writer.writeInt(-1);
     }
 }

@@ -13,12 +13,13 @@ import io.zookit.zab.vote.VoteFlag;
 record VoteRouter(LocalStorage storage, MembershipTracker members, Election election, Roles roles) {
     void received(long serverId, ReceivedVote vote) {
         election.peers().update(serverId, vote);
+        // Discarding the history starts a new election, so the state is read again afterwards.
         if (election.emptyHistory().yieldsTo(serverId, vote, roles.current().state() == PeerState.LOOKING)) {
             roles.discardHistory(serverId);
         }
         boolean looking = roles.current().state() == PeerState.LOOKING;
         if (election.peers().hasForeignHistory(serverId) || election.peers().hasForeignHistory(vote.leader())) {
-            foreignHistoryVoted(serverId, vote, looking);
+            handleForeignVote(serverId, vote, looking);
             return;
         }
         if (looking && members.reconfigEnabled()) {
@@ -32,24 +33,34 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
         }
         election.recordNotification(serverId, vote);
         roles.voteReceived(serverId, vote);
-        // A non-voter does not respond: its vote is irrelevant, and each response would trigger another response from
-        // the voter, in an endless loop.
-        boolean mayRespond = vote.state() == PeerState.LOOKING && members.isVoter(members.self());
-        if (vote.has(VoteFlag.PROBE) || (mayRespond && (!looking || vote.round() < election.round()))) {
-            election.sendNotification(serverId);
-        } else if (vote.state() == PeerState.LOOKING && isLeftBehind(serverId, vote)) {
+        if (needsResponse(serverId, vote, looking)) {
             election.sendNotification(serverId);
         }
+    }
+
+    /**
+     * Returns whether a voter's notification gets a response.
+     *
+     * @param wasLooking whether this server was looking for a leader before it processed the vote
+     */
+    private boolean needsResponse(long serverId, ReceivedVote vote, boolean wasLooking) {
+        // A probe always gets a response. A voter also informs a looking sender of its leader or its later round. A
+        // non-voter only reports a newer membership: its vote is irrelevant, and each response would trigger another.
+        boolean senderLooking = vote.state() == PeerState.LOOKING;
+        boolean senderIsBehind = !wasLooking || vote.round() < election.round();
+        return vote.has(VoteFlag.PROBE)
+                || (senderLooking && senderIsBehind && members.isVoter(members.self()))
+                || (senderLooking && needsNewerMembership(serverId, vote));
     }
 
     /**
      * Handles a vote whose sender or candidate has data from a different ensemble (see {@code HistoryOrigin}). The vote
      * is not counted.
      */
-    private void foreignHistoryVoted(long serverId, ReceivedVote vote, boolean looking) {
+    private void handleForeignVote(long serverId, ReceivedVote vote, boolean looking) {
         if (looking) {
             long foreign = election.peers().hasForeignHistory(serverId) ? serverId : vote.leader();
-            storage.floor().meetsForeignHistory(foreign, election.peers().hasNoWrites(foreign));
+            storage.floor().onForeignHistory(foreign, election.peers().hasNoWrites(foreign));
         } else if (vote.state() == PeerState.LOOKING && members.isVoter(members.self())) {
             election.sendNotification(serverId);
         }
@@ -59,7 +70,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
      * Returns whether this non-voter must respond to a voter with an outdated membership. This server may be the only
      * former member that the voter can reach, and then no other server would send the new membership to that voter.
      */
-    private boolean isLeftBehind(long serverId, ReceivedVote vote) {
+    private boolean needsNewerMembership(long serverId, ReceivedVote vote) {
         if (members.isVoter(members.self()) || !members.reconfigEnabled()) {
             return false;
         }
@@ -80,13 +91,16 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
     }
 
     /**
-     * Returns whether to accept a membership from a server without data. A server without data may have its membership from another history. A server
-     * with data takes it only if it already has those lines, or if it could otherwise never lead, because a leader admits no learner with a newer
-     * membership.
+     * Returns whether to accept a membership from a server without data, which may have it from another history. This
+     * server accepts it if it is empty too, already has those server lines, or could otherwise never lead.
      */
     private boolean acceptsFromEmptyServer(Membership theirs) {
-        return storage.log().lastZxid() == 0
-                || members.hasLinesOf(theirs)
-                || (theirs.isVoter(members.self()) && election.peers().everyQuorumHasEmptyVoterAt(theirs.version()));
+        boolean isEmpty = storage.log().lastZxid() == 0;
+        return isEmpty || members.hasLinesOf(theirs) || isRequiredToLead(theirs);
+    }
+
+    /** Returns whether every quorum needs an empty voter with this membership. A leader admits no learner with a newer one. */
+    private boolean isRequiredToLead(Membership theirs) {
+        return theirs.isVoter(members.self()) && election.peers().everyQuorumHasEmptyVoterAt(theirs.version());
     }
 }

@@ -39,10 +39,12 @@ final class WaitDiagnosis {
     private final Election election;
     private final RetryPolicy retries;
     private final Map<Long, LastVote> lastVotes = new TreeMap<>();
+    /** The phase at the last poll. */
     private Phase phase = Phase.BROADCAST;
+
     private long phaseStartMillis;
-    private long polledMillis;
-    private long dueMillis;
+    private long lastPollMillis;
+    private long nextDiagnosisMillis;
 
     /** The total time in the election phase. Silence is measured with it, because no votes are sent in the other phases. */
     private long electionMillis;
@@ -71,12 +73,13 @@ final class WaitDiagnosis {
     /** See {@link ZabNode#pollWait}. */
     Optional<Wait> poll(Phase current, String electionCause) {
         long now = clock.nowMillis();
+        // Account for the time since the last poll. A return to ELECTION from a later phase is a failed attempt.
         if (phase == Phase.BROADCAST) {
-            dueMillis = now + GRACE_MILLIS;
+            nextDiagnosisMillis = now + GRACE_MILLIS;
             attemptFailed = false;
             attemptWasSlow = false;
         } else if (phase == Phase.ELECTION) {
-            electionMillis += now - polledMillis;
+            electionMillis += now - lastPollMillis;
         } else if (current == Phase.ELECTION) {
             attemptFailed = true;
             attemptWasSlow = phase == Phase.SYNCHRONIZATION && now - phaseStartMillis >= clock.initMillis() / 2;
@@ -85,11 +88,11 @@ final class WaitDiagnosis {
             phase = current;
             phaseStartMillis = now;
         }
-        polledMillis = now;
-        if (now < dueMillis || phase == Phase.BROADCAST) {
+        lastPollMillis = now;
+        if (now < nextDiagnosisMillis || phase == Phase.BROADCAST) {
             return Optional.empty();
         }
-        dueMillis = now + INTERVAL_MILLIS;
+        nextDiagnosisMillis = now + INTERVAL_MILLIS;
         lastVotes.values().removeIf(last -> electionMillis - last.electionMillis() >= GRACE_MILLIS);
         return Optional.of(diagnose(attemptFailed ? electionCause : ""));
     }
@@ -102,15 +105,15 @@ final class WaitDiagnosis {
         SortedSet<Long> looking = votersThat(vote -> vote.state() == PeerState.LOOKING);
         looking.add(members.self());
         // A new member knows no previous voters, so it may follow a candidate that is still waiting for them.
-        SortedSet<Long> settled =
+        SortedSet<Long> withLeader =
                 votersThat(vote -> vote.state() != PeerState.LOOKING && !looking.contains(vote.leader()));
         // A remedy for a lost quorum would start a second ensemble beside an unreachable leader.
-        Optional<Wait> missingVotes = settled.isEmpty() ? missingVotes() : Optional.empty();
-        boolean isElectedInVain = phase == Phase.DISCOVERY
+        Optional<Wait> missingVotes = withLeader.isEmpty() ? diagnoseMissingVotes() : Optional.empty();
+        boolean lacksPreviousQuorum = phase == Phase.DISCOVERY
                 && missingVotes
                         .filter(wait -> wait.reason() == WaitReason.NO_PREVIOUS_QUORUM)
                         .isPresent();
-        if (isSynchronizing() && !isElectedInVain) {
+        if (isSynchronizing() && !lacksPreviousQuorum) {
             return WaitReason.SYNCHRONIZING.with("");
         }
         Optional<String> conflict = storage.floor()
@@ -120,7 +123,9 @@ final class WaitDiagnosis {
             return WaitReason.SHADOW_WITHOUT_LEADER.with(conflict.orElse(failure));
         }
         if (conflict.isPresent()) {
-            return (isQuorumOfItsOwn(settled) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
+            return (formQuorumOfOwnMembership(withLeader)
+                            ? WaitReason.CONFLICT_WITH_LEADER
+                            : WaitReason.CONFLICT_WITHOUT_LEADER)
                     .with(conflict.get());
         }
         if (missingVotes.isEmpty() && members.selfObserves() && retries.isElectionDelayed()) {
@@ -141,7 +146,7 @@ final class WaitDiagnosis {
     }
 
     /** Uses the membership of those voters, which is smaller than this server's after {@code force-quorum}. */
-    private boolean isQuorumOfItsOwn(SortedSet<Long> voters) {
+    private boolean formQuorumOfOwnMembership(SortedSet<Long> voters) {
         return voters.stream().anyMatch(id -> {
             VotedMembership theirs = election.peers().membershipOf(id);
             return (theirs == null ? members.active() : theirs.active())
@@ -150,16 +155,16 @@ final class WaitDiagnosis {
         });
     }
 
-    private Optional<Wait> missingVotes() {
+    private Optional<Wait> diagnoseMissingVotes() {
         KnownMemberships previous = members.reconfigEnabled() ? members.known() : KnownMemberships.NONE;
         SortedSet<Long> responding = votersThat(vote -> true);
         responding.add(members.self());
         SortedSet<Long> silent = members.voters();
         silent.removeAll(responding);
         return MembershipRules.missingQuorum(members.voters(), previous)
-                .or(() -> silence(responding, silent))
+                .or(() -> diagnoseSilence(responding, silent))
                 .or(() -> MembershipRules.missingQuorum(responding, previous))
-                .or(this::abstention)
+                .or(this::diagnoseAbstention)
                 .map(wait -> silent.isEmpty()
                         ? wait
                         : wait.withLogDetail(silent.stream()
@@ -172,7 +177,7 @@ final class WaitDiagnosis {
         return "server " + voter + (line == null ? "" : " (" + line.electionAddress() + ")");
     }
 
-    private Optional<Wait> silence(SortedSet<Long> responding, SortedSet<Long> silent) {
+    private Optional<Wait> diagnoseSilence(SortedSet<Long> responding, SortedSet<Long> silent) {
         if (members.activeQuorum().contains(responding)
                 && members.newestQuorum().contains(responding)) {
             return Optional.empty();
@@ -181,7 +186,7 @@ final class WaitDiagnosis {
                 WaitReason.NO_QUORUM.with("no vote arrives from " + silent + " of the voters " + members.voters()));
     }
 
-    private Optional<Wait> abstention() {
+    private Optional<Wait> diagnoseAbstention() {
         Predicate<ReceivedVote> abstains = ReceivedVote::abstains;
         // A damaged, stalled or conflicting voter may have the data that this server lacks.
         SortedSet<Long> withData = votersThat(abstains.and(vote -> !vote.reportsNoHistory()));

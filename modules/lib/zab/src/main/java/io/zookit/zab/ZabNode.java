@@ -137,7 +137,7 @@ public final class ZabNode {
     }
 
     /** Returns the receiver of events. Before the start and after a failure, it ignores them. */
-    private ActiveRole running() {
+    private ActiveRole runningRole() {
         return stopped ? inactive : role();
     }
 
@@ -159,7 +159,7 @@ public final class ZabNode {
     /** Reports that the election link to a server was closed. */
     public void electionLinkDown(long serverId) {
         election.linkDown(serverId);
-        running().electionLinksChanged(serverId, false);
+        runningRole().electionLinksChanged(serverId, false);
     }
 
     /** Delivers a vote. {@code serverId} identifies the peer of the link, which need not be a member. */
@@ -191,14 +191,14 @@ public final class ZabNode {
 
     /** Reports that the link requested by {@link ZabEffects#connectLeader} is established. */
     public void leaderLinkUp(long link) {
-        running().leaderLinkUp(link);
+        runningRole().leaderLinkUp(link);
     }
 
     /** Reports that a link was closed or could not be established. Unknown links are ignored. */
     public void linkDown(long link) {
         earlyLearners.remove(link);
-        running().learners().ifPresent(learners -> learners.remove(link, "the connection was closed"));
-        running().leaderLinkDown(link);
+        runningRole().learners().ifPresent(learners -> learners.remove(link, "the connection was closed"));
+        runningRole().leaderLinkDown(link);
     }
 
     /** Delivers a message. Messages from a link that the node has closed are ignored. */
@@ -210,7 +210,7 @@ public final class ZabNode {
 
     /** Reports that part of a message has arrived, which shows that its sender is alive. */
     public void receiving(long link) {
-        running().receiving(link);
+        runningRole().receiving(link);
     }
 
     /**
@@ -316,20 +316,20 @@ public final class ZabNode {
      */
     public void snapshotWithoutData() {
         if (isRunning() && role() instanceof LearnerRole learning) {
-            storage.floor().meetsEmpty(learning.leader());
+            storage.floor().onEmptyLeader(learning.leader());
         }
     }
 
     /** Reports that a snapshot has been completely sent to a learner. Ignored for closed links. */
     public void snapshotSent(long link, long zxid) {
-        running().synchronization().ifPresent(sync -> sync.snapshotSent(link, zxid));
+        runningRole().synchronization().ifPresent(sync -> sync.snapshotSent(link, zxid));
     }
 
     /**
      * Reports that the transactions requested by {@link ZabEffects#sendLog} have been sent. Ignored for closed links.
      */
     public void logSent(long link) {
-        running().synchronization().ifPresent(sync -> sync.logSent(link));
+        runningRole().synchronization().ifPresent(sync -> sync.logSent(link));
     }
 
     /**
@@ -339,12 +339,12 @@ public final class ZabNode {
      * @param zxid the last zxid sent
      */
     public void logIsLong(long link, long zxid) {
-        running().synchronization().ifPresent(sync -> sync.logIsLong(link, zxid));
+        runningRole().synchronization().ifPresent(sync -> sync.logIsLong(link, zxid));
     }
 
     /** Reports that the log cannot be read for a learner. Ignored for closed links. */
     public void logIsUnreadable(long link) {
-        running().synchronization().ifPresent(sync -> sync.logIsUnreadable(link));
+        runningRole().synchronization().ifPresent(sync -> sync.logIsUnreadable(link));
     }
 
     /** Reports that the start of the log has been purged; see {@code History.afterZxid}. */
@@ -402,7 +402,7 @@ public final class ZabNode {
      *     pending; both are bugs in the caller
      */
     public boolean propose(long zxid, byte[] record) {
-        return running().propose(zxid, record);
+        return runningRole().propose(zxid, record);
     }
 
     /**
@@ -410,7 +410,7 @@ public final class ZabNode {
      * unless this server is a serving learner whose leader accepts the message.
      */
     public void request(QuorumMessage request) {
-        running().request(request);
+        runningRole().request(request);
     }
 
     /**
@@ -419,12 +419,12 @@ public final class ZabNode {
      * earlier proposals are committed. A waiting response is dropped if the role ends.
      */
     public void respond(long link, QuorumMessage response) {
-        running().respond(link, response);
+        runningRole().respond(link, response);
     }
 
     /** Records session activity on a learner. It is reported to the leader with the next ping response. */
     public void touched(long sessionId, int timeoutMillis) {
-        running().touched(sessionId, timeoutMillis);
+        runningRole().touched(sessionId, timeoutMillis);
     }
 
     /**
@@ -435,7 +435,7 @@ public final class ZabNode {
     public void publishAttributes(SortedMap<String, String> attributes) {
         if (!attributes.equals(directory.own().attributes())) {
             directory.ownAttributes(attributes);
-            running().attributesChanged();
+            runningRole().attributesChanged();
         }
     }
 
@@ -445,7 +445,7 @@ public final class ZabNode {
      * @param callback called once, during this or a later event; must not call the node
      */
     public void transferLeadership(long target, Consumer<TransferOutcome> callback) {
-        running().transferLeadership(target, callback);
+        runningRole().transferLeadership(target, callback);
     }
 
     // ---- state for monitoring and tests

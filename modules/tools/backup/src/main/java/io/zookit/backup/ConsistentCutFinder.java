@@ -81,7 +81,7 @@ final class ConsistentCutFinder {
     void begin() {
         searching = true;
         rounds = 0;
-        request();
+        startRound();
     }
 
     /** Handles an event that {@link ChangedZnodes} has already received. */
@@ -89,35 +89,36 @@ final class ConsistentCutFinder {
         if (searching) {
             events++;
             requested.remove(path);
-            if (hasRoom() && (events - eventsAtLastRound) * ROUNDS_IN_FLIGHT_MAX > eventsPerRound) {
-                request();
+            // Space the rounds evenly: start one after each equal share of the events that a round trip takes.
+            if (canStartRound() && (events - eventsAtLastRound) * ROUNDS_IN_FLIGHT_MAX > eventsPerRound) {
+                startRound();
             }
         }
     }
 
-    private boolean hasRoom() {
+    private boolean canStartRound() {
         return roundsInFlight == 0 || (roundsInFlight < ROUNDS_IN_FLIGHT_MAX && bytesInFlight < ROUND_BYTES_MAX);
     }
 
-    private void request() {
+    private void startRound() {
         if (++rounds > ROUNDS_MAX) {
             throw new BackupException(
                     "Znodes are created and deleted faster than they can be read, so no consistent zxid was"
                             + " found. Run the backup closer to the servers, or under lower write load.");
         }
         Set<String> selected = new LinkedHashSet<>();
-        long bytes = add(changed.unread(), requested, 0, selected);
-        long all = add(changed.busy(), Set.of(), bytes, selected);
+        long bytes = addToRound(changed.unread(), requested, 0, selected);
+        long roundBytes = addToRound(changed.busy(), Set.of(), bytes, selected);
         requested.addAll(selected);
         // If nothing has changed, read the root of the subtree just to get a zxid.
         List<String> paths = selected.isEmpty() ? List.of(top) : List.copyOf(selected);
-        Map<String, AccessList> lists = new HashMap<>();
+        Map<String, AccessList> acls = new HashMap<>();
         for (String path : paths) {
             Entry entry = changed.find(path);
             if (entry != null && !entry.knowsAcl()) {
                 source.accessList(path, list -> {
                     if (list != null) {
-                        lists.put(path, list);
+                        acls.put(path, list);
                     }
                 });
             }
@@ -125,46 +126,47 @@ final class ConsistentCutFinder {
         long eventsBefore = events;
         eventsAtLastRound = events;
         roundsInFlight++;
-        bytesInFlight += all;
+        bytesInFlight += roundBytes;
         source.multiRead(paths, response -> {
             roundsInFlight--;
-            bytesInFlight -= all;
+            bytesInFlight -= roundBytes;
             if (searching) {
                 eventsPerRound = events - eventsBefore;
-                answered(new Round(
-                        paths, lists, Objects.requireNonNull(response, "the multi-read response is missing")));
+                completeRound(
+                        new Round(paths, acls, Objects.requireNonNull(response, "the multi-read response is missing")));
             }
         });
     }
 
     /**
-     * Adds paths to a round until the round is full, skipping those in {@code without}. Returns the estimated data size
+     * Adds paths to a round until the round is full, skipping those in {@code excluded}. Returns the estimated data size
      * of the round.
      */
-    private long add(Collection<String> paths, Set<String> without, long bytes, Set<String> selected) {
+    private long addToRound(Collection<String> paths, Set<String> excluded, long bytes, Set<String> selected) {
         long sum = bytes;
         long pathChars = selected.stream().mapToLong(String::length).sum();
         for (String path : paths) {
-            if (!without.contains(path) && !selected.contains(path)) {
+            if (!excluded.contains(path) && !selected.contains(path)) {
                 Entry entry = changed.find(path);
-                long more = entry == null ? 0 : entry.likelyBytes();
+                long znodeBytes = entry == null ? 0 : entry.likelyBytes();
                 pathChars += path.length();
-                boolean tooLong = sum + more > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
+                boolean tooLong =
+                        sum + znodeBytes > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
                 if (selected.size() >= ROUND_ZNODES_MAX || (tooLong && !selected.isEmpty())) {
                     return sum;
                 }
-                sum += more;
+                sum += znodeBytes;
                 selected.add(path);
             }
         }
         return sum;
     }
 
-    private void answered(Round round) {
+    private void completeRound(Round round) {
         for (int i = 0; i < round.requested().size(); i++) {
             String path = round.requested().get(i);
             requested.remove(path);
-            take(path, round, round.data(i));
+            recordRead(path, round, round.data(i));
         }
         List<ConsistentCut> candidates = changed.candidates();
         candidates.removeIf(ConsistentCut::isLost);
@@ -184,12 +186,16 @@ final class ConsistentCutFinder {
                 return;
             }
         }
-        if (roundsInFlight == 0 || (changed.unread().size() - requested.size() > ROUND_ZNODES_MAX && hasRoom())) {
-            request();
+        if (roundsInFlight == 0 || (changed.unread().size() - requested.size() > ROUND_ZNODES_MAX && canStartRound())) {
+            startRound();
         }
     }
 
-    private void take(String path, Round round, @Nullable Data data) {
+    /**
+     * Records the state of a znode, and supplies it to the candidates that lack it. A candidate is discarded if the
+     * znode may have changed since its zxid. An ephemeral znode counts as absent.
+     */
+    private void recordRead(String path, Round round, @Nullable Data data) {
         Entry entry = changed.find(path);
         if (entry == null) {
             return;
@@ -210,8 +216,8 @@ final class ConsistentCutFinder {
         if (entry.isAsRead(data.stat())) {
             return;
         }
-        List<Acl> known = entry.acl(data.stat());
-        List<Acl> acl = known == null ? round.acl(path, data.stat()) : known;
+        List<Acl> cachedAcl = entry.acl(data.stat());
+        List<Acl> acl = cachedAcl == null ? round.acl(path, data.stat()) : cachedAcl;
         if (acl == null) {
             changed.markStale(path);
             return;
@@ -220,10 +226,12 @@ final class ConsistentCutFinder {
         long offset = spool.addLater(reading);
         // ACL changes trigger no event, so a newly read ACL is known to be valid for earlier zxids only if the ACL
         // version is still 0.
-        boolean aclIsOld = known != null || data.stat().aversion() == 0;
+        boolean aclHoldsForCandidates = cachedAcl != null || data.stat().aversion() == 0;
         for (ConsistentCut cut : changed.candidates()) {
             if (cut.misses(path)) {
-                if (aclIsOld && data.stat().czxid() <= cut.zxid() && data.stat().mzxid() <= cut.zxid()) {
+                if (aclHoldsForCandidates
+                        && data.stat().czxid() <= cut.zxid()
+                        && data.stat().mzxid() <= cut.zxid()) {
                     cut.found(path, new ZnodeState(State.PRESENT, offset));
                 } else {
                     cut.lose();
@@ -234,7 +242,7 @@ final class ConsistentCutFinder {
     }
 
     /** The paths of one round and its responses. */
-    private record Round(List<String> requested, Map<String, AccessList> lists, DataTogether response) {
+    private record Round(List<String> requested, Map<String, AccessList> acls, DataTogether response) {
         @Nullable
         Data data(int index) {
             DataTogether.Part part = response.parts().get(index);
@@ -244,7 +252,7 @@ final class ConsistentCutFinder {
         /** Returns the ACL that was read just before the round, if it matches the stat. */
         @Nullable
         List<Acl> acl(String path, Stat stat) {
-            AccessList list = lists.get(path);
+            AccessList list = acls.get(path);
             return list != null
                             && list.stat().czxid() == stat.czxid()
                             && list.stat().aversion() == stat.aversion()

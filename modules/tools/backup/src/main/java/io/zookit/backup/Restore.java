@@ -58,33 +58,33 @@ public final class Restore {
     public RestoreSummary run(Path file, RestoreOptions options) throws IOException {
         BackupSummary summary = BackupReader.verify(file);
         List<String> formatWarnings = new ArrayList<>();
-        PathMapping placement;
+        PathMapping mapping;
         AncestorAcls ancestors;
         SavedZnode top;
         try (BackupReader reader = BackupReader.open(file)) {
-            placement = PathMapping.of(reader.header(), options, connection);
+            mapping = PathMapping.of(reader.header(), options, connection);
             if (!reader.hasVersions() && options.versionMargin() > 0) {
                 formatWarnings.add("This backup is in format 1, which has no data versions. Numbers that clients derive"
                         + " from versions may repeat.");
             }
             ancestors = reader.header().ancestors();
             top = reader.next();
-            if (top == null || (!top.path().equals(placement.only()) && !contains(reader, placement.only()))) {
-                throw new BackupException(placement.only() + " is not in the backup. " + NOTHING_WRITTEN);
+            if (top == null || (!top.path().equals(mapping.only()) && !contains(reader, mapping.only()))) {
+                throw new BackupException(mapping.only() + " is not in the backup. " + NOTHING_WRITTEN);
             }
         }
 
-        String place = connection.toServer(placement.place());
+        String targetPath = connection.toServer(mapping.place());
         List<SavedZnode> missing = RestoreTarget.run(connection, NOTHING_WRITTEN, session -> {
-            List<SavedZnode> above = ancestors.missingAbove(place, session);
+            List<SavedZnode> above = ancestors.missingAbove(targetPath, session);
             if (options.withAcls() && !above.isEmpty()) {
-                checkAncestors(above, top.at(place), session);
+                checkAncestors(above, top.at(targetPath), session);
             }
             return above;
         });
         if (!options.overwriting()) {
             List<String> refusal = RestoreTarget.run(
-                            connection, NOTHING_WRITTEN, session -> new Run(file, options, placement, session)
+                            connection, NOTHING_WRITTEN, session -> new Run(file, options, mapping, session)
                                     .findExisting())
                     .messages(
                             "of the backup exists already",
@@ -103,7 +103,7 @@ public final class Restore {
             throw RestoreTarget.failure(connection, failure, NOTHING_WRITTEN);
         }
         return RestoreTarget.run(connection, "The znodes written so far remain. " + REPEAT, session -> new Run(
-                        file, options, placement, session)
+                        file, options, mapping, session)
                 .restore(summary, missing, formatWarnings, lostMargins));
     }
 
@@ -115,6 +115,7 @@ public final class Restore {
                     + " do not exist, and the backup has no ACLs for them. If they were open, any client could replace "
                     + top.path() + ". " + remedy);
         }
+        // Test the ACLs with a multi request that creates the ancestors and the top znode, but never commits.
         List<Write> trial = new ArrayList<>();
         for (SavedZnode znode : missing) {
             trial.add(new Write.Create(znode.path(), null, znode.acl().isEmpty() ? Acl.OPEN_UNSAFE : znode.acl()));
@@ -164,7 +165,7 @@ public final class Restore {
     private final class Run {
         private final Path file;
         private final RestoreOptions options;
-        private final PathMapping placement;
+        private final PathMapping mapping;
         private final ZnodeSession session;
         private final Baseline baseline;
 
@@ -174,29 +175,31 @@ public final class Restore {
         private final boolean topExists;
 
         /** Whether the restored subtree has no children at the target. */
-        private final boolean empty;
+        private final boolean targetIsEmpty;
 
         private final Set<String> createdAncestors = new TreeSet<>();
         private long processed;
 
-        Run(Path file, RestoreOptions options, PathMapping placement, ZnodeSession session) {
+        Run(Path file, RestoreOptions options, PathMapping mapping, ZnodeSession session) {
             this.file = file;
             this.options = options;
-            this.placement = placement;
+            this.mapping = mapping;
             this.session = session;
             this.baseline = Baseline.now(session);
-            this.top = connection.toServer(placement.first());
+            this.top = connection.toServer(mapping.first());
             Stat stat = session.stats(List.of(top)).next().unlessMissing();
             this.topExists = stat != null;
-            this.empty = stat == null || stat.numChildren() == (top.equals(ZnodePath.ROOT) ? 1 : 0);
+            // The root always has the built-in child /zookeeper.
+            this.targetIsEmpty = stat == null || stat.numChildren() == (top.equals(ZnodePath.ROOT) ? 1 : 0);
         }
 
         ZnodeTally findExisting() throws IOException {
             ZnodeTally existing = new ZnodeTally();
             PendingNames batch = new PendingNames(Long.MAX_VALUE);
-            forEach((part, znode) -> {
+            forEachZnode((part, znode) -> {
                 if (part == Part.QUOTA
-                        || (part == Part.OTHER && (!empty || znode.path().equals(top)))) {
+                        || (part == Part.OTHER
+                                && (!targetIsEmpty || znode.path().equals(top)))) {
                     batch.push(znode.path());
                 }
                 if (batch.bytes() > BATCH_BYTES_MAX) {
@@ -223,7 +226,7 @@ public final class Restore {
                 List<String> formatWarnings,
                 List<String> lostMargins)
                 throws IOException {
-            Report report = new Report(this::reported);
+            Report report = new Report(this::onWrite);
             SubtreeWriter writer = new SubtreeWriter(
                     session,
                     new WriteOptions(
@@ -234,18 +237,18 @@ public final class Restore {
                     baseline,
                     report);
             Consumer<SavedZnode> write = options.overwriting() ? writer::write : writer::create;
-            List<SavedZnode> root = new ArrayList<>();
+            List<SavedZnode> writtenLast = new ArrayList<>();
             List<String> notes = new ArrayList<>();
             ancestors.forEach(writer::createAncestor);
             writer.flush();
-            forEach((part, znode) -> {
+            forEachZnode((part, znode) -> {
                 switch (part) {
                     case ANCESTOR -> writer.createAncestor(znode);
-                    case ROOT -> root.add(znode);
+                    case ROOT -> writtenLast.add(znode);
                     case KEPT_ROOT -> notes.addAll(compareRoot(znode));
                     case ABOVE_QUOTAS -> {
-                        if (lacksAcl(znode) && (empty || options.overwriting())) {
-                            root.add(znode);
+                        if (lacksAcl(znode) && (targetIsEmpty || options.overwriting())) {
+                            writtenLast.add(znode);
                         } else if (lacksAcl(znode)) {
                             notes.addAll(compareRoot(znode));
                         }
@@ -257,7 +260,7 @@ public final class Restore {
             writer.flush();
             notes.addAll(raiseCounters());
             // Quotas come after the counters, because an exhausted quota would reject even a temporary child.
-            forEach((part, znode) -> {
+            forEachZnode((part, znode) -> {
                 if (part == Part.QUOTA) {
                     write.accept(SavedQuotas.wellFormed(znode));
                 }
@@ -265,7 +268,7 @@ public final class Restore {
             writer.flush();
             long overwritten = report.count(Action.UPDATE) + report.count(Action.KEEP);
             // The root comes last, because its ACL may deny this session any further write.
-            root.forEach(znode -> writer.write(options.overwriting() ? znode : keepRestrictedAcl(znode, notes)));
+            writtenLast.forEach(znode -> writer.write(options.overwriting() ? znode : keepRestrictedAcl(znode, notes)));
             writer.flush();
             notes.addAll(0, report.notes(REPEAT));
             boolean marginsApplied = lostMargins.isEmpty()
@@ -289,7 +292,7 @@ public final class Restore {
                     marginsApplied);
         }
 
-        private void reported(Action action, String path) {
+        private void onWrite(Action action, String path) {
             if (action == Action.CREATE && path.length() < top.length()) {
                 createdAncestors.add(path);
             }
@@ -332,10 +335,9 @@ public final class Restore {
 
         private List<String> raiseCounters() throws IOException {
             CounterAdvance counters = CounterAdvance.afterRestore(session, options.numbersMax());
-            forEach((part, znode) -> {
-                if (part == Part.ANCESTOR
-                        ? createdAncestors.contains(znode.path())
-                        : part == Part.ROOT || part == Part.OTHER) {
+            forEachZnode((part, znode) -> {
+                boolean isCreatedAncestor = part == Part.ANCESTOR && createdAncestors.contains(znode.path());
+                if (isCreatedAncestor || part == Part.ROOT || part == Part.OTHER) {
                     counters.add(znode);
                 }
             });
@@ -344,13 +346,13 @@ public final class Restore {
         }
 
         /** Reads the file, and visits the znodes to restore under their absolute target paths. */
-        private void forEach(BiConsumer<Part, SavedZnode> visitor) throws IOException {
+        private void forEachZnode(BiConsumer<Part, SavedZnode> visitor) throws IOException {
             try (BackupReader reader = BackupReader.open(file)) {
                 for (SavedZnode znode = reader.next(); znode != null; znode = reader.next()) {
-                    String above = placement.above(znode.path());
-                    String path = above != null ? above : placement.of(znode.path());
+                    String above = mapping.above(znode.path());
+                    String path = above != null ? above : mapping.of(znode.path());
                     if (path == null) {
-                        if (placement.isAboveQuotas(znode.path())) {
+                        if (mapping.isAboveQuotas(znode.path())) {
                             visitor.accept(Part.ABOVE_QUOTAS, znode);
                         }
                         continue;
@@ -359,9 +361,9 @@ public final class Restore {
                     if (above != null) {
                         visitor.accept(Part.ANCESTOR, placed);
                     } else if (!topExists || !path.equals(ZnodePath.ROOT)) {
-                        visitor.accept(placement.isQuota(znode.path()) ? Part.QUOTA : Part.OTHER, placed);
+                        visitor.accept(mapping.isQuota(znode.path()) ? Part.QUOTA : Part.OTHER, placed);
                     } else {
-                        visitor.accept(empty || options.overwriting() ? Part.ROOT : Part.KEPT_ROOT, placed);
+                        visitor.accept(targetIsEmpty || options.overwriting() ? Part.ROOT : Part.KEPT_ROOT, placed);
                     }
                 }
             }

@@ -64,8 +64,8 @@ public final class Election {
     private long designated = Membership.NO_SERVER;
 
     private long round;
-    private long probeMillis = Long.MIN_VALUE;
-    private long reconnectMillis = Long.MIN_VALUE;
+    private long lastProbeMillis = Long.MIN_VALUE;
+    private long nextReconnectMillis = Long.MIN_VALUE;
 
     private Vote vote = new Vote(Membership.NO_SERVER, 0, 0);
 
@@ -190,17 +190,18 @@ public final class Election {
         sendNotification(serverId, round);
     }
 
-    private void sendNotification(long serverId, long ofRound, VoteFlag... flags) {
+    private void sendNotification(long serverId, long electionRound, VoteFlag... flags) {
         byte[] text = voteText(flags).encode();
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
         if (members.selfIsShadow()) {
             // Nothing that a member could count or adopt. Members respond to any notification of a non-voter.
-            effects.sendVote(serverId, ElectionNotification.inquiry(ofRound));
+            effects.sendVote(serverId, ElectionNotification.inquiry(electionRound));
             return;
         }
         effects.sendVote(
-                serverId, new ElectionNotification(state, vote.leader(), vote.zxid(), ofRound, vote.peerEpoch(), text));
+                serverId,
+                new ElectionNotification(state, vote.leader(), vote.zxid(), electionRound, vote.peerEpoch(), text));
     }
 
     /**
@@ -236,7 +237,7 @@ public final class Election {
      * Starts measuring how long each voter has sent nothing. Called when an election begins. A voter that stays silent
      * is first probed, and then its link is replaced.
      */
-    void listen() {
+    void startSilenceTimers() {
         linkMonitor.listen(clock.nowMillis());
     }
 
@@ -281,12 +282,12 @@ public final class Election {
      */
     public void probe(Set<Long> voters) {
         long now = clock.nowMillis();
-        if (probeMillis < now - ElectionLinkMonitor.QUIET_MILLIS) {
-            listen();
+        if (lastProbeMillis < now - ElectionLinkMonitor.QUIET_MILLIS) {
+            startSilenceTimers();
         }
-        probeMillis = now;
-        if (now >= reconnectMillis) {
-            reconnectMillis = now + ElectionLinkMonitor.QUIET_MILLIS;
+        lastProbeMillis = now;
+        if (now >= nextReconnectMillis) {
+            nextReconnectMillis = now + ElectionLinkMonitor.QUIET_MILLIS;
             connectVoters();
         }
         for (long voter : voters) {

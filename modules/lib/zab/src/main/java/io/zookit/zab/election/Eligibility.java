@@ -17,6 +17,10 @@ import io.zookit.zab.vote.ReceivedVote;
 
 /**
  * Derives this server's {@link VotingState} and its initial vote. Kept across role changes.
+ *
+ * <p>A server that starts without complete data ({@code lacksData}) may vote among other empty servers, but abstains
+ * once it finds a server with data. Synchronizing with a leader restores its vote ({@link #restore}). A
+ * <em>suspended</em> server keeps its data and reports its history, but names no candidate ({@link #isSuspended}).
  */
 public final class Eligibility {
     private final NodeClock clock;
@@ -26,7 +30,7 @@ public final class Eligibility {
     private final PeerHistories peers;
 
     /** Whether this server lacks all or part of the data, and so must abstain once it finds a server with data. */
-    private boolean yields;
+    private boolean lacksData;
 
     /**
      * Whether this server casts no vote, either because it has found a server with data or because it was not allowed
@@ -47,7 +51,7 @@ public final class Eligibility {
     private final boolean isConfirmed;
 
     /** The candidate that this server votes for under {@code mayHelp}, or {@link Membership#NO_SERVER}. */
-    private long helped = Membership.NO_SERVER;
+    private long helpedCandidate = Membership.NO_SERVER;
 
     /** Until when this server is no candidate, unless it receives a vote earlier. */
     private long isolatedUntilMillis = Long.MIN_VALUE;
@@ -66,9 +70,10 @@ public final class Eligibility {
         this.storage = storage;
         this.members = members;
         this.peers = peers;
-        this.yields = stored.emptyVote() != EmptyVote.ALWAYS && (stored.unsynced() == Unsynced.YES || stored.isEmpty());
-        this.abstains =
-                isDamaged() || (yields && (stored.unsynced() == Unsynced.YES || stored.emptyVote() == EmptyVote.NEVER));
+        this.lacksData =
+                stored.emptyVote() != EmptyVote.ALWAYS && (stored.unsynced() == Unsynced.YES || stored.isEmpty());
+        this.abstains = isDamaged()
+                || (lacksData && (stored.unsynced() == Unsynced.YES || stored.emptyVote() == EmptyVote.NEVER));
         this.decidesWhenEmpty = stored.emptyVote() == EmptyVote.AMONG_EMPTY;
         this.isConfirmed = stored.emptyVote() == EmptyVote.ALWAYS;
         // EmptyVote.NEVER concerns empty directories, not a member that is being repaired.
@@ -90,7 +95,7 @@ public final class Eligibility {
         if (storage.syncMark().isPart()) {
             return VotingState.PARTIAL;
         }
-        return yields ? VotingState.EMPTY : VotingState.COMPLETE;
+        return lacksData ? VotingState.EMPTY : VotingState.COMPLETE;
     }
 
     /** Returns the initial vote. A server that is suspended or not yet a member names no candidate, but reports its history. */
@@ -118,7 +123,7 @@ public final class Eligibility {
 
     /** Restores the right to vote, because this server has the history of a quorum. */
     public void restore() {
-        yields = false;
+        lacksData = false;
         abstains = false;
         storage.syncMark().remove();
     }
@@ -128,7 +133,7 @@ public final class Eligibility {
      * voter that has acknowledged the writes of that history, like any empty server.
      */
     public void historyDiscardedFor(long serverId) {
-        yields |= !isConfirmed && storage.epochs().current() == 0 && !peers.hasNoWrites(serverId);
+        lacksData |= !isConfirmed && storage.epochs().current() == 0 && !peers.hasNoWrites(serverId);
     }
 
     /** Durably withdraws the right to vote, because this server cannot trust its data. */
@@ -175,14 +180,14 @@ public final class Eligibility {
      */
     boolean yieldsTo(long serverId, ReceivedVote vote) {
         boolean looking = vote.state() == PeerState.LOOKING;
-        yields |= provesDataLoss(serverId, vote);
-        boolean first = yields && !abstains;
-        if (yields && looking && !dataLossReported && !isDamaged()) {
+        lacksData |= provesDataLoss(serverId, vote);
+        boolean startsAbstaining = lacksData && !abstains;
+        if (lacksData && looking && !dataLossReported && !isDamaged()) {
             dataLossReported = true;
             effects.abstains(serverId);
         }
-        abstains |= yields;
-        return first;
+        abstains |= lacksData;
+        return startsAbstaining;
     }
 
     /**
@@ -195,12 +200,12 @@ public final class Eligibility {
 
     /** Records the candidate that this server supports although it abstains; {@link Membership#NO_SERVER} clears it. */
     void help(long serverId) {
-        helped = serverId;
+        helpedCandidate = serverId;
     }
 
     /** Returns whether this server's ACKEPOCH may count toward the given leader's quorum. */
     public boolean isWitnessFor(long leader) {
-        return !abstains || helped == leader;
+        return !abstains || helpedCandidate == leader;
     }
 
     /**
@@ -239,7 +244,7 @@ public final class Eligibility {
 
     /** Records the vote for which this leader stops serving. A transaction of its own epoch proves that it has lost its data. */
     public void stopsServingFor(ReceivedVote vote) {
-        yields |=
+        lacksData |=
                 decidesWhenEmpty && Zxid.epoch(vote.zxid()) == storage.epochs().current();
     }
 

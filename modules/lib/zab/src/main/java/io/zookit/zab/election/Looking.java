@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  * The role of a server that is looking for a leader, using fast leader election. Votes are only hints: they may be
  * delayed, duplicated or reordered, and they make no durable promise. Safety comes from the discovery phase, so ending
  * an election too early cannot lose data.
+ *
+ * <p>The server first waits for its retry delay and for its log ({@link #startVotingIfReady}). It then votes, adopts
+ * any better vote, and resends its vote with a backoff. The election ends when a quorum agrees with this server
+ * ({@link #decideIfQuorum}) or reports an existing leader ({@link #processSettledVote}). A server that has lost data
+ * abstains, except as described in {@link #helpIfAllResponded}.
  */
 public final class Looking extends ActiveRole {
     /** How long to wait for a better vote after a quorum agrees. */
@@ -49,15 +54,15 @@ public final class Looking extends ActiveRole {
     private final SortedSet<Long> missedVote = new TreeSet<>();
 
     /** The latest notification of each server that was received before this server could vote. */
-    private final Map<Long, ReceivedVote> early = new TreeMap<>();
+    private final Map<Long, ReceivedVote> deferredVotes = new TreeMap<>();
 
     /**
      * Whether voters of the active membership are preferred as candidates until the next notification timeout. See
-     * {@link #isKnown}.
+     * {@link #isForActiveVoter}.
      */
-    private boolean knownOnly;
+    private boolean prefersActiveVoters;
 
-    private Vote initial = new Vote(Membership.NO_SERVER, 0, 0);
+    private Vote initialVote = new Vote(Membership.NO_SERVER, 0, 0);
     /**
      * The leader that a reconfiguration or a leader transfer designated and for which this server cast its first vote,
      * or {@link Membership#NO_SERVER}.
@@ -69,11 +74,13 @@ public final class Looking extends ActiveRole {
     /** Whether this server was suspended when it last voted. */
     private boolean suspended;
 
-    private long beginMillis;
-    private long notifyMillis = Long.MAX_VALUE;
-    private int notifyPauseMillis;
+    private long firstVoteMillis;
+    private long nextResendMillis = Long.MAX_VALUE;
+    private int resendDelayMillis;
+    /** When the finalize wait ends, or {@link Long#MAX_VALUE} while no quorum agrees. */
     private long decideMillis = Long.MAX_VALUE;
-    private long linksMillis;
+
+    private long nextLinkCheckMillis;
 
     public Looking(
             ZabSettings settings,
@@ -96,33 +103,33 @@ public final class Looking extends ActiveRole {
 
     @Override
     public void enter() {
-        election.listen();
+        election.startSilenceTimers();
         connectVoters();
-        beginMillis = retries.firstVoteMillis();
-        beginIfReady();
+        firstVoteMillis = retries.firstVoteMillis();
+        startVotingIfReady();
     }
 
     @Override
     public void tick() {
-        boolean linksAreDue = clock.nowMillis() >= linksMillis;
-        if (linksAreDue) {
+        boolean linkCheckIsDue = clock.nowMillis() >= nextLinkCheckMillis;
+        if (linkCheckIsDue) {
             connectVoters();
         }
         if (!voting) {
-            beginIfReady();
+            startVotingIfReady();
         } else if (suspended != election.eligibility().isSuspended()) {
             voteAgain();
         } else if (clock.nowMillis() >= decideMillis) {
             decide(election.vote(), election.round(), tally.votes());
-        } else if (clock.nowMillis() >= notifyMillis) {
-            notifyPauseMillis =
-                    Math.min(2 * notifyPauseMillis, settings.timing().resendMax());
-            notifyMillis = clock.nowMillis() + notifyPauseMillis;
+        } else if (clock.nowMillis() >= nextResendMillis) {
+            resendDelayMillis =
+                    Math.min(2 * resendDelayMillis, settings.timing().resendMax());
+            nextResendMillis = clock.nowMillis() + resendDelayMillis;
             connectVoters();
             election.eligibility().reportMissingData(election.vote().leader());
-            reconsider();
+            resendOrChangeVote();
         }
-        if (linksAreDue && !hasEnded()) {
+        if (linkCheckIsDue && !hasEnded()) {
             election.probeSilentVoters();
         }
     }
@@ -131,41 +138,41 @@ public final class Looking extends ActiveRole {
     private void voteAgain() {
         suspended = !suspended;
         election.eligibility().help(Membership.NO_SERVER);
-        initial = election.eligibility().ownVote();
-        propose(initial);
+        initialVote = election.eligibility().ownVote();
+        propose(initialVote);
     }
 
     /** Checks the links at a fixed interval, independent of the vote backoff, to detect a recovered network quickly. */
     private void connectVoters() {
-        linksMillis = clock.nowMillis() + ElectionLinkMonitor.QUIET_MILLIS;
+        nextLinkCheckMillis = clock.nowMillis() + ElectionLinkMonitor.QUIET_MILLIS;
         election.connectVoters();
     }
 
     @Override
     public long nextDeadlineMillis() {
         if (voting) {
-            return Math.min(linksMillis, Math.min(decideMillis, notifyMillis));
+            return Math.min(nextLinkCheckMillis, Math.min(decideMillis, nextResendMillis));
         }
-        return storage.log().isBusy() ? linksMillis : Math.min(linksMillis, beginMillis);
+        return storage.log().isBusy() ? nextLinkCheckMillis : Math.min(nextLinkCheckMillis, firstVoteMillis);
     }
 
     @Override
     public void logReplaced() {
         Check.state(!voting, "the log is not replaced while this server votes");
-        beginIfReady();
+        startVotingIfReady();
     }
 
     /**
      * Starts voting after the retry delay, but not while the log is being truncated or replaced, because the last zxid
      * is then unknown.
      */
-    private void beginIfReady() {
-        if (!storage.log().isBusy() && clock.nowMillis() >= beginMillis) {
-            begin();
+    private void startVotingIfReady() {
+        if (!storage.log().isBusy() && clock.nowMillis() >= firstVoteMillis) {
+            startVoting();
         }
     }
 
-    private void begin() {
+    private void startVoting() {
         voting = true;
         storage.fork().electionStarted();
         conflict.check();
@@ -173,20 +180,20 @@ public final class Looking extends ActiveRole {
         election.round(election.round() + 1);
         suspended = election.eligibility().isSuspended();
         election.eligibility().help(Membership.NO_SERVER);
-        initial = election.eligibility().ownVote();
+        initialVote = election.eligibility().ownVote();
         designated = election.takeDesignated();
-        Vote first = initial;
+        Vote first = initialVote;
         if (designated != Membership.NO_SERVER
                 && members.isVoter(designated)
                 && members.isVoter(members.self())
                 && !election.eligibility().isDamaged()) {
-            first = new Vote(designated, initial.zxid(), initial.peerEpoch());
+            first = new Vote(designated, initialVote.zxid(), initialVote.peerEpoch());
         }
-        notifyPauseMillis = settings.timing().resendMin();
-        notifyMillis = clock.nowMillis() + notifyPauseMillis;
+        resendDelayMillis = settings.timing().resendMin();
+        nextResendMillis = clock.nowMillis() + resendDelayMillis;
         propose(first);
-        Map<Long, ReceivedVote> earlyVotes = new TreeMap<>(early);
-        early.clear();
+        Map<Long, ReceivedVote> earlyVotes = new TreeMap<>(deferredVotes);
+        deferredVotes.clear();
         for (Map.Entry<Long, ReceivedVote> vote : earlyVotes.entrySet()) {
             if (hasEnded()) {
                 return;
@@ -200,7 +207,7 @@ public final class Looking extends ActiveRole {
         election.vote(vote);
         decideMillis = Long.MAX_VALUE;
         election.notifyVoters();
-        considerVotes();
+        decideIfQuorum();
     }
 
     @Override
@@ -211,20 +218,20 @@ public final class Looking extends ActiveRole {
         if (up && members.isVoter(serverId)) {
             election.sendNotification(serverId);
         } else if (!up) {
-            considerVotes();
+            decideIfQuorum();
         }
     }
 
     @Override
     public void voteReceived(long serverId, ReceivedVote vote) {
         boolean neededAbstainers = needsAbstainers();
-        count(serverId, vote);
+        processVote(serverId, vote);
         if (!neededAbstainers && !hasEnded() && needsAbstainers()) {
             election.notifyVoters();
         }
     }
 
-    private void count(long serverId, ReceivedVote vote) {
+    private void processVote(long serverId, ReceivedVote vote) {
         election.eligibility().voteArrived();
         conflict.voteReceived(serverId, vote);
         if (voting && suspended && !election.eligibility().isSuspended()) {
@@ -235,24 +242,25 @@ public final class Looking extends ActiveRole {
         }
         if (!voting) {
             if (vote.round() != Election.NO_ROUND) {
-                early.put(serverId, vote);
+                deferredVotes.put(serverId, vote);
             }
             return;
         }
+        // The sender names no eligible candidate, so the notification counts as an abstention.
         if (!members.isVoter(vote.leader())) {
             joinRound(vote);
             if (!hasEnded() && !vote.reportsNoHistory()) {
                 yieldIfItHasData(serverId, vote);
             }
             if (!hasEnded() && vote.state() == PeerState.LOOKING && vote.round() == election.round()) {
-                abstains(serverId, vote.reportsNoHistory());
+                recordAbstention(serverId, vote.reportsNoHistory());
             }
             return;
         }
         yieldIfItHasData(serverId, vote);
         switch (vote.state()) {
-            case LOOKING -> lookingVote(serverId, vote);
-            case FOLLOWING, LEADING -> settledVote(serverId, vote);
+            case LOOKING -> processLookingVote(serverId, vote);
+            case FOLLOWING, LEADING -> processSettledVote(serverId, vote);
             case OBSERVING -> {}
         }
     }
@@ -260,8 +268,8 @@ public final class Looking extends ActiveRole {
     private void yieldIfItHasData(long serverId, ReceivedVote vote) {
         boolean hasData = vote.hasTransactions() || vote.peerEpoch() > 0;
         if (hasData && election.eligibility().yieldsTo(serverId, vote)) {
-            initial = election.eligibility().ownVote();
-            propose(initial);
+            initialVote = election.eligibility().ownVote();
+            propose(initialVote);
         }
     }
 
@@ -273,7 +281,7 @@ public final class Looking extends ActiveRole {
     private void joinRound(ReceivedVote received) {
         if (received.state() == PeerState.LOOKING && received.round() > election.round()) {
             beginRound(received.round());
-            propose(initial);
+            propose(initialVote);
         }
     }
 
@@ -283,10 +291,10 @@ public final class Looking extends ActiveRole {
      * @param hasLostData true if it abstains because it has lost data; false if it is suspended, in which case
      *     its history may be the newest
      */
-    private void abstains(long serverId, boolean hasLostData) {
+    private void recordAbstention(long serverId, boolean hasLostData) {
         tally.addAbstention(serverId, hasLostData);
         if (election.vote().leader() == serverId) {
-            propose(best(initial));
+            propose(bestVote(initialVote));
         } else {
             helpIfAllResponded();
         }
@@ -316,25 +324,25 @@ public final class Looking extends ActiveRole {
         Vote best = null;
         for (ReceivedVote received : tally.votes().values()) {
             Vote vote = Vote.of(received);
-            boolean hasMore = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
+            boolean hasHistory = vote.zxid() > 0 || (!anyVoteHasData && vote.peerEpoch() > 0);
             boolean isCandidate =
                     tally.mayLead(vote.leader()) && vote.zxid() >= storage.log().lastZxid();
-            if (hasMore && isCandidate && (best == null || beats(vote, best))) {
+            if (hasHistory && isCandidate && (best == null || beats(vote, best))) {
                 best = vote;
             }
         }
-        boolean isNeeded = best != null && tally.isNeededFor(best);
-        boolean isInvited = isNeeded && !election.eligibility().isDamaged();
-        if (!isInvited && !tally.hasEveryVoterResponded()) {
+        boolean isRequested = best != null && tally.isVoteRequestedFor(best);
+        boolean mayVoteEarly = isRequested && !election.eligibility().isDamaged();
+        if (!mayVoteEarly && !tally.hasEveryVoterResponded()) {
             return false;
         }
-        if (best == null || (!isNeeded && members.quorum().holds(tally::hasVoted))) {
+        if (best == null || (!isRequested && members.quorum().holds(tally::hasVoted))) {
             return false;
         }
         if (election.eligibility().isDamaged()) {
             // The others have every committed transaction only if each quorum includes one of them, as with two voters.
             LongPredicate lacksData = id -> !tally.hasVoted(id);
-            return (isNeeded || (!members.activeQuorum().holds(lacksData) && members.proposed() == null))
+            return (isRequested || (!members.activeQuorum().holds(lacksData) && members.proposed() == null))
                     && repair(best.leader(), tally.votes());
         }
         election.eligibility().help(best.leader());
@@ -350,23 +358,23 @@ public final class Looking extends ActiveRole {
                         : tally.needsNewVotersFor(election.vote()));
     }
 
-    private void lookingVote(long serverId, ReceivedVote received) {
+    private void processLookingVote(long serverId, ReceivedVote received) {
         Vote vote = Vote.of(received);
         if (received.isUninitialized() || received.round() < election.round()) {
             return;
         }
-        boolean votes = election.eligibility().state().votes() && !suspended;
+        boolean mayVote = election.eligibility().state().votes() && !suspended;
         boolean hasMissedVote = missedVote.remove(serverId);
         if (received.round() > election.round()) {
             beginRound(received.round());
             tally.add(serverId, received);
-            propose(votes && beats(vote, initial) ? vote : initial);
+            propose(mayVote && beats(vote, initialVote) ? vote : initialVote);
             helpIfAllResponded();
             return;
         }
         tally.add(serverId, received);
         tally.removeAbstention(serverId);
-        boolean better = votes && !tally.abstains(vote.leader()) && beats(vote, election.vote());
+        boolean better = mayVote && !tally.abstains(vote.leader()) && beats(vote, election.vote());
         if (better) {
             propose(vote);
         } else if (!helpIfAllResponded()) {
@@ -374,13 +382,13 @@ public final class Looking extends ActiveRole {
                 // Otherwise the election would stall until the notification timeout.
                 election.sendNotification(serverId);
             }
-            considerVotes();
+            decideIfQuorum();
         }
     }
 
     /**
      * Returns whether a vote is better than another. During a reconfiguration, voters of both the active and the
-     * proposed membership may lead, because the joint quorum may need any of those voters. While {@code knownOnly} is
+     * proposed membership may lead, because the joint quorum may need any of those voters. While {@code prefersActiveVoters} is
      * set, a voter of the active membership wins even with an older history; the discovery phase rejects that leader if
      * its history is too old. A candidate that lacks committed transactions never wins, even with a later epoch: an
      * epoch that started without those transactions was formed by servers that had lost their data.
@@ -389,8 +397,8 @@ public final class Looking extends ActiveRole {
         if (election.eligibility().isDamaged() || !election.eligibility().acceptsCandidateAt(vote.zxid())) {
             return false;
         }
-        if (knownOnly && isKnown(vote) != isKnown(other)) {
-            return isKnown(vote);
+        if (prefersActiveVoters && isForActiveVoter(vote) != isForActiveVoter(other)) {
+            return isForActiveVoter(vote);
         }
         return vote.beats(other, members.active(), members.newest());
     }
@@ -399,7 +407,7 @@ public final class Looking extends ActiveRole {
      * Returns whether a candidate is a voter of the active membership. A server that has not received a pending
      * reconfiguration can vote only for such a candidate.
      */
-    private boolean isKnown(Vote vote) {
+    private boolean isForActiveVoter(Vote vote) {
         return members.active().weight(vote.leader()) > 0;
     }
 
@@ -409,9 +417,9 @@ public final class Looking extends ActiveRole {
      * that candidate cannot win even with the newest history. The servers that have the proposed membership then prefer
      * voters of the active membership for one timeout, and afterwards consider all candidates again.
      */
-    private void reconsider() {
+    private void resendOrChangeVote() {
         Vote vote = election.vote();
-        boolean secondTimeout = notifyPauseMillis
+        boolean secondTimeout = resendDelayMillis
                 >= Math.min(4 * settings.timing().resendMin(), settings.timing().resendMax());
         if (secondTimeout
                 && designated != members.self()
@@ -422,21 +430,21 @@ public final class Looking extends ActiveRole {
             // it.
             designated = Membership.NO_SERVER;
             beginRound(election.round() + 1);
-            propose(initial);
+            propose(initialVote);
             return;
         }
-        boolean hopeless = members.isVoter(vote.leader()) && !isKnown(vote) && tally.isOpposed(vote);
-        if (knownOnly || hopeless) {
-            knownOnly = !knownOnly;
-            propose(best(vote));
+        boolean cannotWin = members.isVoter(vote.leader()) && !isForActiveVoter(vote) && tally.cannotReachQuorum(vote);
+        if (prefersActiveVoters || cannotWin) {
+            prefersActiveVoters = !prefersActiveVoters;
+            propose(bestVote(vote));
         } else {
             election.notifyVoters();
         }
     }
 
     /** Returns the best of the given vote, the initial vote and the votes received in this round. */
-    private Vote best(Vote vote) {
-        Vote best = beats(initial, vote) ? initial : vote;
+    private Vote bestVote(Vote vote) {
+        Vote best = beats(initialVote, vote) ? initialVote : vote;
         for (ReceivedVote received : tally.votes().values()) {
             Vote other = Vote.of(received);
             if (received.state() == PeerState.LOOKING && tally.mayLead(other.leader()) && beats(other, best)) {
@@ -449,7 +457,7 @@ public final class Looking extends ActiveRole {
     /**
      * Ends the election if a quorum agrees: immediately if all connected voters agree, otherwise after a quiet period.
      */
-    private void considerVotes() {
+    private void decideIfQuorum() {
         Vote vote = election.vote();
         LongPredicate agrees = id -> tally.agrees(id, vote);
         if (!members.isVoter(vote.leader())
@@ -487,39 +495,42 @@ public final class Looking extends ActiveRole {
      * reconfiguration in the local log does not prevent this server from joining that leader, because a leader that
      * lacks the reconfiguration has a quorum of the preceding membership.
      */
-    private void settledVote(long serverId, ReceivedVote received) {
+    private void processSettledVote(long serverId, ReceivedVote received) {
         Vote vote = Vote.of(received);
         if (received.round() == election.round()) {
             tally.add(serverId, received);
-            if (members.activeQuorum().holds(id -> tally.inRound(id, vote, received))
-                    && leads(tally.votes(), received)) {
+            if (members.activeQuorum().holds(id -> tally.supportsReportedLeader(id, vote, received))
+                    && isLeaderConfirmed(tally.votes(), received)) {
                 decide(vote, received.round(), tally.votes());
                 return;
             }
         }
         settled.put(serverId, received);
         missedVote.add(serverId);
-        if (members.activeQuorum().holds(id -> sameSettled(settled.get(id), received)) && leads(settled, received)) {
+        if (members.activeQuorum().holds(id -> reportSameLeader(settled.get(id), received))
+                && isLeaderConfirmed(settled, received)) {
             decide(vote, received.round(), settled);
-        } else if (tally.isNeededFor(vote)) {
+        } else if (tally.isVoteRequestedFor(vote)) {
             helpIfAllResponded();
         }
     }
 
-    private static boolean sameSettled(@Nullable ReceivedVote one, ReceivedVote other) {
+    private static boolean reportSameLeader(@Nullable ReceivedVote one, ReceivedVote other) {
         if (one == null || one.leader() != other.leader()) {
             return false;
         }
-        boolean oneIsOld = one.version() <= 0;
-        boolean otherIsOld = other.version() <= 0;
-        return oneIsOld != otherIsOld || one.peerEpoch() == other.peerEpoch();
+        // Servers before ZooKeeper 3.4.6 send no version. Their epochs are not comparable with those of later
+        // releases.
+        boolean oneIsLegacy = one.version() <= 0;
+        boolean otherIsLegacy = other.version() <= 0;
+        return oneIsLegacy != otherIsLegacy || one.peerEpoch() == other.peerEpoch();
     }
 
     /**
      * Returns whether the reported leader can be accepted. Another server is followed only if its own notification
      * reports LEADING.
      */
-    private boolean leads(Map<Long, ReceivedVote> votes, ReceivedVote received) {
+    private boolean isLeaderConfirmed(Map<Long, ReceivedVote> votes, ReceivedVote received) {
         if (received.leader() == members.self()) {
             // The other servers may have elected this server before it lost its data. The zxid does not show that if
             // its log was empty at that time.
@@ -527,8 +538,8 @@ public final class Looking extends ActiveRole {
                     && received.round() == election.round()
                     && received.zxid() <= storage.log().lastZxid();
         }
-        ReceivedVote ofLeader = votes.get(received.leader());
-        return ofLeader != null && ofLeader.state() == PeerState.LEADING;
+        ReceivedVote leaderVote = votes.get(received.leader());
+        return leaderVote != null && leaderVote.state() == PeerState.LEADING;
     }
 
     /**
@@ -536,17 +547,17 @@ public final class Looking extends ActiveRole {
      * notification cause a retry.
      */
     private boolean repair(long leader, Map<Long, ReceivedVote> votes) {
-        ReceivedVote ofLeader = votes.get(leader);
-        if (ofLeader == null || ofLeader.leader() != leader) {
+        ReceivedVote leaderVote = votes.get(leader);
+        if (leaderVote == null || leaderVote.leader() != leader) {
             return false;
         }
         List<Long> supporters = votes.entrySet().stream()
                 .filter(vote -> vote.getValue().leader() == leader)
                 .map(Map.Entry::getKey)
                 .toList();
-        Optional<String> doubt = election.repairProof().doubt(ofLeader, supporters);
-        if (doubt.isPresent()) {
-            storage.repairRefused(doubt.get());
+        Optional<String> objection = election.repairProof().doubt(leaderVote, supporters);
+        if (objection.isPresent()) {
+            storage.repairRefused(objection.get());
             return false;
         }
         boolean allowed = storage.maySetAside();
@@ -564,7 +575,7 @@ public final class Looking extends ActiveRole {
             }
             return;
         }
-        storage.fork().leaderFound(isIndependent(vote.leader(), votes), vote.peerEpoch());
+        storage.fork().leaderFound(hasIndependentQuorum(vote.leader(), votes), vote.peerEpoch());
         if (storage.fork().isConflict()) {
             decideMillis = Long.MAX_VALUE;
             if (!suspended) {
@@ -582,13 +593,13 @@ public final class Looking extends ActiveRole {
     }
 
     /** Returns whether a leader has a quorum without this voter, and may have writes that this voter could overwrite. */
-    private boolean isIndependent(long leader, Map<Long, ReceivedVote> votes) {
-        ReceivedVote ofLeader = votes.get(leader);
-        return ofLeader != null
+    private boolean hasIndependentQuorum(long leader, Map<Long, ReceivedVote> votes) {
+        ReceivedVote leaderVote = votes.get(leader);
+        return leaderVote != null
                 && members.isVoter(members.self())
-                && election.peers().mayHaveWrites(leader, ofLeader)
+                && election.peers().mayHaveWrites(leader, leaderVote)
                 && members.activeQuorum()
-                        .holds(id -> sameSettled(votes.get(id), ofLeader)
+                        .holds(id -> reportSameLeader(votes.get(id), leaderVote)
                                 && Objects.requireNonNull(votes.get(id)).state() != PeerState.LOOKING);
     }
 }

@@ -20,7 +20,7 @@ final class VoteTally {
     private final Election election;
 
     /** The latest vote of each server in this round, whether it is looking or already has a leader. */
-    private final Map<Long, ReceivedVote> ofRound = new TreeMap<>();
+    private final Map<Long, ReceivedVote> votesByServer = new TreeMap<>();
 
     /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
     private final SortedSet<Long> abstaining = new TreeSet<>();
@@ -34,11 +34,11 @@ final class VoteTally {
     }
 
     void add(long serverId, ReceivedVote vote) {
-        ofRound.put(serverId, vote);
+        votesByServer.put(serverId, vote);
     }
 
     void addAbstention(long serverId, boolean hasLostData) {
-        ofRound.remove(serverId);
+        votesByServer.remove(serverId);
         abstaining.add(serverId);
         if (hasLostData) {
             withoutData.add(serverId);
@@ -53,26 +53,31 @@ final class VoteTally {
     }
 
     void clear() {
-        ofRound.clear();
+        votesByServer.clear();
         abstaining.clear();
         withoutData.clear();
     }
 
     Map<Long, ReceivedVote> votes() {
-        return Collections.unmodifiableMap(ofRound);
+        return Collections.unmodifiableMap(votesByServer);
     }
 
     boolean hasVoted(long serverId) {
-        return ofRound.containsKey(serverId);
+        return votesByServer.containsKey(serverId);
     }
 
     boolean abstains(long serverId) {
         return abstaining.contains(serverId);
     }
 
+    /**
+     * Returns whether the voters with data are too few for a quorum, and the empty voters that an edit has added may
+     * help.
+     */
     boolean needsNewVoters() {
         LongPredicate hasData = id -> id == members.self()
-                || (isLooking(id) && Objects.requireNonNull(ofRound.get(id)).hasTransactions());
+                || (isLooking(id)
+                        && Objects.requireNonNull(votesByServer.get(id)).hasTransactions());
         return !members.activeQuorum().holds(hasData)
                 && members.newest() == members.active()
                 && MembershipRules.newVotersMayHelp(members.known(), hasData);
@@ -82,21 +87,21 @@ final class VoteTally {
     boolean needsNewVotersFor(Vote vote) {
         LongPredicate supports = id -> agrees(id, vote);
         return election.eligibility().state().mayLead()
-                && members.voters().stream().anyMatch(id -> omits(vote.leader(), id))
+                && members.voters().stream().anyMatch(id -> isNonVoterFor(vote.leader(), id))
                 && !members.activeQuorum().holds(supports)
                 && MembershipRules.newVotersMayHelp(members.known(), supports);
     }
 
     /** Returns whether a vote is requested from this server: by the candidate, or by a supporter if the candidate does not list it. */
-    boolean isNeededFor(Vote vote) {
-        return ofRound.entrySet().stream()
+    boolean isVoteRequestedFor(Vote vote) {
+        return votesByServer.entrySet().stream()
                 .filter(each -> each.getValue().has(VoteFlag.NEEDS_ABSTAINERS)
                         && each.getValue().leader() == vote.leader())
-                .anyMatch(each -> each.getKey() == vote.leader() || omits(vote.leader(), members.self()));
+                .anyMatch(each -> each.getKey() == vote.leader() || isNonVoterFor(vote.leader(), members.self()));
     }
 
     /** Returns whether a candidate would lead with static lines in which a server has no vote. */
-    private boolean omits(long candidate, long serverId) {
+    private boolean isNonVoterFor(long candidate, long serverId) {
         VotedMembership theirs = election.peers().membershipOf(candidate);
         return !members.reconfigEnabled()
                 && hasVoted(candidate)
@@ -104,25 +109,31 @@ final class VoteTally {
                 && !theirs.active().isVoter(serverId);
     }
 
+    /**
+     * Returns whether an election during a pending reconfiguration needs the votes of abstaining voters. Every voter
+     * must have responded, the voting servers must be too few for a quorum, and the abstaining ones must not form a
+     * quorum of either membership.
+     */
     boolean needsAbstainersToReconfigure() {
         if (members.newest() == members.active()) {
             return false;
         }
         LongPredicate votes = id -> id == members.self() || isLooking(id);
         // An observer that lacks the reconfiguration has acknowledged nothing as a voter.
-        LongPredicate mayHaveMore = id -> abstaining.contains(id) && !election.onlyObserves(id);
+        LongPredicate mayHaveNewerHistory = id -> abstaining.contains(id) && !election.onlyObserves(id);
         return members.voters().stream().allMatch(id -> votes.test(id) || abstaining.contains(id))
-                && members.voters().stream().anyMatch(mayHaveMore::test)
+                && members.voters().stream().anyMatch(mayHaveNewerHistory::test)
                 && !members.quorum().holds(id -> votes.test(id) && !election.onlyObserves(id))
-                && !members.activeQuorum().holds(mayHaveMore)
-                && !members.newestQuorum().holds(mayHaveMore);
+                && !members.activeQuorum().holds(mayHaveNewerHistory)
+                && !members.newestQuorum().holds(mayHaveNewerHistory);
     }
 
     private boolean isLooking(long voter) {
-        ReceivedVote received = ofRound.get(voter);
+        ReceivedVote received = votesByServer.get(voter);
         return received != null && received.state() == PeerState.LOOKING;
     }
 
+    /** Returns whether every other voter is looking in this round or has reported that it has no data. */
     boolean hasEveryVoterResponded() {
         for (long voter : members.voters()) {
             if (voter != members.self() && !isLooking(voter) && !withoutData.contains(voter)) {
@@ -140,16 +151,16 @@ final class VoteTally {
     /**
      * Returns whether so many servers are known to vote differently that the remaining servers cannot form a quorum.
      */
-    boolean isOpposed(Vote vote) {
+    boolean cannotReachQuorum(Vote vote) {
         return !members.quorum()
-                .holds(id -> (agrees(id, vote) || !ofRound.containsKey(id)) && !election.onlyObserves(id));
+                .holds(id -> (agrees(id, vote) || !votesByServer.containsKey(id)) && !election.onlyObserves(id));
     }
 
     boolean agrees(long serverId, Vote vote) {
         if (serverId == members.self()) {
             return true;
         }
-        ReceivedVote received = ofRound.get(serverId);
+        ReceivedVote received = votesByServer.get(serverId);
         return received != null
                 && received.leader() == vote.leader()
                 && received.zxid() == vote.zxid()
@@ -160,11 +171,11 @@ final class VoteTally {
      * Returns whether a voter supports the leader that a following or leading server reported in this round. This
      * server's own vote counts too.
      */
-    boolean inRound(long serverId, Vote vote, ReceivedVote received) {
+    boolean supportsReportedLeader(long serverId, Vote vote, ReceivedVote received) {
         if (serverId == members.self()) {
             return election.vote().equals(vote);
         }
-        ReceivedVote other = ofRound.get(serverId);
+        ReceivedVote other = votesByServer.get(serverId);
         return other != null
                 && other.leader() == received.leader()
                 && (other.state() != PeerState.LOOKING

@@ -33,10 +33,10 @@ final class Broadcast implements BroadcastState {
     private final FlowControl flow;
     private final LongConsumer beforeCommit;
     private long epoch;
-    private boolean begun;
+    private boolean started;
 
     /** Whether the last zxid of the epoch has been proposed. */
-    private boolean full;
+    private boolean epochExhausted;
 
     /** Whether a {@link LeaderTransfer} has stopped the proposals. */
     private boolean paused;
@@ -75,12 +75,12 @@ final class Broadcast implements BroadcastState {
 
     /** Enables proposals. Called once a quorum has the leader's history. */
     void begin() {
-        begun = true;
+        started = true;
     }
 
     @Override
     public boolean hasBegun() {
-        return begun;
+        return started;
     }
 
     @Override
@@ -106,7 +106,7 @@ final class Broadcast implements BroadcastState {
 
     /** Returns whether neither a reconfiguration nor the end of the epoch is pending. */
     boolean isSteady() {
-        return reconfigurationZxid == 0 && !full;
+        return reconfigurationZxid == 0 && !epochExhausted;
     }
 
     /** Refuses all further proposals of this epoch. */
@@ -124,11 +124,11 @@ final class Broadcast implements BroadcastState {
         if (paused) {
             return false;
         }
-        if (begun && !full && Zxid.epoch(zxid) > epoch) {
+        if (started && !epochExhausted && Zxid.epoch(zxid) > epoch) {
             requireEpochAfter(zxid, "restored data");
             return false;
         }
-        if (!begun || full || Zxid.epoch(zxid) != epoch) {
+        if (!started || epochExhausted || Zxid.epoch(zxid) != epoch) {
             return false;
         }
         if (zxid != lastProposed + 1) {
@@ -152,7 +152,7 @@ final class Broadcast implements BroadcastState {
             }
         }
         lastProposed = zxid;
-        full = Zxid.counter(zxid) >= settings.limits().counterMax();
+        epochExhausted = Zxid.counter(zxid) >= settings.limits().counterMax();
         if (next != null) {
             members.proposed(next);
         }
@@ -185,7 +185,7 @@ final class Broadcast implements BroadcastState {
             learner.acked(zxid, clock.nowMillis());
             // Most acknowledgements arrive after the commit and need no quorum check.
             if (learner.isSynced() && zxid > committedZxid) {
-                commitIfEnough();
+                commitIfQuorum();
             }
         }
     }
@@ -196,15 +196,15 @@ final class Broadcast implements BroadcastState {
      * Commits, in order, every transaction that is durable on a quorum. Ends the role if the epoch has no zxids left or
      * a reconfiguration has designated another leader.
      */
-    void commitIfEnough() {
-        if (!begun) {
+    void commitIfQuorum() {
+        if (!started) {
             return;
         }
-        long committable = flow.admit(committedZxid, committable());
+        long committable = flow.admit(committedZxid, committableZxid());
         beforeCommit.accept(committable);
         announce(committable);
         if (reconfigurationZxid != 0 && committedZxid >= reconfigurationZxid) {
-            activate();
+            activateReconfiguration();
             return;
         }
         // Applying a transaction lets the replica propose another one, so a full backlog must stop that.
@@ -212,7 +212,7 @@ final class Broadcast implements BroadcastState {
                 storage.log().isBacklogFull()
                         ? Math.min(committedZxid, storage.log().durableZxid())
                         : committedZxid);
-        if (full && committedZxid == lastProposed) {
+        if (epochExhausted && committedZxid == lastProposed) {
             transitions.startElection("the zxid counter of epoch " + epoch + " is exhausted");
         }
     }
@@ -222,29 +222,30 @@ final class Broadcast implements BroadcastState {
      * of the old membership. The reconfiguration itself needs quorums of both the old and the new membership, and the
      * result never exceeds its zxid.
      */
-    private long committable() {
-        long reached = newestWith(members.activeQuorum());
-        if (reconfigurationZxid == 0 || reached < reconfigurationZxid) {
-            return reached;
+    private long committableZxid() {
+        long ackedZxid = highestDurableOn(members.activeQuorum());
+        if (reconfigurationZxid == 0 || ackedZxid < reconfigurationZxid) {
+            return ackedZxid;
         }
-        boolean both = newestWith(members.newestQuorum()) >= reconfigurationZxid;
-        return both ? reconfigurationZxid : reconfigurationZxid - 1;
+        boolean hasJointQuorum = highestDurableOn(members.newestQuorum()) >= reconfigurationZxid;
+        return hasJointQuorum ? reconfigurationZxid : reconfigurationZxid - 1;
     }
 
     /** Returns the highest zxid that is durable on a quorum. Only the servers' last durable zxids need to be tried. */
-    private long newestWith(Quorum quorum) {
-        long newest = newestWith(quorum, storage.log().durableZxid(), committedZxid);
+    private long highestDurableOn(Quorum quorum) {
+        long newest = raiseIfDurable(quorum, storage.log().durableZxid(), committedZxid);
         for (Learner learner : learners.all()) {
-            newest = newestWith(quorum, learner.ackedZxid(), newest);
+            newest = raiseIfDurable(quorum, learner.ackedZxid(), newest);
         }
         return newest;
     }
 
-    private long newestWith(Quorum quorum, long candidate, long newest) {
-        return candidate > newest && quorum.holds(id -> durableAt(id) >= candidate) ? candidate : newest;
+    /** Returns the candidate if it is higher than {@code newest} and durable on a quorum, otherwise {@code newest}. */
+    private long raiseIfDurable(Quorum quorum, long candidate, long newest) {
+        return candidate > newest && quorum.holds(id -> durableZxidOf(id) >= candidate) ? candidate : newest;
     }
 
-    private long durableAt(long serverId) {
+    private long durableZxidOf(long serverId) {
         if (serverId == members.self()) {
             return storage.log().durableZxid();
         }
@@ -274,22 +275,22 @@ final class Broadcast implements BroadcastState {
         QuorumMessage inform = null;
         for (Learner learner : learners.all()) {
             if (learner.isLive() && learner.isObserver()) {
-                inform = inform == null ? inform(zxid, record) : inform;
+                inform = inform == null ? informMessage(zxid, record) : inform;
                 learner.send(inform, record.length);
             } else if (learner.isLive() && (isLast || !learner.supportsSupervision())) {
-                commit = commit == null ? commit(zxid) : commit;
+                commit = commit == null ? commitMessage(zxid) : commit;
                 learner.send(commit);
             }
         }
     }
 
-    private QuorumMessage commit(long zxid) {
+    private QuorumMessage commitMessage(long zxid) {
         return zxid == reconfigurationZxid
                 ? new QuorumMessage.CommitAndActivate(zxid, designatedLeader())
                 : new QuorumMessage.Commit(zxid);
     }
 
-    private QuorumMessage inform(long zxid, byte[] record) {
+    private QuorumMessage informMessage(long zxid, byte[] record) {
         return zxid == reconfigurationZxid
                 ? new QuorumMessage.InformAndActivate(zxid, designatedLeader(), record)
                 : new QuorumMessage.Inform(zxid, record);
@@ -320,12 +321,12 @@ final class Broadcast implements BroadcastState {
         return best;
     }
 
-    private void activate() {
+    private void activateReconfiguration() {
         long leader = designatedLeader();
         reconfigurationZxid = 0;
         members.adoptWith(committedZxid, members.newest());
         if (leader == members.self()) {
-            commitIfEnough();
+            commitIfQuorum();
         } else {
             transitions.startElectionFor(
                     leader, "a reconfiguration has designated server " + leader + " as the leader");

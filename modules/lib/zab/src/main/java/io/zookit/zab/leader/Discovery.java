@@ -41,13 +41,13 @@ final class Discovery {
     private final SortedSet<Long> introduced = new TreeSet<>();
 
     /** Voters that have a newer history than this server, follow another leader, or have started a new election. */
-    private final SortedSet<Long> lost = new TreeSet<>();
+    private final SortedSet<Long> nonSupporters = new TreeSet<>();
 
     /** Voters whose ACKEPOCH does not count, for example because their first one was lost with its connection. */
     private final SortedSet<Long> uncounted = new TreeSet<>();
 
     /** When the voters are probed next, while too few of them have connected. */
-    private long probeMillis = Long.MAX_VALUE;
+    private long nextProbeMillis = Long.MAX_VALUE;
 
     private long epoch;
     private boolean epochChosen;
@@ -74,7 +74,7 @@ final class Discovery {
         this.epoch = storage.epochs().accepted() + 1;
         this.deadlineMillis = clock.nowMillis() + clock.initMillis();
         if (settings.supervises()) {
-            probeMillis = clock.nowMillis() + settings.timing().resendMin();
+            nextProbeMillis = clock.nowMillis() + settings.timing().resendMin();
         }
     }
 
@@ -84,7 +84,7 @@ final class Discovery {
 
     /** Returns whether the epoch is durable here and accepted by a quorum. */
     boolean isComplete() {
-        return epochIsPromised() && acceptance.isEnough();
+        return isEpochDurable() && acceptance.hasQuorum();
     }
 
     /** Returns when the current step exceeds {@code initLimit}. */
@@ -93,13 +93,13 @@ final class Discovery {
     }
 
     long probeMillis() {
-        return probeMillis;
+        return nextProbeMillis;
     }
 
     /** Probes the voters while too few are connected, because one that has joined another leader sends no further vote by itself. */
     void probeIfDue() {
-        if (clock.nowMillis() >= probeMillis) {
-            probeMillis = clock.nowMillis() + settings.timing().resendMin();
+        if (clock.nowMillis() >= nextProbeMillis) {
+            nextProbeMillis = clock.nowMillis() + settings.timing().resendMin();
             if (!epochChosen || !members.quorum().holds(id -> id == members.self() || learners.ofVoter(id) != null)) {
                 election.probe(members.voters());
             }
@@ -109,15 +109,16 @@ final class Discovery {
     /** @param serving whether the leader has reached the broadcast phase */
     void firstMessage(Learner learner, QuorumMessage message, boolean serving) {
         if (message instanceof QuorumMessage.FollowerInfo info) {
-            introduced(learner, info.acceptedEpoch(), info.info(), false, serving);
+            validateAndAdmit(learner, info.acceptedEpoch(), info.info(), false, serving);
         } else if (message instanceof QuorumMessage.ObserverInfo info) {
-            introduced(learner, info.acceptedEpoch(), info.info(), true, serving);
+            validateAndAdmit(learner, info.acceptedEpoch(), info.info(), true, serving);
         } else {
             learners.drop(learner, "did not start with FOLLOWERINFO or OBSERVERINFO");
         }
     }
 
-    private void introduced(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer, boolean serving) {
+    private void validateAndAdmit(
+            Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer, boolean serving) {
         if (info.serverId() == members.self()) {
             learners.drop(learner, "claims the id of this server, " + info.serverId());
         } else if (info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION) {
@@ -146,9 +147,9 @@ final class Discovery {
             epoch = Math.max(epoch, acceptedEpoch + 1);
             if (voter) {
                 introduced.add(serverId);
-                lost.remove(serverId);
+                nonSupporters.remove(serverId);
             }
-            chooseEpochIfEnough();
+            chooseEpochIfQuorum();
         } else if (voter && acceptedEpoch > epoch && !(serving && electionRisksWrites(learner))) {
             // This voter can never join the chosen epoch, so elect a leader for a later one.
             transitions.startElection("server " + serverId + " has accepted the later epoch " + acceptedEpoch);
@@ -166,7 +167,7 @@ final class Discovery {
                 && (storage.log().firstWriteZxid() != FirstWrite.NO_ZXID || !learner.supportsSessionFencing());
     }
 
-    void chooseEpochIfEnough() {
+    void chooseEpochIfQuorum() {
         if (!epochChosen && members.quorum().holds(id -> id == members.self() || introduced.contains(id))) {
             epochChosen = true;
             storage.epochs().accept(epoch);
@@ -174,18 +175,18 @@ final class Discovery {
         }
     }
 
-    private boolean epochIsPromised() {
+    private boolean isEpochDurable() {
         return epochChosen && storage.epochs().durableAccepted() >= epoch;
     }
 
     private void sendLeaderInfo(Learner learner) {
-        if (epochIsPromised() && learner.step() == Learner.Step.DISCOVERY && !learner.leaderInfoSent()) {
+        if (isEpochDurable() && learner.step() == Learner.Step.DISCOVERY && !learner.leaderInfoSent()) {
             learner.sendLeaderInfo(epoch, learner.supportsSupervision());
         }
     }
 
     void durableChanged() {
-        if (epochIsPromised()) {
+        if (isEpochDurable()) {
             // The learners have to save the epoch too, and their disks may be as slow as this one.
             deadlineMillis = clock.nowMillis() + clock.initMillis();
             learners.all().forEach(this::sendLeaderInfo);
@@ -215,16 +216,17 @@ final class Discovery {
         }
         for (Learner other : learners.copy()) {
             boolean connected = learners.get(other.link()) != null;
-            if (connected && other.step() == Learner.Step.ACCEPTED && acceptance.isOvertakenBy(other)) {
+            if (connected && other.step() == Learner.Step.ACCEPTED && acceptance.cannotIgnoreHistoryOf(other)) {
                 dropNewer(other);
             }
         }
+        // A learner reports the epoch -1 if its ACKEPOCH must not count; see Handshake.acceptIfDurable.
         if (ack.currentEpoch() == -1
                 && members.isVoter(learner.serverId())
                 && !acceptance.hasAccepted(learner.serverId())
                 && learners.get(learner.link()) != null) {
             uncounted.add(learner.serverId());
-            giveUpUnlessSupported();
+            stepDownUnlessSupported();
         }
     }
 
@@ -233,38 +235,39 @@ final class Discovery {
                 learner,
                 "has a newer history than this leader: epoch " + learner.currentEpoch() + ", "
                         + Zxid.text(learner.lastZxid()));
-        lost.add(learner.serverId());
-        giveUpUnlessEnough(id -> !lost.contains(id) && !election.onlyObserves(id));
+        nonSupporters.add(learner.serverId());
+        stepDownUnlessQuorumPossible(id -> !nonSupporters.contains(id) && !election.onlyObserves(id));
     }
 
     /** Steps down, without waiting for the timeout, as soon as too few voters support this server. */
     void voteReceived(long serverId, ReceivedVote vote) {
         boolean senderLooking = vote.state() == PeerState.LOOKING;
         long round = election.round();
+        // Rounds are not persistent, so a lower round from a voter that has disconnected shows a restart.
         boolean hasRestarted = vote.round() < round
                 && vote.round() > 0
                 && introduced.contains(serverId)
                 && learners.ofVoter(serverId) == null;
         if (senderLooking && (vote.round() > round || hasRestarted)) {
-            lost.add(serverId);
-            giveUpUnlessSupported();
+            nonSupporters.add(serverId);
+            stepDownUnlessSupported();
             return;
         }
-        boolean withUs = vote.leader() == members.self() && (!senderLooking || vote.round() <= round);
-        if (withUs || (senderLooking && vote.round() < round)) {
-            lost.remove(serverId);
+        boolean votesForThisServer = vote.leader() == members.self() && (!senderLooking || vote.round() <= round);
+        if (votesForThisServer || (senderLooking && vote.round() < round)) {
+            nonSupporters.remove(serverId);
         } else {
-            lost.add(serverId);
+            nonSupporters.add(serverId);
         }
-        giveUpUnlessEnough(id -> !lost.contains(id));
+        stepDownUnlessQuorumPossible(id -> !nonSupporters.contains(id));
     }
 
     /**
      * Starts a new election unless the remaining supporters form a quorum. A voter that has left returns only to a leader with
      * a quorum, so waiting for voters that may be down would last until {@code initLimit}.
      */
-    private void giveUpUnlessSupported() {
-        LongPredicate supports = id -> !lost.contains(id)
+    private void stepDownUnlessSupported() {
+        LongPredicate supports = id -> !nonSupporters.contains(id)
                 && (isComplete() || !uncounted.contains(id))
                 && (learners.ofVoter(id) != null || election.peers().hasElected(id, election.round()));
         if (!members.quorum().holds(id -> id == members.self() || supports.test(id))) {
@@ -273,8 +276,9 @@ final class Discovery {
     }
 
     /** Starts a new election unless the connected voters and those that may still connect form a quorum. */
-    private void giveUpUnlessEnough(LongPredicate mayCome) {
-        if (!members.quorum().holds(id -> id == members.self() || learners.ofVoter(id) != null || mayCome.test(id))) {
+    private void stepDownUnlessQuorumPossible(LongPredicate mayConnect) {
+        if (!members.quorum()
+                .holds(id -> id == members.self() || learners.ofVoter(id) != null || mayConnect.test(id))) {
             transitions.startElection("too few voters support this server as the leader");
         }
     }

@@ -31,36 +31,36 @@ final class EpochAcceptance {
     private final MembershipTracker members;
 
     /** The last zxid of the leader's initial history. */
-    private final long historyEnd;
+    private final long initialLastZxid;
 
     /**
      * The zxid of the pending reconfiguration, or 0. The value is also 0 if the pending membership comes from a
      * configuration file, because such a membership is not a transaction and is in no log.
      */
-    private final long changeZxid;
+    private final long reconfigZxid;
 
     /** Voters that accepted the epoch and have no newer history. They remain here after they disconnect. */
     private final SortedSet<Long> acceptors = new TreeSet<>();
 
     /** The acceptors, and possibly the leader, whose history ends before the pending reconfiguration. */
-    private final SortedSet<Long> unaware = new TreeSet<>();
+    private final SortedSet<Long> withoutReconfig = new TreeSet<>();
 
     /** Servers that have a newer history and are voters only in the proposed membership. */
     private final SortedSet<Long> ahead = new TreeSet<>();
 
-    EpochAcceptance(LocalStorage storage, MembershipTracker members, long historyEnd) {
+    EpochAcceptance(LocalStorage storage, MembershipTracker members, long initialLastZxid) {
         this.storage = storage;
         this.members = members;
-        this.historyEnd = historyEnd;
+        this.initialLastZxid = initialLastZxid;
         Membership next = members.newest();
-        boolean changes = next != members.active() && next.isLogged();
-        this.changeZxid = changes ? next.version() : 0;
-        note(members.self(), historyEnd);
+        boolean isReconfiguring = next != members.active() && next.isLogged();
+        this.reconfigZxid = isReconfiguring ? next.version() : 0;
+        recordLastZxid(members.self(), initialLastZxid);
     }
 
-    private void note(long serverId, long lastZxid) {
-        if (lastZxid < changeZxid) {
-            unaware.add(serverId);
+    private void recordLastZxid(long serverId, long lastZxid) {
+        if (lastZxid < reconfigZxid) {
+            withoutReconfig.add(serverId);
         }
     }
 
@@ -70,40 +70,41 @@ final class EpochAcceptance {
      */
     boolean add(Learner learner, QuorumMessage.AckEpoch ack) {
         long id = learner.serverId();
-        boolean counts = ack.currentEpoch() != -1 && members.isVoter(id) && !learner.isObserver();
+        boolean countsForQuorum = ack.currentEpoch() != -1 && members.isVoter(id) && !learner.isObserver();
         if (isNewer(ack)) {
-            if (!counts || members.active().isVoter(id) || members.mayHaveVoted(id)) {
+            if (!countsForQuorum || members.active().isVoter(id) || members.mayHaveVoted(id)) {
                 return false;
             }
             ahead.add(id);
-        } else if (counts) {
+        } else if (countsForQuorum) {
             acceptors.add(id);
-            note(id, ack.lastZxid());
+            recordLastZxid(id, ack.lastZxid());
         }
         return true;
     }
 
     private boolean isNewer(QuorumMessage.AckEpoch ack) {
         long ours = storage.epochs().current();
-        return ack.currentEpoch() > ours || (ack.currentEpoch() == ours && ack.lastZxid() > historyEnd);
+        return ack.currentEpoch() > ours || (ack.currentEpoch() == ours && ack.lastZxid() > initialLastZxid);
     }
 
     /**
      * Returns whether a learner's newer history can no longer be ignored, because so many servers have the
      * reconfiguration that it may have been committed.
      */
-    boolean isOvertakenBy(Learner learner) {
+    boolean cannotIgnoreHistoryOf(Learner learner) {
         return ahead.contains(learner.serverId())
-                && members.jointQuorum().holds(id -> !unaware.contains(id) && (hasAccepted(id) || ahead.contains(id)));
+                && members.jointQuorum()
+                        .holds(id -> !withoutReconfig.contains(id) && (hasAccepted(id) || ahead.contains(id)));
     }
 
     /** Returns whether the leader may start synchronization. */
-    boolean isEnough() {
+    boolean hasQuorum() {
         if (members.quorum().holds(this::hasAccepted)) {
             return true;
         }
-        boolean mayBeDecided = members.jointQuorum().holds(id -> !unaware.contains(id));
-        return !mayBeDecided && members.quorum().holds(id -> hasAccepted(id) || ahead.contains(id));
+        boolean mayBeCommitted = members.jointQuorum().holds(id -> !withoutReconfig.contains(id));
+        return !mayBeCommitted && members.quorum().holds(id -> hasAccepted(id) || ahead.contains(id));
     }
 
     boolean hasAccepted(long serverId) {

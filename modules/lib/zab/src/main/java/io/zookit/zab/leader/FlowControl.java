@@ -31,7 +31,7 @@ final class FlowControl {
     private final MembershipTracker members;
     private final Learners learners;
 
-    private long checkedMillis;
+    private long lastCheckMillis;
     private boolean waiting;
 
     /** A clock that omits the pauses of this leader, during which it could not read confirmations. */
@@ -41,7 +41,7 @@ final class FlowControl {
         this.clock = clock;
         this.members = members;
         this.learners = learners;
-        this.checkedMillis = clock.nowMillis();
+        this.lastCheckMillis = clock.nowMillis();
     }
 
     /**
@@ -50,25 +50,26 @@ final class FlowControl {
      * @param committableZxid the highest zxid that is durable on a quorum
      */
     long admit(long committedZxid, long committableZxid) {
-        boolean waited = waiting;
+        boolean wasWaiting = waiting;
         waiting = false;
         if (committableZxid == committedZxid) {
             return committedZxid;
         }
-        long elapsedMillis = clock.nowMillis() - checkedMillis;
-        checkedMillis = clock.nowMillis();
+        long elapsedMillis = clock.nowMillis() - lastCheckMillis;
+        lastCheckMillis = clock.nowMillis();
         activeMillis += Math.min(elapsedMillis, CHECK_MILLIS);
         Learner tooSlow = null;
         for (Learner learner : learners.all()) {
             long silenceMillis = learner.measureSilenceMillis(activeMillis);
             // One commit may exceed the limit, but not by a transaction that is itself larger than the limit.
             long zxid = learners.hasOversizedTransaction(learner) ? committableZxid : committedZxid;
-            boolean lags = learners.lags(learner, zxid) && !isNeeded(learner);
+            boolean lags = learners.lags(learner, zxid) && !isNeededForQuorum(learner);
+            // A paused member does not delay commits while there is memory for its transactions.
             if (lags && isPaused(learner, silenceMillis)) {
                 lags = !learners.tolerateLag(learner, zxid);
             }
             long waitedMillis =
-                    learner.addWaitedMillis(waited && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);
+                    learner.addWaitedMillis(wasWaiting && learner.delaysCommits() ? elapsedMillis : -elapsedMillis);
             learner.delaysCommits(lags);
             if (lags && tooSlow == null && !isWorthWaitingFor(learner, silenceMillis, waitedMillis)) {
                 tooSlow = learner;
@@ -85,7 +86,7 @@ final class FlowControl {
 
     /** Disconnects a paused learner if data or clients now need the memory of its transactions. */
     void renewBacklog() {
-        learners.renewBacklog().filter(learner -> !isNeeded(learner)).ifPresent(learners::dropAsTooSlow);
+        learners.renewBacklog().filter(learner -> !isNeededForQuorum(learner)).ifPresent(learners::dropAsTooSlow);
     }
 
     private boolean isPaused(Learner learner, long silenceMillis) {
@@ -100,7 +101,7 @@ final class FlowControl {
         return learner.nextConfirmationBytes() / BYTES_PER_MILLI_MIN;
     }
 
-    private boolean isNeeded(Learner learner) {
+    private boolean isNeededForQuorum(Learner learner) {
         return !learner.isObserver()
                 && members.isVoter(learner.serverId())
                 && !members.quorum().holds(id -> id != learner.serverId() && learners.hasHistory(id));
@@ -118,6 +119,6 @@ final class FlowControl {
     }
 
     long nextDeadlineMillis() {
-        return waiting ? checkedMillis + CHECK_MILLIS : Long.MAX_VALUE;
+        return waiting ? lastCheckMillis + CHECK_MILLIS : Long.MAX_VALUE;
     }
 }

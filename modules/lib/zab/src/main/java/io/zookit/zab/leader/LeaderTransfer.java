@@ -86,6 +86,7 @@ final class LeaderTransfer {
         }
         Learner successor = mayLead(target) ? learners.ofVoter(target) : null;
         boolean overdue = clock.nowMillis() >= deadlineMillis;
+        // Proposals are paused in step 2 of the class comment, and not yet in step 1.
         if (!broadcast.isPaused()) {
             if (successor == null) {
                 end(TransferOutcome.TARGET_UNAVAILABLE);
@@ -119,11 +120,11 @@ final class LeaderTransfer {
 
     /** Completes the transfer, if one is in progress. */
     void end(TransferOutcome outcome) {
-        Consumer<TransferOutcome> ended = callback;
+        Consumer<TransferOutcome> pendingCallback = callback;
         callback = null;
         deadlineMillis = Long.MAX_VALUE;
-        if (ended != null) {
-            ended.accept(outcome);
+        if (pendingCallback != null) {
+            pendingCallback.accept(outcome);
         }
     }
 

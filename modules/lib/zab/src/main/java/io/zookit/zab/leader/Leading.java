@@ -53,7 +53,7 @@ public final class Leading extends ActiveRole {
     private final LeaderTransfer transfer;
 
     /** The last zxid of this leader's initial history. */
-    private final long initialEnd;
+    private final long initialLastZxid;
 
     /**
      * Announces this server's current epoch when it was elected. An elected leader has the newest history in a quorum,
@@ -63,9 +63,10 @@ public final class Leading extends ActiveRole {
 
     private Phase phase = Phase.DISCOVERY;
     private long syncDeadlineMillis;
-    private long pingMillis;
+    private long nextPingMillis;
 
-    private boolean wholeTick;
+    /** Alternates with each ping. Pings are sent every half tick, and the quorum is checked every full tick. */
+    private boolean isFullTick;
 
     public Leading(
             ZabSettings settings,
@@ -82,9 +83,9 @@ public final class Leading extends ActiveRole {
         this.members = members;
         this.election = election;
         this.transitions = transitions;
-        initialEnd = storage.log().lastZxid();
+        initialLastZxid = storage.log().lastZxid();
         fencing = new QuorumMessage.SessionFencing(storage.epochs().current(), effects.channelTypes());
-        pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+        nextPingMillis = clock.nowMillis() + clock.tickMillis() / 2;
         learners = new Learners(settings, clock, effects, members);
         replacement = new LinkReplacement(clock, effects, learners);
         broadcast = new Broadcast(settings, clock, storage, members, transitions, learners, this::beforeCommit);
@@ -129,16 +130,16 @@ public final class Leading extends ActiveRole {
 
     @Override
     public boolean isDeposedByPause() {
-        return serves() && monitor.isDeposedByPause();
+        return isServing() && monitor.isDeposedByPause();
     }
 
-    private boolean serves() {
+    private boolean isServing() {
         return phase == Phase.BROADCAST;
     }
 
     @Override
     public void enter() {
-        discovery.chooseEpochIfEnough();
+        discovery.chooseEpochIfQuorum();
     }
 
     @Override
@@ -162,9 +163,9 @@ public final class Leading extends ActiveRole {
         learners.restartTimeout(learner);
         monitor.received(learner);
         if (message instanceof QuorumMessage.Ack ack) {
-            acknowledged(learner, ack.zxid());
+            handleAck(learner, ack.zxid());
         } else if (message instanceof QuorumMessage.AckEpoch ack) {
-            acceptedEpoch(learner, ack);
+            handleAckEpoch(learner, ack);
         } else if (message instanceof QuorumMessage.MemberUpdate update && learner.supportsSupervision()) {
             publisher.reported(learner, update.state());
         } else if (message instanceof QuorumMessage.Unknown) {
@@ -172,10 +173,11 @@ public final class Leading extends ActiveRole {
         } else if (!learner.isSynced()) {
             learners.drop(learner, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
         } else {
-            service(learner, message);
+            handleServingMessage(learner, message);
         }
     }
 
+    /** Passes the first message to the discovery, unless it must wait for an earlier link of the same server. */
     private void firstMessage(Learner learner, QuorumMessage message) {
         LearnerInfo info = message instanceof QuorumMessage.FollowerInfo follower
                 ? follower.info()
@@ -188,7 +190,7 @@ public final class Leading extends ActiveRole {
                         broadcast.lastProposed(),
                         timeoutMillis,
                         () -> firstMessage(learner, message))) {
-            discovery.firstMessage(learner, message, serves());
+            discovery.firstMessage(learner, message, isServing());
         }
     }
 
@@ -201,11 +203,11 @@ public final class Leading extends ActiveRole {
         }
     }
 
-    private void service(Learner learner, QuorumMessage message) {
+    private void handleServingMessage(Learner learner, QuorumMessage message) {
         if (message instanceof QuorumMessage.Request || message instanceof QuorumMessage.Revalidate) {
             effects.deliver(learner.source(), message);
         } else if (message instanceof QuorumMessage.Pong pong) {
-            pong(learner, pong);
+            handlePong(learner, pong);
         } else if (message instanceof QuorumMessage.Heartbeat heartbeat && learner.supportsSupervision()) {
             learner.sendsHeartbeats(heartbeat.timeoutMillis() != 0);
         } else if (message instanceof QuorumMessage.RelayChannel relay
@@ -224,26 +226,26 @@ public final class Leading extends ActiveRole {
 
     // ---- synchronization
 
-    private void acceptedEpoch(Learner learner, QuorumMessage.AckEpoch ack) {
+    private void handleAckEpoch(Learner learner, QuorumMessage.AckEpoch ack) {
         if (!discovery.acceptedEpoch(learner, ack)) {
             return;
         }
         if (phase == Phase.DISCOVERY) {
             discovery.count(learner, ack);
-            synchronizeIfEnough();
+            synchronizeIfQuorum();
         } else {
             synchronization.begin(learner);
         }
     }
 
-    private void synchronizeIfEnough() {
+    private void synchronizeIfQuorum() {
         if (hasEnded() || !discovery.isComplete()) {
             return;
         }
         phase = Phase.SYNCHRONIZATION;
         syncDeadlineMillis = clock.nowMillis() + clock.initMillis();
         long proposed = members.newest().version();
-        if (proposed > initialEnd
+        if (proposed > initialLastZxid
                 && Zxid.counter(proposed) != 0
                 && proposed != members.active().version()) {
             // The reconfiguration is not in the leader's history, so it was never committed.
@@ -261,7 +263,7 @@ public final class Leading extends ActiveRole {
                 synchronization.begin(learner);
             }
         }
-        serveIfEnough();
+        serveIfQuorum();
     }
 
     @Override
@@ -269,48 +271,51 @@ public final class Leading extends ActiveRole {
         return Optional.of(synchronization);
     }
 
-    private void acknowledged(Learner learner, long zxid) {
+    private void handleAck(Learner learner, long zxid) {
+        // NEWLEADER is acknowledged with counter 0, which no proposal has.
         if (zxid == Zxid.of(discovery.epoch(), 0) && learner.isLive()) {
-            hasHistory(learner);
+            handleNewLeaderAck(learner);
         } else {
             broadcast.acknowledged(learner, zxid);
-            releaseSyncs();
+            advanceSyncsAndTransfer();
         }
     }
 
-    private void hasHistory(Learner learner) {
+    private void handleNewLeaderAck(Learner learner) {
         if (learner.step() != Learner.Step.SENT) {
             return;
         }
         learner.synced(clock.nowMillis());
         synchronization.resumeThrottled();
         members.statusChanged();
-        if (serves()) {
+        if (isServing()) {
             publisher.publishIfDue();
-            welcome(learner);
-            broadcast.commitIfEnough();
-            releaseSyncs();
+            sendUpToDate(learner);
+            broadcast.commitIfQuorum();
+            advanceSyncsAndTransfer();
         } else {
-            serveIfEnough();
+            serveIfQuorum();
         }
     }
 
-    private void welcome(Learner learner) {
+    private void sendUpToDate(Learner learner) {
         learners.restartTimeout(learner);
         learner.startServing(fencing);
     }
 
-    private void serveIfEnough() {
-        boolean ownHistory = storage.epochs().durableCurrent() >= discovery.epoch()
+    private void serveIfQuorum() {
+        boolean isDurableLocally = storage.epochs().durableCurrent() >= discovery.epoch()
                 && storage.syncMark().isDurable()
-                && storage.log().durableZxid() >= initialEnd;
-        if (phase != Phase.SYNCHRONIZATION || !ownHistory || !members.quorum().holds(learners::hasHistory)) {
+                && storage.log().durableZxid() >= initialLastZxid;
+        if (phase != Phase.SYNCHRONIZATION
+                || !isDurableLocally
+                || !members.quorum().holds(learners::hasHistory)) {
             return;
         }
         phase = Phase.BROADCAST;
         members.statusChanged();
         broadcast.begin();
-        storage.commit(initialEnd);
+        storage.commit(initialLastZxid);
         // A membership that is part of the initial history takes effect now.
         members.adopt(members.newest());
         publisher.publishIfDue();
@@ -319,7 +324,7 @@ public final class Leading extends ActiveRole {
         transitions.serve(discovery.epoch());
         for (Learner learner : learners.all()) {
             if (learner.step() == Learner.Step.SYNCED) {
-                welcome(learner);
+                sendUpToDate(learner);
             }
         }
         if (!members.isVoter(members.self())) {
@@ -339,20 +344,20 @@ public final class Leading extends ActiveRole {
     public void durableChanged() {
         if (phase == Phase.DISCOVERY) {
             discovery.durableChanged();
-            synchronizeIfEnough();
+            synchronizeIfQuorum();
         }
-        serveIfEnough();
-        broadcast.commitIfEnough();
-        releaseSyncs();
+        serveIfQuorum();
+        broadcast.commitIfQuorum();
+        advanceSyncsAndTransfer();
     }
 
     @Override
     public void respond(long link, QuorumMessage response) {
         if (response instanceof QuorumMessage.Revalidated) {
             learners.send(link, response);
-        } else if (serves() && response instanceof QuorumMessage.Sync) {
+        } else if (isServing() && response instanceof QuorumMessage.Sync) {
             syncs.add(link);
-        } else if (serves()) {
+        } else if (isServing()) {
             syncs.addResponse(link, response);
         }
     }
@@ -362,14 +367,14 @@ public final class Leading extends ActiveRole {
     }
 
     /** Completes the sync requests and the leader transfer that are ready, unless a commit has just ended the role. */
-    private void releaseSyncs() {
+    private void advanceSyncsAndTransfer() {
         if (!hasEnded()) {
             syncs.release();
             transfer.proceed();
         }
     }
 
-    private void pong(Learner learner, QuorumMessage.Pong pong) {
+    private void handlePong(Learner learner, QuorumMessage.Pong pong) {
         if (!learner.answered()) {
             learners.drop(learner, "responded to a ping that was not sent");
             return;
@@ -377,11 +382,11 @@ public final class Leading extends ActiveRole {
         if (!pong.sessions().isEmpty()) {
             effects.deliver(learner.link(), pong);
         }
-        syncs.endIfEnough();
+        syncs.completeRoundIfQuorum();
         if (broadcast.flow().isWaiting()) {
-            broadcast.commitIfEnough();
+            broadcast.commitIfQuorum();
         }
-        releaseSyncs();
+        advanceSyncsAndTransfer();
     }
 
     @Override
@@ -396,7 +401,7 @@ public final class Leading extends ActiveRole {
 
     @Override
     public void transferLeadership(long target, Consumer<TransferOutcome> callback) {
-        if (serves()) {
+        if (isServing()) {
             transfer.begin(target, callback);
         } else {
             callback.accept(TransferOutcome.NOT_LEADER);
@@ -411,13 +416,13 @@ public final class Leading extends ActiveRole {
             transitions.startElection("this server's storage has made no progress");
             return;
         }
-        if (!serves() && clock.nowMillis() >= phaseEndMillis()) {
+        if (!isServing() && clock.nowMillis() >= phaseEndMillis()) {
             transitions.startElection("no quorum has synchronized with this server within initLimit");
             return;
         }
         if (clock.nowMillis() >= broadcast.flow().nextDeadlineMillis()) {
-            broadcast.commitIfEnough();
-            releaseSyncs();
+            broadcast.commitIfQuorum();
+            advanceSyncsAndTransfer();
             if (hasEnded()) {
                 return;
             }
@@ -426,11 +431,11 @@ public final class Leading extends ActiveRole {
         if (hasEnded()) {
             return;
         }
-        if (!serves()) {
+        if (!isServing()) {
             discovery.probeIfDue();
         }
         learners.dropSilent();
-        if (serves()) {
+        if (isServing()) {
             publisher.publishIfDue();
         }
         if (monitor.tick()) {
@@ -443,17 +448,17 @@ public final class Leading extends ActiveRole {
             transitions.startElection("the followers have left during a pause of this leader");
             return;
         }
-        if (clock.nowMillis() >= pingMillis) {
-            pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
-            wholeTick = !wholeTick;
+        if (clock.nowMillis() >= nextPingMillis) {
+            nextPingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+            isFullTick = !isFullTick;
             stalls.dropFollowers();
             broadcast.flow().renewBacklog();
             learners.ping(broadcast.lastProposed());
-            syncs.join();
+            syncs.pingMissingFollowers();
             synchronization.resumeThrottled();
             election.searchForEarlierEnsemble();
-            boolean quorate = !serves() || members.quorum().holds(learners::hasHistory);
-            if (wholeTick && !quorate) {
+            boolean hasQuorum = !isServing() || members.quorum().holds(learners::hasHistory);
+            if (isFullTick && !hasQuorum) {
                 election.eligibility().isolated();
                 transitions.startElection("this leader has lost its quorum");
             }
@@ -467,10 +472,10 @@ public final class Leading extends ActiveRole {
 
     @Override
     public long nextDeadlineMillis() {
-        if ((serves() && publisher.isDue()) || isDeposedByPause()) {
+        if ((isServing() && publisher.isDue()) || isDeposedByPause()) {
             return clock.nowMillis();
         }
-        long phaseEnd = serves() ? Long.MAX_VALUE : Math.min(phaseEndMillis(), discovery.probeMillis());
+        long phaseEnd = isServing() ? Long.MAX_VALUE : Math.min(phaseEndMillis(), discovery.probeMillis());
         // Once the storage is stalled, the pings are frequent enough to decide whether to step down.
         long end = storage.stalls().isStalled()
                 ? phaseEnd
@@ -478,7 +483,7 @@ public final class Leading extends ActiveRole {
         end = Math.min(end, Math.min(monitor.nextDeadlineMillis(), transfer.nextDeadlineMillis()));
         end = Math.min(end, broadcast.flow().nextDeadlineMillis());
         end = Math.min(end, replacement.nextDeadlineMillis());
-        return Math.min(Math.min(pingMillis, end), learners.nextDeadlineMillis());
+        return Math.min(Math.min(nextPingMillis, end), learners.nextDeadlineMillis());
     }
 
     // ---- votes
@@ -486,8 +491,8 @@ public final class Leading extends ActiveRole {
     /** Steps down if this leader has no data but the sender of the vote does. */
     @Override
     public void voteReceived(long serverId, ReceivedVote vote) {
-        if (election.eligibility().mustStepDownFor(serverId, vote, serves())) {
-            if (serves()) {
+        if (election.eligibility().mustStepDownFor(serverId, vote, isServing())) {
+            if (isServing()) {
                 election.eligibility().stopsServingFor(vote);
             }
             transitions.startElection("server " + serverId + " has data, and this leader has none");
@@ -495,7 +500,7 @@ public final class Leading extends ActiveRole {
             transitions.redeliver(serverId, vote);
         } else if (election.eligibility().isExcludedBy(vote)) {
             transitions.startElection("server " + serverId + " has a newer membership, and this leader has no data");
-        } else if (serves()) {
+        } else if (isServing()) {
             monitor.voteReceived(serverId, vote);
         } else {
             discovery.voteReceived(serverId, vote);

@@ -42,12 +42,14 @@ final class QuorumMonitor {
      */
     private final HeartbeatTimer timer = new HeartbeatTimer();
 
-    /** When each voter was last heard, on any link. */
-    private final Map<Long, Long> heardMillis = new HashMap<>();
+    /** When the last message of each voter arrived, on any link. */
+    private final Map<Long, Long> lastContactMillis = new HashMap<>();
 
     private int timeoutMillis;
-    private long quorumMillis;
-    private boolean reported;
+    /** When a quorum was last responsive. Like the other times here, it is in {@code timer.activeMillis()}. */
+    private long lastQuorumMillis;
+
+    private boolean timeoutReported;
 
     QuorumMonitor(
             NodeClock clock,
@@ -66,19 +68,19 @@ final class QuorumMonitor {
 
     /** Starts, adjusts or stops the heartbeats after the members have changed. */
     void membersChanged() {
-        int next = directory.commonHeartbeatTimeoutMillis();
+        int newTimeoutMillis = directory.commonHeartbeatTimeoutMillis();
         boolean allHaveLeases =
                 learners.all().stream().allMatch(learner -> !learner.isSynced() || learner.supportsSessionFencing());
-        if (!allHaveLeases || next >= clock.syncMillis()) {
-            next = 0;
+        if (!allHaveLeases || newTimeoutMillis >= clock.syncMillis()) {
+            newTimeoutMillis = 0;
         }
-        if (next != timeoutMillis || !reported) {
-            reported = true;
-            timeoutMillis = next;
-            effects.heartbeatTimeoutChanged(next);
-            if (next != 0) {
-                timer.restart(next, clock.nowMillis());
-                quorumMillis = timer.activeMillis();
+        if (newTimeoutMillis != timeoutMillis || !timeoutReported) {
+            timeoutReported = true;
+            timeoutMillis = newTimeoutMillis;
+            effects.heartbeatTimeoutChanged(newTimeoutMillis);
+            if (newTimeoutMillis != 0) {
+                timer.restart(newTimeoutMillis, clock.nowMillis());
+                lastQuorumMillis = timer.activeMillis();
             }
             sendHeartbeats();
         }
@@ -92,14 +94,14 @@ final class QuorumMonitor {
     /** Records a message from a learner. */
     void received(Learner learner) {
         if (learner.receivedMillis() != timer.activeMillis() && members.isVoter(learner.serverId())) {
-            heardMillis.put(learner.serverId(), timer.activeMillis());
+            lastContactMillis.put(learner.serverId(), timer.activeMillis());
         }
         learner.receivedMillis(timer.activeMillis());
     }
 
     /** Handles a voter's notification, which may be the response to a probe. */
     void voteReceived(long serverId, ReceivedVote vote) {
-        heardMillis.put(serverId, timer.activeMillis());
+        lastContactMillis.put(serverId, timer.activeMillis());
         Learner learner = learners.ofVoter(serverId);
         if (learner != null && vote.state() == PeerState.FOLLOWING && vote.leader() == members.self()) {
             received(learner);
@@ -112,12 +114,12 @@ final class QuorumMonitor {
             return false;
         }
         sendHeartbeats();
-        if (members.quorum().holds(this::isPresent)) {
-            quorumMillis = timer.activeMillis();
+        if (members.quorum().holds(this::isResponsive)) {
+            lastQuorumMillis = timer.activeMillis();
             return false;
         }
         election.probe(members.voters());
-        return timer.activeMillis() - quorumMillis >= timer.timeoutMillis() * 3L / 2 && mayHaveSuccessor();
+        return timer.activeMillis() - lastQuorumMillis >= timer.timeoutMillis() * 3L / 2 && mayHaveSuccessor();
     }
 
     /** Returns whether the other voters can elect a leader, by themselves or because they are waiting for this server. */
@@ -126,18 +128,18 @@ final class QuorumMonitor {
         return members.activeQuorum().holds(id -> id != members.self() && !down.contains(id))
                 || members.quorum()
                         .holds(id -> id == members.self()
-                                || timer.activeMillis() - heardMillis(id) < timer.timeoutMillis() / 2);
+                                || timer.activeMillis() - lastContactMillis(id) < timer.timeoutMillis() / 2);
     }
 
     /** Returns the voters that had been silent for the timeout when the quorum was last present, and still are. */
     Set<Long> downVoters() {
         Set<Long> down = members.voters();
-        down.removeIf(id -> id == members.self() || heardMillis(id) >= quorumMillis - timer.timeoutMillis());
+        down.removeIf(id -> id == members.self() || lastContactMillis(id) >= lastQuorumMillis - timer.timeoutMillis());
         return down;
     }
 
-    private long heardMillis(long serverId) {
-        return heardMillis.getOrDefault(serverId, 0L);
+    private long lastContactMillis(long serverId) {
+        return lastContactMillis.getOrDefault(serverId, 0L);
     }
 
     /** Returns whether the followers have left during a pause of this leader. */
@@ -155,7 +157,7 @@ final class QuorumMonitor {
         }
     }
 
-    private boolean isPresent(long serverId) {
+    private boolean isResponsive(long serverId) {
         if (serverId == members.self()) {
             return true;
         }

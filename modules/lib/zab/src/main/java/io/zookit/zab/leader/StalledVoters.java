@@ -80,7 +80,7 @@ final class StalledVoters {
 
     /** Returns whether the leader's own stalled disk blocks writes that another leader could commit. */
     boolean leaderMustStepDown() {
-        if (isOutrun()) {
+        if (isMuchSlowerThanFollowers()) {
             // Declare the stall early. That also keeps the server from being elected again.
             storage.stalls().declareStalled();
         }
@@ -90,8 +90,8 @@ final class StalledVoters {
         if (!broadcast.hasBegun()) {
             return true;
         }
-        boolean commits = !storage.log().isBacklogFull() && quorumIsProgressing(learners::hasHistory);
-        return !commits && quorumIsProgressing(this::mayReplaceLeader);
+        boolean canCommit = !storage.log().isBacklogFull() && quorumIsProgressing(learners::hasHistory);
+        return !canCommit && quorumIsProgressing(this::mayReplaceLeader);
     }
 
     /**
@@ -107,7 +107,7 @@ final class StalledVoters {
     }
 
     /** Returns whether a full backlog has blocked writes for half a tick, although a quorum of followers is much faster. */
-    private boolean isOutrun() {
+    private boolean isMuchSlowerThanFollowers() {
         long waitMillis = storage.stalls().waitMillis();
         return waitMillis >= clock.tickMillis() / 2
                 && storage.log().isBacklogFull()

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncRounds {
 
-    private record Waiting(long link, long zxid, long round) {}
+    /** A sync that waits until {@code zxid} is committed and {@code round} is confirmed. */
+    private record PendingSync(long link, long zxid, long round) {}
 
     private record Response(long link, QuorumMessage message, long round) {}
 
@@ -36,17 +37,18 @@ final class SyncRounds {
     private final MembershipTracker members;
     private final Learners learners;
     private final Broadcast broadcast;
-    private final ArrayDeque<Waiting> forwarded = new ArrayDeque<>();
-    private final ArrayDeque<Waiting> local = new ArrayDeque<>();
+    private final ArrayDeque<PendingSync> forwardedSyncs = new ArrayDeque<>();
+    private final ArrayDeque<PendingSync> localSyncs = new ArrayDeque<>();
     private final ArrayDeque<Response> responses = new ArrayDeque<>();
 
     /** The newest round that a request waits for. */
-    private long wanted;
+    private long requestedRound;
 
-    /** The latest round that has started, and the latest that a quorum has confirmed. */
-    private long begun;
+    /** The latest round that has started. A round is open while this exceeds {@link #confirmedRound}. */
+    private long startedRound;
 
-    private long answered;
+    /** The latest round that a quorum has confirmed. */
+    private long confirmedRound;
 
     SyncRounds(
             ZabEffects effects,
@@ -63,8 +65,8 @@ final class SyncRounds {
 
     /** Adds a sync from a learner's link or from {@link ZabEffects#LOCAL}. */
     void add(long link) {
-        (link == ZabEffects.LOCAL ? local : forwarded)
-                .add(new Waiting(link, storage.log().lastZxid(), requestRound(link)));
+        (link == ZabEffects.LOCAL ? localSyncs : forwardedSyncs)
+                .add(new PendingSync(link, storage.log().lastZxid(), requestRound(link)));
         release();
     }
 
@@ -78,14 +80,15 @@ final class SyncRounds {
     private long requestRound(long link) {
         Learner sender = learners.get(link);
         if (sender != null && !sender.isObserver() && formsQuorumWith(sender)) {
-            return answered;
+            return confirmedRound;
         }
-        wanted = begun + 1;
-        if (begun == answered) {
-            begin();
-            endIfEnough();
+        // The pings of an open round were sent before this request arrived, so it needs the next round.
+        requestedRound = startedRound + 1;
+        if (startedRound == confirmedRound) {
+            startRound();
+            completeRoundIfQuorum();
         }
-        return wanted;
+        return requestedRound;
     }
 
     private boolean formsQuorumWith(Learner follower) {
@@ -94,18 +97,18 @@ final class SyncRounds {
 
     /** Returns the number of pending syncs. */
     int size() {
-        return forwarded.size() + local.size();
+        return forwardedSyncs.size() + localSyncs.size();
     }
 
-    private void begin() {
-        begun++;
+    private void startRound() {
+        startedRound++;
         learners.all().forEach(Learner::leaveRound);
-        join();
+        pingMissingFollowers();
     }
 
     /** Pings the serving followers that are not yet part of the current round. */
-    void join() {
-        if (begun == answered) {
+    void pingMissingFollowers() {
+        if (startedRound == confirmedRound) {
             return;
         }
         for (Learner learner : learners.all()) {
@@ -119,11 +122,11 @@ final class SyncRounds {
     /**
      * Completes the current round if a quorum has responded, and starts the next one if a request is waiting for it.
      */
-    void endIfEnough() {
-        while (begun > answered && members.quorum().holds(this::hasAnswered)) {
-            answered = begun;
-            if (wanted > begun) {
-                begin();
+    void completeRoundIfQuorum() {
+        while (startedRound > confirmedRound && members.quorum().holds(this::hasAnswered)) {
+            confirmedRound = startedRound;
+            if (requestedRound > startedRound) {
+                startRound();
             }
         }
     }
@@ -138,7 +141,7 @@ final class SyncRounds {
 
     /** Responds to the requests that are complete, oldest first. */
     void release() {
-        while (!responses.isEmpty() && responses.element().round() <= answered) {
+        while (!responses.isEmpty() && responses.element().round() <= confirmedRound) {
             Response response = responses.remove();
             if (response.link() == ZabEffects.LOCAL) {
                 effects.deliver(ZabEffects.LOCAL, response.message());
@@ -146,17 +149,20 @@ final class SyncRounds {
                 learners.send(response.link(), response.message());
             }
         }
-        while (isComplete(forwarded.peek(), broadcast.committedZxid())) {
-            learners.send(forwarded.remove().link(), new QuorumMessage.Sync());
+        // A learner applies commits in the order of its link, so they only need to have been announced.
+        while (isComplete(forwardedSyncs.peek(), broadcast.committedZxid())) {
+            learners.send(forwardedSyncs.remove().link(), new QuorumMessage.Sync());
         }
-        while (isComplete(local.peek(), storage.committedZxid())) {
-            local.remove();
+        // A local sync needs the commits to have reached the local replica. That lags behind the announcements while
+        // the backlog of the log is full; see Broadcast.commitIfQuorum.
+        while (isComplete(localSyncs.peek(), storage.committedZxid())) {
+            localSyncs.remove();
             effects.deliver(ZabEffects.LOCAL, new QuorumMessage.Sync());
         }
     }
 
-    private boolean isComplete(@Nullable Waiting sync, long committedZxid) {
-        return sync != null && sync.round() <= answered && sync.zxid() <= committedZxid;
+    private boolean isComplete(@Nullable PendingSync sync, long committedZxid) {
+        return sync != null && sync.round() <= confirmedRound && sync.zxid() <= committedZxid;
     }
 
     /**
@@ -170,9 +176,9 @@ final class SyncRounds {
             // This is NEWLEADER, which was acknowledged before any sync arrived, although its zxid can be higher.
             return;
         }
-        while (!forwarded.isEmpty() && forwarded.element().zxid() < zxid) {
-            broadcast.announce(forwarded.element().zxid());
-            learners.send(forwarded.remove().link(), new QuorumMessage.Sync());
+        while (!forwardedSyncs.isEmpty() && forwardedSyncs.element().zxid() < zxid) {
+            broadcast.announce(forwardedSyncs.element().zxid());
+            learners.send(forwardedSyncs.remove().link(), new QuorumMessage.Sync());
         }
     }
 }

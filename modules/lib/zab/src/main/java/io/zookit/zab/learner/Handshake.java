@@ -17,10 +17,10 @@ import io.zookit.zab.tracker.MembershipTracker;
  * step         ends when                                          this server then sends
  * CONNECTING   the link is up                                     FOLLOWERINFO or OBSERVERINFO
  * DISCOVERY    LEADERINFO arrives with the epoch
- * CHOSEN       the accepted epoch is durable                      ACKEPOCH
+ * ACCEPTING    the accepted epoch is durable                      ACKEPOCH
  * HISTORY      DIFF, TRUNC or SNAP, the transactions and
  *              NEWLEADER have arrived
- * COMPLETE     the history, then the current epoch, is durable    ACK
+ * PERSISTING   the history, then the current epoch, is durable    ACK
  * READY        UPTODATE arrives                                   ACK
  * SERVING      the leader is lost
  * </pre>
@@ -32,9 +32,9 @@ final class Handshake {
     private enum Step {
         CONNECTING,
         DISCOVERY,
-        CHOSEN,
+        ACCEPTING,
         HISTORY,
-        COMPLETE,
+        PERSISTING,
         READY,
         SERVING
     }
@@ -50,8 +50,8 @@ final class Handshake {
     private final ReceivedHistory history;
     private Step step = Step.CONNECTING;
     private long epoch;
-    private boolean promisedBefore;
-    private long historyEnd;
+    private boolean wasEpochAccepted;
+    private long lastZxidAtNewLeader;
     private long committedAtNewLeader;
 
     Handshake(
@@ -77,8 +77,8 @@ final class Handshake {
 
     Phase phase() {
         return switch (step) {
-            case CONNECTING, DISCOVERY, CHOSEN -> Phase.DISCOVERY;
-            case HISTORY, COMPLETE, READY -> Phase.SYNCHRONIZATION;
+            case CONNECTING, DISCOVERY, ACCEPTING -> Phase.DISCOVERY;
+            case HISTORY, PERSISTING, READY -> Phase.SYNCHRONIZATION;
             case SERVING -> Phase.BROADCAST;
         };
     }
@@ -128,40 +128,40 @@ final class Handshake {
 
     void received(QuorumMessage message) {
         if (message instanceof QuorumMessage.LeaderInfo info) {
-            leaderInfo(info);
+            handleLeaderInfo(info);
         } else if (message instanceof QuorumMessage.Diff) {
-            begin("DIFF", storage.log().lastZxid(), () -> history.diff(epoch));
+            startSync("DIFF", storage.log().lastZxid(), () -> history.diff(epoch));
         } else if (message instanceof QuorumMessage.Trunc trunc) {
-            begin("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
+            startSync("TRUNC", trunc.zxid(), () -> history.trunc(trunc.zxid()));
         } else if (message instanceof QuorumMessage.Snap snap) {
-            begin("SNAP", snap.zxid(), () -> history.snap(snap.zxid()));
+            startSync("SNAP", snap.zxid(), () -> history.snap(snap.zxid()));
         } else if (message instanceof QuorumMessage.NewLeader newLeader) {
-            newLeader(newLeader);
+            handleNewLeader(newLeader);
         } else if (!(message instanceof QuorumMessage.Unknown)) {
             link.abandon("a leader does not send " + message.getClass().getSimpleName());
         }
     }
 
-    private void leaderInfo(QuorumMessage.LeaderInfo info) {
+    private void handleLeaderInfo(QuorumMessage.LeaderInfo info) {
         if (step != Step.DISCOVERY) {
             link.abandon("LEADERINFO arrived twice");
         } else if (info.epoch() < storage.epochs().accepted()) {
-            storage.floor().meetsEpoch(link.leader(), info.epoch());
+            storage.floor().onStaleLeader(link.leader(), info.epoch());
             link.abandon("the leader's epoch " + info.epoch() + " is older than the accepted epoch "
                     + storage.epochs().accepted());
         } else {
-            step = Step.CHOSEN;
+            step = Step.ACCEPTING;
             epoch = info.epoch();
             transitions.synchronize();
             link.supervised(directory.supervises() && (info.protocolVersion() & LearnerInfo.SUPERVISION) != 0);
             if (link.isSupervised()) {
                 link.send(new QuorumMessage.MemberUpdate(directory.own()));
             }
-            promisedBefore = epoch == storage.epochs().accepted();
+            wasEpochAccepted = epoch == storage.epochs().accepted();
             // Save the sync mark before the accepted epoch. If a crash left only the epoch saved, servers without data
             // could start an epoch later than the one that contains the data.
             election.eligibility().markMissingData(link.leader());
-            if (!promisedBefore) {
+            if (!wasEpochAccepted) {
                 storage.epochs().accept(epoch);
             }
             acceptIfDurable();
@@ -176,24 +176,25 @@ final class Handshake {
      * sufficiently recent snapshot.
      */
     private void acceptIfDurable() {
-        if (step == Step.CHOSEN
+        if (step == Step.ACCEPTING
                 && storage.syncMark().isDurable()
                 && storage.epochs().durableAccepted() >= epoch) {
             step = Step.HISTORY;
-            long last = history.ownEnd();
-            boolean hides = last != storage.log().lastZxid();
-            boolean counts = !promisedBefore && election.eligibility().isWitnessFor(link.leader()) && !hides;
+            long last = history.reportedLastZxid();
+            boolean forcesSnapshot = last != storage.log().lastZxid();
+            boolean countsForQuorum =
+                    !wasEpochAccepted && election.eligibility().isWitnessFor(link.leader()) && !forcesSnapshot;
             // A server that has lost data or has only part of it holds at most a partially transferred history, so it
             // reports epoch 0.
             int current = election.eligibility().state().mayLead()
                     ? (int) storage.epochs().current()
                     : 0;
-            link.send(new QuorumMessage.AckEpoch(last, counts ? current : -1));
+            link.send(new QuorumMessage.AckEpoch(last, countsForQuorum ? current : -1));
         }
     }
 
     /** Starts a synchronization that continues from a zxid, unless this server has to discard its history first. */
-    private void begin(String message, long fromZxid, Runnable beginning) {
+    private void startSync(String message, long fromZxid, Runnable firstStep) {
         if (step != Step.HISTORY || history.hasBegun()) {
             link.abandon(message + " arrived outside the start of a synchronization");
         } else if (election.emptyHistory().yieldsToLeader(link.leader(), fromZxid)) {
@@ -201,11 +202,11 @@ final class Handshake {
         } else {
             members.synchronizesWith(election.peers().membershipOf(link.leader()), epoch);
             storage.fork().synchronizesWith(election.peers().branchesOf(link.leader()));
-            beginning.run();
+            firstStep.run();
         }
     }
 
-    private void newLeader(QuorumMessage.NewLeader message) {
+    private void handleNewLeader(QuorumMessage.NewLeader message) {
         if (step != Step.HISTORY || !history.hasBegun() || message.epoch() != epoch) {
             link.abandon("NEWLEADER of epoch " + message.epoch() + " arrived out of order");
             return;
@@ -219,8 +220,8 @@ final class Handshake {
                 return;
             }
         }
-        step = Step.COMPLETE;
-        historyEnd = storage.log().lastZxid();
+        step = Step.PERSISTING;
+        lastZxidAtNewLeader = storage.log().lastZxid();
         committedAtNewLeader = history.committedZxid();
         storage.fork().adopt(election.peers().branchesOf(link.leader()));
         enterEpochIfDurable();
@@ -232,7 +233,7 @@ final class Handshake {
      * of a partial history is also cleared before the acknowledgement.
      */
     private void enterEpochIfDurable() {
-        if (step != Step.COMPLETE || storage.log().durableZxid() < historyEnd) {
+        if (step != Step.PERSISTING || storage.log().durableZxid() < lastZxidAtNewLeader) {
             return;
         }
         storage.syncMark().complete();

@@ -37,14 +37,14 @@ final class LeaderMonitor {
     private final HeartbeatTimer timer = new HeartbeatTimer();
 
     /** The time at which each voter last reported that it has also lost contact with the leader. */
-    private final Map<Long, Long> lostMillis = new HashMap<>();
+    private final Map<Long, Long> lostContactMillis = new HashMap<>();
 
     private long receivedMillis;
     private boolean suspects;
     private boolean failed;
 
     /** When the latest suspicion ended. */
-    private long suspectedMillis = Long.MIN_VALUE;
+    private long suspicionEndMillis = Long.MIN_VALUE;
 
     LeaderMonitor(NodeClock clock, MembershipTracker members, Election election, LeaderLink link) {
         this.clock = clock;
@@ -70,15 +70,16 @@ final class LeaderMonitor {
         receivedMillis = timer.activeMillis();
         if (suspects) {
             suspects = false;
-            suspectedMillis = timer.activeMillis();
-            lostMillis.clear();
+            suspicionEndMillis = timer.activeMillis();
+            lostContactMillis.clear();
         }
     }
 
     /** Handles a voter's notification, which may be the response to a probe. */
     void voteReceived(long serverId, ReceivedVote vote, long epoch) {
         boolean sameLeader = vote.state() != PeerState.LOOKING && vote.leader() == leader && vote.peerEpoch() <= epoch;
-        if (vote.state() == PeerState.LOOKING && suspectedMillis >= timer.activeMillis() - timer.timeoutMillis() / 2) {
+        if (vote.state() == PeerState.LOOKING
+                && suspicionEndMillis >= timer.activeMillis() - timer.timeoutMillis() / 2) {
             // That voter may have left on the strength of this server's suspicion. It can keep its clients only in a
             // new epoch.
             suspects = true;
@@ -86,9 +87,9 @@ final class LeaderMonitor {
         if (sameLeader && serverId == leader) {
             received();
         } else if (suspects && (!sameLeader || vote.has(VoteFlag.LEADER_SILENT))) {
-            lostMillis.put(serverId, timer.activeMillis());
+            lostContactMillis.put(serverId, timer.activeMillis());
         } else {
-            lostMillis.remove(serverId);
+            lostContactMillis.remove(serverId);
         }
     }
 
@@ -96,14 +97,14 @@ final class LeaderMonitor {
         if (timer.timeoutMillis() == 0) {
             return;
         }
-        boolean due = timer.tick(clock.nowMillis());
-        if (due) {
+        boolean heartbeatIsDue = timer.tick(clock.nowMillis());
+        if (heartbeatIsDue) {
             link.send(new QuorumMessage.Heartbeat(timer.timeoutMillis()));
         }
-        if (silenceMillis() >= timer.timeoutMillis() && (due || !suspects)) {
+        if (silenceMillis() >= timer.timeoutMillis() && (heartbeatIsDue || !suspects)) {
             suspects = true;
             election.probe(members.voters());
-        } else if (due && silenceMillis() >= timer.timeoutMillis() / 2) {
+        } else if (heartbeatIsDue && silenceMillis() >= timer.timeoutMillis() / 2) {
             election.probe(Set.of(leader));
         }
     }
@@ -121,7 +122,8 @@ final class LeaderMonitor {
         long oldest = timer.activeMillis() - timer.timeoutMillis();
         if (suspects
                 && members.quorum()
-                        .holds(id -> id == members.self() || lostMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
+                        .holds(id ->
+                                id == members.self() || lostContactMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
             failed = true;
             link.abandon("the leader, server " + leader + ", has been silent for "
                     + Math.max(silenceMillis(), timer.timeoutMillis())

@@ -36,7 +36,7 @@ public final class LearnerRole extends ActiveRole {
      * The maximum number of messages buffered while the log is being truncated. The driver limits their total size
      * ({@code ZabNode.keepsReceived}).
      */
-    private static final int WAITING_MAX = 1 << 20;
+    private static final int BUFFERED_MESSAGES_MAX = 1 << 20;
 
     private final ZabEffects effects;
     private final LocalStorage storage;
@@ -54,20 +54,20 @@ public final class LearnerRole extends ActiveRole {
     private final Handshake handshake;
     private final Acknowledgements acks;
 
-    /** Present on a follower with {@code observerMasterPort}. Its links have positive ids, unlike those to a leader. */
+    /** Present on a follower with {@code observerMasterPort}. */
     private final @Nullable ObserverMaster master;
 
     /** Messages that arrived while the log was being truncated or replaced. */
-    private final ArrayDeque<QuorumMessage> waiting = new ArrayDeque<>();
+    private final ArrayDeque<QuorumMessage> buffered = new ArrayDeque<>();
 
     /**
      * Whether the leader has committed a transaction of its own epoch, which proves that it has a quorum. From then on,
      * its commits take effect without waiting for UPTODATE.
      */
-    private boolean established;
+    private boolean leaderHasQuorum;
 
     /** Whether UPTODATE has arrived, and the role has not been reported to the replica yet. */
-    private boolean awaitsService;
+    private boolean waitingToServe;
 
     /** The leader's {@link QuorumMessage.SessionFencing} message; {@code null} if the leader lacks that extension. */
     private QuorumMessage.@Nullable SessionFencing fencing;
@@ -240,7 +240,7 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void received(long from, QuorumMessage message) {
-        if (master != null && from > 0) {
+        if (master != null && isObserverLink(from)) {
             master.received(from, message);
         } else if (link.is(from) && link.isUp() && shadow.admits(message)) {
             handshake.recordLeaderActivity();
@@ -249,8 +249,8 @@ public final class LearnerRole extends ActiveRole {
             }
             if (!storage.log().isBusy()) {
                 handle(message);
-            } else if (waiting.size() < WAITING_MAX) {
-                waiting.add(message);
+            } else if (buffered.size() < BUFFERED_MESSAGES_MAX) {
+                buffered.add(message);
             } else {
                 link.abandon("too many messages arrived while the log was being truncated");
             }
@@ -259,11 +259,16 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void receiving(long from) {
-        if (master != null && from > 0) {
+        if (master != null && isObserverLink(from)) {
             master.receiving(from);
         } else if (link.is(from) && link.isUp()) {
             handshake.recordLeaderActivity();
         }
+    }
+
+    /** Links that observers open have positive ids, unlike those to a leader. */
+    private static boolean isObserverLink(long id) {
+        return id > 0;
     }
 
     private void handle(QuorumMessage message) {
@@ -327,7 +332,7 @@ public final class LearnerRole extends ActiveRole {
             if (handshake.receivesHistory()) {
                 acks.covered(zxid);
             }
-            established |= Zxid.epoch(zxid) == handshake.epoch();
+            leaderHasQuorum |= Zxid.epoch(zxid) == handshake.epoch();
             applyCommits();
         }
     }
@@ -337,7 +342,7 @@ public final class LearnerRole extends ActiveRole {
         if (storage.log().isBusy()) {
             return;
         }
-        if (handshake.isComplete() || established) {
+        if (handshake.isComplete() || leaderHasQuorum) {
             storage.commit(history.committedZxid());
         } else {
             storage.replayIfLong(history.committedZxid());
@@ -357,7 +362,7 @@ public final class LearnerRole extends ActiveRole {
         election.adoptOriginOf(leader());
         storage.commit(history.committedZxid());
         transitions.establish(epoch);
-        awaitsService = true;
+        waitingToServe = true;
         serveIfDurable();
         election.exchangeOrigin(leader(), history.isSnapshot());
         acks.start(handshake.committedAtNewLeader());
@@ -369,10 +374,10 @@ public final class LearnerRole extends ActiveRole {
      * restart. Until then, this server already acknowledges proposals and responds to pings.
      */
     private void serveIfDurable() {
-        if (!awaitsService || hasEnded() || !storage.syncMark().isDurable()) {
+        if (!waitingToServe || hasEnded() || !storage.syncMark().isDurable()) {
             return;
         }
-        awaitsService = false;
+        waitingToServe = false;
         if (master != null) {
             master.begin(handshake.epoch(), history.committedZxid(), link.isSupervised() ? fencing : null);
         }
@@ -392,8 +397,8 @@ public final class LearnerRole extends ActiveRole {
             return;
         }
         handshake.recordLeaderActivity();
-        while (!hasEnded() && !waiting.isEmpty()) {
-            handle(waiting.remove());
+        while (!hasEnded() && !buffered.isEmpty()) {
+            handle(buffered.remove());
         }
     }
 
@@ -430,12 +435,12 @@ public final class LearnerRole extends ActiveRole {
      * disconnects from the leader and returns false.
      */
     public boolean adopt(Membership next) {
-        boolean stays = next.isObserver(members.self()) == members.active().isObserver(members.self());
+        boolean keepsRole = next.isObserver(members.self()) == members.active().isObserver(members.self());
         members.adopt(next);
-        if (!stays) {
+        if (!keepsRole) {
             link.abandon("the reconfiguration gives this server another role");
         }
-        return stays;
+        return keepsRole;
     }
 
     // ---- calls from the replica

@@ -40,7 +40,7 @@ final class ObserverMaster implements BroadcastState {
     private long committedZxid;
     private QuorumMessage.@Nullable SessionFencing fencing;
     private QuorumMessage.@Nullable MemberStates states;
-    private long pingMillis = Long.MAX_VALUE;
+    private long nextPingMillis = Long.MAX_VALUE;
 
     ObserverMaster(
             ZabSettings settings,
@@ -93,7 +93,7 @@ final class ObserverMaster implements BroadcastState {
         this.epoch = epoch;
         this.committedZxid = committedZxid;
         this.fencing = fencing;
-        this.pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+        this.nextPingMillis = clock.nowMillis() + clock.tickMillis() / 2;
         observers.copy().forEach(this::sendEpoch);
     }
 
@@ -108,16 +108,16 @@ final class ObserverMaster implements BroadcastState {
             return;
         }
         if (observer.step() == Learner.Step.CONNECTED) {
-            introduced(observer, message);
+            handleObserverInfo(observer, message);
         } else if (message instanceof QuorumMessage.AckEpoch ack
                 && observer.step() == Learner.Step.DISCOVERY
                 && observer.leaderInfoSent()) {
             observer.accepted(ack.lastZxid(), ack.currentEpoch());
             synchronizeUnlessAhead(observer);
         } else if (message instanceof QuorumMessage.Ack ack && ack.zxid() == Zxid.of(epoch, 0) && observer.isLive()) {
-            welcome(observer);
+            handleNewLeaderAck(observer);
         } else if (observer.isSynced()) {
-            serve(observer, message);
+            handleServingMessage(observer, message);
         } else {
             observers.drop(observer, "sent " + message.getClass().getSimpleName() + " before it was synchronized");
         }
@@ -131,7 +131,7 @@ final class ObserverMaster implements BroadcastState {
         }
     }
 
-    private void introduced(Learner observer, QuorumMessage message) {
+    private void handleObserverInfo(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.ObserverInfo hello
                 && hello.info().protocolVersion() >= LearnerInfo.PROTOCOL_VERSION) {
             if (!replacement.defers(
@@ -139,7 +139,7 @@ final class ObserverMaster implements BroadcastState {
                     hello.info().serverId(),
                     lastZxid(),
                     clock.tickMillis(),
-                    () -> introduced(observer, message))) {
+                    () -> handleObserverInfo(observer, message))) {
                 observers.introduce(observer, hello.acceptedEpoch(), hello.info(), true);
                 sendEpoch(observer);
             }
@@ -174,12 +174,13 @@ final class ObserverMaster implements BroadcastState {
      */
     private void synchronizeUnlessAhead(Learner observer) {
         long last = observer.lastZxid();
-        if (last <= committedZxid || Zxid.epoch(last) < epoch || Zxid.counter(last) == 0) {
+        boolean isAhead = last > committedZxid && Zxid.epoch(last) >= epoch && Zxid.counter(last) != 0;
+        if (!isAhead) {
             synchronization.begin(observer);
         }
     }
 
-    private void welcome(Learner observer) {
+    private void handleNewLeaderAck(Learner observer) {
         if (observer.step() == Learner.Step.SENT) {
             observer.synced(clock.nowMillis());
             sendStates(observer);
@@ -188,7 +189,7 @@ final class ObserverMaster implements BroadcastState {
         }
     }
 
-    private void serve(Learner observer, QuorumMessage message) {
+    private void handleServingMessage(Learner observer, QuorumMessage message) {
         if (message instanceof QuorumMessage.Pong pong && observer.answered()) {
             pong.sessions().forEach(session -> leader.touched(session.sessionId(), session.timeoutMillis()));
         } else if (message instanceof QuorumMessage.Request
@@ -278,14 +279,14 @@ final class ObserverMaster implements BroadcastState {
     void tick() {
         replacement.tick();
         observers.dropSilent();
-        if (clock.nowMillis() >= pingMillis) {
-            pingMillis = clock.nowMillis() + clock.tickMillis() / 2;
+        if (clock.nowMillis() >= nextPingMillis) {
+            nextPingMillis = clock.nowMillis() + clock.tickMillis() / 2;
             observers.ping(lastZxid());
             resumeWaiting();
         }
     }
 
     long nextDeadlineMillis() {
-        return Math.min(Math.min(pingMillis, replacement.nextDeadlineMillis()), observers.nextDeadlineMillis());
+        return Math.min(Math.min(nextPingMillis, replacement.nextDeadlineMillis()), observers.nextDeadlineMillis());
     }
 }

@@ -16,7 +16,7 @@ final class ReceivedHistory {
     private final LocalStorage storage;
     private final LeaderLink link;
     private final PendingMembership pending;
-    private boolean begun;
+    private boolean started;
     private boolean isSnapshot;
     private long committedZxid;
     private long snapshotZxid;
@@ -29,7 +29,7 @@ final class ReceivedHistory {
     }
 
     /** Returns the last zxid to report to the leader, or 0 to force a snapshot. */
-    long ownEnd() {
+    long reportedLastZxid() {
         return storage.wantsSnapshot() ? 0 : storage.log().lastZxid();
     }
 
@@ -38,7 +38,7 @@ final class ReceivedHistory {
     }
 
     boolean hasBegun() {
-        return begun;
+        return started;
     }
 
     /** Returns the zxid up to which the leader has reported the history as committed. */
@@ -47,7 +47,7 @@ final class ReceivedHistory {
     }
 
     /** Ends the role if the leader is about to change an epoch in which this server's history has forked. */
-    private boolean isForked(long epoch) {
+    private boolean abandonIfForked(long epoch) {
         boolean forked = storage.floor().forbidsChanging(link.leader(), epoch);
         if (forked) {
             link.abandon("the history of this server has forked from the leader's in epoch " + epoch);
@@ -56,21 +56,21 @@ final class ReceivedHistory {
     }
 
     void diff(long leaderEpoch) {
-        if (isForked(leaderEpoch)) {
+        if (abandonIfForked(leaderEpoch)) {
             return;
         }
-        begun = true;
+        started = true;
         committedZxid = storage.log().lastZxid();
-        if (ownEnd() != committedZxid) {
+        if (reportedLastZxid() != committedZxid) {
             link.abandon("the leader sends a DIFF although this server requested a snapshot");
         }
     }
 
     void trunc(long zxid) {
-        if (isForked(Zxid.epoch(storage.log().lastZxid()))) {
+        if (abandonIfForked(Zxid.epoch(storage.log().lastZxid()))) {
             return;
         }
-        begun = true;
+        started = true;
         committedZxid = zxid;
         if (storage.floor().forbids(link.leader(), zxid)) {
             link.abandon("the leader requests a truncation that would remove "
@@ -88,11 +88,11 @@ final class ReceivedHistory {
     }
 
     void snap(long zxid) {
-        if (isForked(Zxid.epoch(storage.log().lastZxid()))) {
+        if (abandonIfForked(Zxid.epoch(storage.log().lastZxid()))) {
             return;
         }
         isSnapshot = true;
-        begun = true;
+        started = true;
         if (storage.floor().forbids(link.leader(), zxid)) {
             link.abandon("the leader's snapshot of " + Zxid.text(zxid) + " is older than the committed zxid "
                     + Zxid.text(storage.floor().zxid()));
@@ -120,7 +120,7 @@ final class ReceivedHistory {
 
     /** Appends a transaction. A duplicate of the last one is ignored. */
     boolean append(long zxid, byte[] txn) {
-        if (!begun) {
+        if (!started) {
             link.abandon("a transaction arrived before DIFF, TRUNC or SNAP");
             return false;
         }
@@ -136,7 +136,7 @@ final class ReceivedHistory {
                     + Zxid.text(storage.log().lastZxid()) + ": transactions are missing in between");
             return false;
         }
-        if (isForked(Zxid.epoch(zxid))) {
+        if (abandonIfForked(Zxid.epoch(zxid))) {
             return false;
         }
         storage.log().append(zxid, txn);
@@ -149,7 +149,7 @@ final class ReceivedHistory {
 
     /** Records that the history is committed up to a zxid. */
     boolean commit(long zxid) {
-        if (!begun || zxid > storage.log().lastZxid()) {
+        if (!started || zxid > storage.log().lastZxid()) {
             link.abandon("the leader commits " + Zxid.text(zxid) + "; the last it sent is "
                     + Zxid.text(storage.log().lastZxid()));
             return false;

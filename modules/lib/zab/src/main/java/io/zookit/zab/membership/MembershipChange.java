@@ -61,22 +61,23 @@ public record MembershipChange(
      * @param zxid the zxid of the transaction that will carry the change
      */
     public Outcome applyTo(MembershipStatus status, int votersMin, long zxid) {
-        Membership now = status.membership();
+        Membership current = status.membership();
         Membership proposed = status.proposed();
         if (proposed != null) {
             return refused(
                     ErrorCode.RECONFIG_IN_PROGRESS,
                     "the change of " + Zxid.text(proposed.version()) + " is in progress");
         }
-        if (fromVersion != -1 && fromVersion != now.version()) {
+        if (fromVersion != -1 && fromVersion != current.version()) {
             return refused(
                     ErrorCode.BAD_VERSION,
-                    "the version is " + Zxid.text(now.version()) + ", but the request requires "
+                    "the version is " + Zxid.text(current.version()) + ", but the request requires "
                             + Zxid.text(fromVersion));
         }
         Membership next;
         try {
-            next = (members == null || members.isBlank() ? joinedAndLeft(now) : named(members)).withVersion(zxid);
+            next = (members == null || members.isBlank() ? applyIncrementally(current) : parseComplete(members))
+                    .withVersion(zxid);
         } catch (MembershipFormatException e) {
             return refused(ErrorCode.BAD_ARGUMENTS, String.valueOf(e.getMessage()));
         }
@@ -90,7 +91,7 @@ public record MembershipChange(
             return refused(
                     ErrorCode.NEW_CONFIG_NO_QUORUM,
                     "of the voters " + next.voters() + " only "
-                            + common(next.voters(), status.synced())
+                            + intersection(next.voters(), status.synced())
                             + " are connected and synchronized; start the others first");
         }
         return new Outcome.Proposable(next);
@@ -101,22 +102,22 @@ public record MembershipChange(
     }
 
     /** Parses a complete new membership. */
-    private static Membership named(String text) {
+    private static Membership parseComplete(String text) {
         Membership next = Membership.parse(text.replace(',', '\n'));
         checkEndpoints(next);
         return next;
     }
 
-    private Membership joinedAndLeft(Membership now) {
-        if (!now.groups().isEmpty()) {
+    private Membership applyIncrementally(Membership current) {
+        if (!current.groups().isEmpty()) {
             throw new MembershipFormatException(
                     "an ensemble with groups cannot be changed incrementally; specify the complete membership");
         }
-        SortedMap<Long, ServerLine> members = new TreeMap<>(now.members());
-        for (String id : parts(leaving)) {
+        SortedMap<Long, ServerLine> members = new TreeMap<>(current.members());
+        for (String id : splitAtCommas(leaving)) {
             members.remove(MembershipText.parseId(id));
         }
-        for (String line : parts(joining)) {
+        for (String line : splitAtCommas(joining)) {
             ServerLine member = ServerLine.parse(line);
             if (member.client().isEmpty() && member.secureClient().isEmpty()) {
                 throw new MembershipFormatException("\"" + line
@@ -124,12 +125,12 @@ public record MembershipChange(
             }
             members.put(member.id(), member);
         }
-        Membership next = new Membership(now.version(), members, new TreeMap<>(), new TreeMap<>());
+        Membership next = new Membership(current.version(), members, new TreeMap<>(), new TreeMap<>());
         checkEndpoints(next);
         return next;
     }
 
-    private static List<String> parts(@Nullable String text) {
+    private static List<String> splitAtCommas(@Nullable String text) {
         List<String> parts = new ArrayList<>();
         for (String part : text == null ? new String[0] : text.split(",", -1)) {
             if (!part.isBlank()) {
@@ -165,7 +166,7 @@ public record MembershipChange(
         return endpoints;
     }
 
-    private static SortedSet<Long> common(SortedSet<Long> one, SortedSet<Long> other) {
+    private static SortedSet<Long> intersection(SortedSet<Long> one, SortedSet<Long> other) {
         SortedSet<Long> common = new TreeSet<>(one);
         common.retainAll(other);
         return common;

@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * servers.
  *
  * <p>The floor survives a restart. It is saved at the first commit and then at most once every
- * {@value #SAVE_PAUSE_MILLIS} ms, because each save costs two fsyncs. The saved floor never exceeds the durable
+ * {@value #SAVE_INTERVAL_MILLIS} ms, because each save costs two fsyncs. The saved floor never exceeds the durable
  * log. After a crash the floor may therefore be slightly lower than before. In that case {@link HistoryOrigin} still lets the server reject a leader
  * with an unrelated history.
  */
 public final class CommitFloor {
-    private static final int SAVE_PAUSE_MILLIS = 2_000;
+    private static final int SAVE_INTERVAL_MILLIS = 2_000;
 
     /**
      * The number of times that this server tolerates a leader with an epoch below that of the commit floor before it
      * reports a conflict. Such a leader may simply not have detected yet that it was replaced.
      */
-    private static final int OUTRANKED_MAX = 3;
+    private static final int STALE_LEADERS_MAX = 3;
 
     /** The minimum interval between reports of a conflict. */
     private static final int REPORT_INTERVAL_MILLIS = 60_000;
@@ -37,7 +37,7 @@ public final class CommitFloor {
      * How long to wait before reporting a conflict with a voter whose history has no client writes. That voter is
      * expected to discard its history in the meantime.
      */
-    private static final int DISCARD_PATIENCE_MILLIS = 5_000;
+    private static final int DISCARD_GRACE_MILLIS = 5_000;
 
     private final NodeClock clock;
     private final ZabEffects effects;
@@ -47,10 +47,10 @@ public final class CommitFloor {
     private long zxid;
     private long savedZxid;
     private long savedOrigin;
-    private long saveMillis = Long.MIN_VALUE;
+    private long nextSaveMillis = Long.MIN_VALUE;
     private long nextReportMillis = Long.MIN_VALUE;
     private long discardDueMillis = Long.MAX_VALUE;
-    private int outranked;
+    private int staleLeaderCount;
     private @Nullable String conflict;
     private long conflictMillis;
 
@@ -101,7 +101,7 @@ public final class CommitFloor {
         // Save a newly committed first client write immediately too. A history with a client write takes precedence
         // over one with only session transactions (EmptyHistoryRule), but only once the write is known to be committed.
         boolean firstWrite = savedZxid < log.firstWriteZxid() && log.firstWriteZxid() <= durableZxid();
-        return firstOrigin || firstWrite ? clock.nowMillis() : saveMillis;
+        return firstOrigin || firstWrite ? clock.nowMillis() : nextSaveMillis;
     }
 
     private boolean isSaved() {
@@ -119,7 +119,7 @@ public final class CommitFloor {
 
     public void saveIfDue() {
         if (!isSaved() && clock.nowMillis() >= dueMillis()) {
-            saveMillis = clock.nowMillis() + SAVE_PAUSE_MILLIS;
+            nextSaveMillis = clock.nowMillis() + SAVE_INTERVAL_MILLIS;
             savedZxid = durableZxid();
             savedOrigin = durableOrigin();
             disk.saveCommitted(savedZxid, savedOrigin);
@@ -152,8 +152,8 @@ public final class CommitFloor {
      * Handles a leader whose epoch is below this server's accepted epoch. Reports a conflict if this happens repeatedly
      * with an epoch that is also below the epoch of the commit floor.
      */
-    public void meetsEpoch(long leader, long epoch) {
-        if (Zxid.epoch(zxid) > epoch && ++outranked >= OUTRANKED_MAX) {
+    public void onStaleLeader(long leader, long epoch) {
+        if (Zxid.epoch(zxid) > epoch && ++staleLeaderCount >= STALE_LEADERS_MAX) {
             reportConflict(
                     leader,
                     "server " + leader + " leads epoch " + epoch
@@ -162,7 +162,7 @@ public final class CommitFloor {
     }
 
     /** Reports a conflict with a leader whose zxids are above the floor but whose history contains no client writes. */
-    public void meetsEmpty(long leader) {
+    public void onEmptyLeader(long leader) {
         reportConflict(
                 leader, "server " + leader + " is the leader but has no data, while this server has committed data");
     }
@@ -194,15 +194,15 @@ public final class CommitFloor {
     /** Resets conflict reporting after a leader turned out to have everything that is committed here. */
     public void resetConflicts() {
         conflict = null;
-        outranked = 0;
+        staleLeaderCount = 0;
         discardDueMillis = Long.MAX_VALUE;
         nextReportMillis = Long.MIN_VALUE;
     }
 
     /** Reports a conflict with a voter whose committed history has a different origin. */
-    public void meetsForeignHistory(long serverId, boolean withoutWrites) {
+    public void onForeignHistory(long serverId, boolean withoutWrites) {
         if (withoutWrites) {
-            discardDueMillis = Math.min(discardDueMillis, clock.nowMillis() + DISCARD_PATIENCE_MILLIS);
+            discardDueMillis = Math.min(discardDueMillis, clock.nowMillis() + DISCARD_GRACE_MILLIS);
             if (clock.nowMillis() < discardDueMillis) {
                 return;
             }

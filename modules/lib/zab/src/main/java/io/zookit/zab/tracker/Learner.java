@@ -40,9 +40,9 @@ public final class Learner {
     private final long link;
 
     /** An outstanding ping, with the last proposal and the number of bytes that were sent before it. */
-    private record OpenPing(long zxid, long sentBytes, long sentHeapBytes) {}
+    private record PendingPing(long zxid, long sentBytes, long sentHeapBytes) {}
 
-    private final ArrayDeque<OpenPing> pings = new ArrayDeque<>();
+    private final ArrayDeque<PendingPing> pings = new ArrayDeque<>();
 
     private Step step = Step.CONNECTED;
 
@@ -54,7 +54,7 @@ public final class Learner {
     private boolean supportsBlockTransfer;
 
     /** The last epoch that the learner had accepted before this connection. */
-    private long formerEpoch;
+    private long previousAcceptedEpoch;
 
     private boolean leaderInfoSent;
 
@@ -72,7 +72,7 @@ public final class Learner {
     private long streamedThrough;
 
     /** The last committed zxid of the history sent, which the ACK of NEWLEADER acknowledges. */
-    private long historyEnd;
+    private long sentCommittedZxid;
 
     /** The relay channel of the requests that are arriving; see {@link #source}. */
     private int channel;
@@ -98,7 +98,7 @@ public final class Learner {
     private int largestTxnBytes;
 
     /** When a confirmation was first found to be due, or {@link Long#MAX_VALUE}. */
-    private long owesSinceMillis = Long.MAX_VALUE;
+    private long confirmationDueMillis = Long.MAX_VALUE;
 
     /** The lag that is tolerated beyond the limit, because the learner has paused. */
     private long allowanceBytes;
@@ -196,7 +196,7 @@ public final class Learner {
 
     /** Returns whether the learner has no data and had accepted no epoch, so that it stores nothing that it has acknowledged. */
     boolean isNew() {
-        return formerEpoch == 0 && lastZxid == 0;
+        return previousAcceptedEpoch == 0 && lastZxid == 0;
     }
 
     void introduce(long serverId, long acceptedEpoch, boolean observer, LearnerInfo info, boolean supportsSupervision) {
@@ -204,7 +204,7 @@ public final class Learner {
         this.supportsBlockTransfer = info.supportsBlockTransfer();
         this.supportsSupervision = supportsSupervision;
         this.serverId = serverId;
-        this.formerEpoch = acceptedEpoch;
+        this.previousAcceptedEpoch = acceptedEpoch;
         this.observer = observer;
         this.step = Step.DISCOVERY;
     }
@@ -256,16 +256,16 @@ public final class Learner {
     /** Records that the whole history has been sent, and the zxid up to which it is committed. */
     void sent(long committedZxid) {
         step = Step.SENT;
-        historyEnd = committedZxid;
+        sentCommittedZxid = committedZxid;
     }
 
     /** Records that the learner has acknowledged the history as durable. */
     public void synced(long nowMillis) {
         step = Step.SYNCED;
-        ackedZxid = Math.max(ackedZxid, historyEnd);
+        ackedZxid = Math.max(ackedZxid, sentCommittedZxid);
         progressMillis = nowMillis;
         confirm(sentBytes, sentHeapBytes);
-        owesSinceMillis = Long.MAX_VALUE;
+        confirmationDueMillis = Long.MAX_VALUE;
     }
 
     /** Records that the on-disk log is being sent up to a zxid. */
@@ -367,9 +367,11 @@ public final class Learner {
         if (step != Step.SERVING) {
             return unconfirmedBytes() - largestTxnBytes;
         }
+        // Pings divide the sent bytes into intervals. Sum those that hold only committed transactions, except the
+        // largest.
         long end = confirmedBytes;
         long largest = 0;
-        for (OpenPing ping : pings) {
+        for (PendingPing ping : pings) {
             if (observer || ping.zxid() <= committedZxid) {
                 largest = Math.max(largest, ping.sentBytes() - end);
                 end = ping.sentBytes();
@@ -385,9 +387,9 @@ public final class Learner {
     /** Returns for how long a confirmation has been due, counting from the first call that found it due. */
     public long measureSilenceMillis(long nowMillis) {
         if (step == Step.SENT || !pings.isEmpty()) {
-            owesSinceMillis = Math.min(owesSinceMillis, nowMillis);
+            confirmationDueMillis = Math.min(confirmationDueMillis, nowMillis);
         }
-        return owesSinceMillis == Long.MAX_VALUE ? 0 : nowMillis - owesSinceMillis;
+        return confirmationDueMillis == Long.MAX_VALUE ? 0 : nowMillis - confirmationDueMillis;
     }
 
     /** Returns the number of bytes that the learner must receive before its next confirmation. */
@@ -445,7 +447,7 @@ public final class Learner {
     public long ping(long zxid) {
         if (step == Step.SERVING) {
             pingsSent++;
-            pings.add(new OpenPing(zxid, sentBytes, sentHeapBytes));
+            pings.add(new PendingPing(zxid, sentBytes, sentHeapBytes));
         }
         send(new QuorumMessage.Ping(zxid));
         return pingsSent;
@@ -457,12 +459,12 @@ public final class Learner {
 
     /** Records a ping response. Returns false if no ping was outstanding. */
     public boolean answered() {
-        OpenPing ping = pings.poll();
+        PendingPing ping = pings.poll();
         if (ping == null) {
             return false;
         }
         pingsAnswered++;
-        owesSinceMillis = Long.MAX_VALUE;
+        confirmationDueMillis = Long.MAX_VALUE;
         confirm(Math.max(confirmedBytes, ping.sentBytes()), ping.sentHeapBytes());
         return true;
     }

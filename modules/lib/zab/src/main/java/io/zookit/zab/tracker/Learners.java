@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Learners {
     static final String RECONNECTED = "the same server has reconnected";
 
+    /** The number of pings sent while the byte limit of a link is transferred. */
     private static final int PINGS_PER_LIMIT = 8;
 
     private static final String THROTTLED = "waited initLimit for other learners to synchronize; see"
@@ -35,9 +36,12 @@ public final class Learners {
     private final ZabEffects effects;
     private final MembershipTracker members;
     private final Map<Long, Learner> byLink = new LinkedHashMap<>();
-    private long anonymousIds = -1;
+    private long nextAnonymousId = -1;
 
-    /** The memory for the largest allowance. The queues of all learners share their transactions. */
+    /**
+     * The heap reserved for the largest <em>allowance</em>, the lag beyond the limit that is tolerated for a paused
+     * learner. One reservation suffices, because the queues of all learners share their transactions.
+     */
     private long reservedBytes;
 
     public Learners(ZabSettings settings, NodeClock clock, ZabEffects effects, MembershipTracker members) {
@@ -116,8 +120,8 @@ public final class Learners {
     public SortedSet<Long> synced() {
         SortedSet<Long> servers = new TreeSet<>(Set.of(members.self()));
         for (Learner learner : byLink.values()) {
-            boolean leaves = members.active().isObserver(learner.serverId());
-            if (learner.isSynced() && !learner.isObserver() && !leaves) {
+            boolean isDemoted = members.active().isObserver(learner.serverId());
+            if (learner.isSynced() && !learner.isObserver() && !isDemoted) {
                 servers.add(learner.serverId());
             }
         }
@@ -176,7 +180,7 @@ public final class Learners {
      * {@link LinkReplacement} has not kept. A learner without a server id is assigned a negative id.
      */
     public void introduce(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer) {
-        long serverId = info.serverId() < 0 ? anonymousIds-- : info.serverId();
+        long serverId = info.serverId() < 0 ? nextAnonymousId-- : info.serverId();
         for (Learner other : copy()) {
             if (other.serverId() == serverId) {
                 drop(other, RECONNECTED);
@@ -216,8 +220,10 @@ public final class Learners {
 
     /** Returns whether a learner has reached the limit for the committed transactions that it has not received. */
     public boolean lags(Learner learner, long committedZxid) {
-        long most = lagBytesMax() + learner.allowanceBytes();
-        return learner.isLive() && learner.unconfirmedBytes() > most && learner.lagBytes(committedZxid) > most;
+        long limitBytes = lagBytesMax() + learner.allowanceBytes();
+        return learner.isLive()
+                && learner.unconfirmedBytes() > limitBytes
+                && learner.lagBytes(committedZxid) > limitBytes;
     }
 
     /** Returns whether a learner has been sent a transaction that alone exceeds the limit for its lag. */

@@ -19,7 +19,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the active membership, a pending reconfiguration or edit, and the quorums that they require. */
+/**
+ * Tracks the active membership, a pending reconfiguration or edit, and the quorums that they require.
+ *
+ * <p>A <em>reconfiguration</em> is a transaction in the log. An <em>edit</em> is an operator's change to the server
+ * lines of a configuration file, and is in no log. {@link KnownMemberships} holds the last committed membership and the
+ * undecided ones, whose quorums an edit also needs.
+ */
 public final class MembershipTracker {
     private final ZabSettings settings;
     private final ZabEffects effects;
@@ -29,7 +35,7 @@ public final class MembershipTracker {
     private @Nullable Membership proposed;
     private KnownMemberships known;
     /** The membership in the last NEWLEADER. */
-    private @Nullable Membership ofLeader;
+    private @Nullable Membership leaderMembership;
     /** The text of the last save, or an empty string before the first one. */
     private String saved = "";
     /** The version below which the current leader's server lines supersede the memberships in its history. */
@@ -191,7 +197,7 @@ public final class MembershipTracker {
 
     /** Records the membership in NEWLEADER, and proposes it if it is newer. */
     public void namedByLeader(Membership named) {
-        ofLeader = named;
+        leaderMembership = named;
         if (named.version() > newest().version()) {
             proposeWithEpoch(named);
         }
@@ -203,11 +209,11 @@ public final class MembershipTracker {
      */
     public void served() {
         MembershipText served = active.toText().withVersion(reconfigEnabled() ? active.version() : 0);
-        if (ofLeader != null
+        if (leaderMembership != null
                 && !served.isUnversioned()
-                && ofLeader.version() == served.version()
-                && !served.hasSameQuorumAs(ofLeader.toText())) {
-            served = ofLeader.toText();
+                && leaderMembership.version() == served.version()
+                && !served.hasSameQuorumAs(leaderMembership.toText())) {
+            served = leaderMembership.toText();
         }
         save(KnownMemberships.of(served));
     }

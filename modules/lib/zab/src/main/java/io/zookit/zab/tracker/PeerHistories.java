@@ -29,7 +29,7 @@ public final class PeerHistories {
     private final Set<Long> withoutOrigin = new TreeSet<>();
 
     /** The last zxid that each voter reported when it was offered the stored snapshot. */
-    private final Map<Long, Long> offered = new TreeMap<>();
+    private final Map<Long, Long> snapshotOffers = new TreeMap<>();
 
     /** The current epoch of the history for which each voter last voted. */
     private final Map<Long, Long> votedEpochs = new TreeMap<>();
@@ -155,10 +155,10 @@ public final class PeerHistories {
      * false if the previous offer did not change the voter's log.
      */
     boolean tryOfferSnapshot(long serverId, long lastZxid) {
-        if (!withoutOrigin.contains(serverId) || offered.remove(serverId, lastZxid)) {
+        if (!withoutOrigin.contains(serverId) || snapshotOffers.remove(serverId, lastZxid)) {
             return false;
         }
-        offered.put(serverId, lastZxid);
+        snapshotOffers.put(serverId, lastZxid);
         return true;
     }
 }

@@ -33,10 +33,10 @@ public final class Synchronization {
      * snapshot can outlast the learner's timeout. When the learner reconnects, that snapshot is still recent enough,
      * since the learner has acknowledged nothing in between.
      */
-    private final Map<Long, Long> wanted = new HashMap<>();
+    private final Map<Long, Long> minSnapshotZxids = new HashMap<>();
 
     /** The ids of the servers that need a snapshot because the part of the log that they lack was too large or unreadable. */
-    private final Set<Long> withoutLog = new HashSet<>();
+    private final Set<Long> needSnapshot = new HashSet<>();
 
     public Synchronization(
             ZabSettings settings,
@@ -58,8 +58,9 @@ public final class Synchronization {
     /** Starts synchronizing a learner that has accepted the epoch, unless it is an observer that must wait for others. */
     public void begin(Learner learner) {
         long committed = broadcast.committedZxid();
-        long logMax =
-                withoutLog.contains(learner.serverId()) ? 0 : settings.limits().logSyncTransactionsMax();
+        long logTxnsMax = needSnapshot.contains(learner.serverId())
+                ? 0
+                : settings.limits().logSyncTransactionsMax();
         SyncPlan plan = SyncPlan.of(
                 learner.lastZxid(),
                 learner.currentEpoch(),
@@ -67,17 +68,17 @@ public final class Synchronization {
                 log.recent().afterZxid(),
                 // Until a quorum has the history, send the log regardless of its length: no newer snapshot can be taken
                 // yet, and the quorum may need this learner.
-                broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
+                broadcast.hasBegun() ? logTxnsMax : SyncPlan.WHOLE_LOG);
         if (plan.truncate() && needsSnapshotToRollBack(learner, committed)) {
             if (broadcast.hasBegun() || !members.isVoter(learner.serverId())) {
-                plan = SyncPlan.snapshot(learner.lastZxid(), log.history().upTo(committed), logMax);
+                plan = SyncPlan.snapshot(learner.lastZxid(), log.history().upTo(committed), logTxnsMax);
             } else if (offerStoredSnapshot(learner)) {
                 return;
             }
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (snapshot && learner.isNew() && broadcast.hasBegun()) {
-            plan = plan.forNewLearner(broadcast.epoch(), log.history().upTo(committed), logMax);
+            plan = plan.forNewLearner(broadcast.epoch(), log.history().upTo(committed), logTxnsMax);
         }
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();
@@ -89,8 +90,8 @@ public final class Synchronization {
             // The snapshot must include the committed transactions that the learner already has, even though the
             // learner has acknowledged none of them to this leader.
             long shared = Math.min(learner.lastZxid(), committed);
-            long atLeast = Math.max(shared, wanted.merge(learner.serverId(), plan.fromZxid(), Math::min));
-            effects.sendSnapshot(learner.link(), atLeast, learner.supportsBlockTransfer());
+            long minZxid = Math.max(shared, minSnapshotZxids.merge(learner.serverId(), plan.fromZxid(), Math::min));
+            effects.sendSnapshot(learner.link(), minZxid, learner.supportsBlockTransfer());
             return;
         }
         learner.send(plan.truncate() ? new QuorumMessage.Trunc(plan.fromZxid()) : new QuorumMessage.Diff(committed));
@@ -171,8 +172,8 @@ public final class Synchronization {
     /** Drops a learner that cannot use the log. It gets a snapshot of the whole history when it reconnects. */
     private void retryWithSnapshot(Learner learner, String reason) {
         if (broadcast.hasBegun()) {
-            withoutLog.add(learner.serverId());
-            wanted.remove(learner.serverId());
+            needSnapshot.add(learner.serverId());
+            minSnapshotZxids.remove(learner.serverId());
             learners.drop(learner, reason + "; it gets a snapshot when it reconnects");
         }
     }
@@ -215,11 +216,11 @@ public final class Synchronization {
         }
         // Choose the membership for NEWLEADER. During broadcast, a pending reconfiguration is sent as an ordinary
         // proposal instead. A reconfiguration in the initial history takes effect together with that history.
-        Membership named = broadcast.hasBegun() ? members.active() : members.newest();
-        byte[] config = named.text().getBytes(StandardCharsets.UTF_8);
+        Membership membership = broadcast.hasBegun() ? members.active() : members.newest();
+        byte[] config = membership.text().getBytes(StandardCharsets.UTF_8);
         learner.send(new QuorumMessage.NewLeader(broadcast.epoch(), config));
-        wanted.remove(learner.serverId());
-        withoutLog.remove(learner.serverId());
+        minSnapshotZxids.remove(learner.serverId());
+        needSnapshot.remove(learner.serverId());
         learner.sent(Math.max(committed, Zxid.of(broadcast.epoch(), 0)));
         learners.restartTimeout(learner);
     }

@@ -28,8 +28,8 @@ final class MemberMutants {
                             new Edit(
                                     ZAB,
                                     "Handshake",
-                                    "send(new QuorumMessage.AckEpoch(last, counts ? current : -1));",
-                                    "send(new QuorumMessage.AckEpoch(last, counts ? current : -1));\n            storage.epochs().enter(epoch);"))),
+                                    "send(new QuorumMessage.AckEpoch(last, countsForQuorum ? current : -1));",
+                                    "send(new QuorumMessage.AckEpoch(last, countsForQuorum ? current : -1));\n            storage.epochs().enter(epoch);"))),
             entry(
                     Mutant.ACCEPTED_EPOCH_NOT_SAVED,
                     List.of(new Edit(ENSEMBLE, "StoredHistory", "save(ACCEPTED_EPOCH, acceptedEpoch);", ""))),
@@ -141,8 +141,8 @@ final class MemberMutants {
                             new Edit(
                                     ZAB,
                                     "Handshake",
-                                    "        step = Step.COMPLETE;",
-                                    "        link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));\n        step = Step.COMPLETE;"))),
+                                    "        step = Step.PERSISTING;",
+                                    "        link.send(new QuorumMessage.Ack(Zxid.of(epoch, 0)));\n        step = Step.PERSISTING;"))),
             entry(
                     Mutant.LEARNER_UNDERSTATES_ITS_HISTORY,
                     List.of(new Edit(
@@ -161,11 +161,12 @@ final class MemberMutants {
                                     "learner.send(proposal, record.length);\n                learner.acked(zxid, clock.nowMillis());"))),
             entry(
                     Mutant.RECONFIGURATION_COUNTED_BY_NEW_MEMBERS,
-                    List.of(new Edit(
-                            ZAB,
-                            "Broadcast",
-                            "newestWith(members.activeQuorum())",
-                            "newestWith(reconfigurationZxid == 0 ? members.activeQuorum() : members.newestQuorum())"))),
+                    List.of(
+                            new Edit(
+                                    ZAB,
+                                    "Broadcast",
+                                    "highestDurableOn(members.activeQuorum())",
+                                    "highestDurableOn(reconfigurationZxid == 0 ? members.activeQuorum() : members.newestQuorum())"))),
             entry(
                     Mutant.REMOVED_LEADER_GOES_ON,
                     List.of(new Edit(

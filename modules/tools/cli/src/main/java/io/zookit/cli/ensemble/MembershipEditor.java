@@ -67,17 +67,19 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         EnsembleConfig result = line.voter() ? grouping.apply(config.with(line)) : config.with(line);
         if (existing == null && line.voter() && hasCaughtUp(status, id)) {
             // The server already follows the leader as a non-voter and has caught up, so add it as a voter directly.
-            finish(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
+            printSummary(apply(status, result, "Added server " + id + " as a voter; it had already caught up."));
             return;
         }
+        // An observer cannot acknowledge its own promotion, so a voter that the quorum needs joins as a follower.
         if (existing == null
                 && address != null
                 && line.voter()
                 && isNeededForQuorum(status, result, id)
                 && !usesQuorumTls(status)) {
-            finish(addAsVoter(status, line, address, result));
+            printSummary(addAsVoter(status, line, address, result));
             return;
         }
+        // Otherwise a new voter first joins as an observer, and is promoted below once it has caught up.
         if (existing == null) {
             status = apply(status, config.with(line.withVote(false)), "Added server " + id + " as an observer.");
         } else if (!existing.hasAddressesOf(line) || (existing.voter() && !line.voter())) {
@@ -91,7 +93,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             out.println("Server " + id + " is already a member.");
         }
         boolean awaitsVote = line.voter() && !config(status).voters().contains(id);
-        finish(awaitsVote ? giveVote(status, id, grouping) : status);
+        printSummary(awaitsVote ? promoteObserver(status, id, grouping) : status);
     }
 
     /** Returns the client address of a line. A member without one publishes its address once it has joined. */
@@ -102,25 +104,26 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     /** Makes an observer a voter once it has caught up. */
     void promote(long id, UnaryOperator<EnsembleConfig> grouping) throws InterruptedException {
         EnsembleStatus status = ensemble.status();
-        if (line(status, id).voter()) {
+        if (requireMember(status, id).voter()) {
             out.println("Server " + id + " is already a voter.");
-            finish(status);
+            printSummary(status);
         } else {
-            finish(giveVote(status, id, grouping));
+            printSummary(promoteObserver(status, id, grouping));
         }
     }
 
     void remove(long id) throws InterruptedException {
         EnsembleStatus status = ensemble.status();
-        line(status, id);
-        finish(apply(status, config(status).without(id), "Removed server " + id + ". Stop it if it is still running."));
+        requireMember(status, id);
+        printSummary(apply(
+                status, config(status).without(id), "Removed server " + id + ". Stop it if it is still running."));
     }
 
-    private EnsembleStatus giveVote(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
+    private EnsembleStatus promoteObserver(EnsembleStatus before, long id, UnaryOperator<EnsembleConfig> grouping)
             throws InterruptedException {
         EnsembleStatus status = before;
         // Validate first, so that a missing group is reported without first waiting for the observer to catch up.
-        promoted(status, id, grouping);
+        withPromoted(status, id, grouping);
         if (!force && !hasCaughtUp(status, id)) {
             out.println("Waiting for server " + id + " to catch up.");
             out.flush();
@@ -131,13 +134,13 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                         + " Run \"member promote\" when it is ready, or \"member remove\".");
             }
         }
-        EnsembleConfig result = promoted(status, id, grouping);
+        EnsembleConfig result = withPromoted(status, id, grouping);
         Endpoint address = status.member(id).map(Member::address).orElse(null);
         if (address != null && isNeededForQuorum(status, result, id)) {
             if (usesQuorumTls(status)) {
                 return promoteInTwoSteps(status, id, result);
             }
-            ServerLine line = line(status, id).withVote(true);
+            ServerLine line = requireMember(status, id).withVote(true);
             String removed = "Removed observer " + id + " so that it can rejoin as a follower.";
             return addAsVoter(apply(status, config(status).without(id), removed), line, address, result);
         }
@@ -162,7 +165,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         long id = line.id();
         out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
         out.flush();
-        Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
+        Predicate<EnsembleStatus> ready =
+                now -> force ? isFollower(now, id) : isFollower(now, id) && hasCaughtUp(now, id);
         EnsembleStatus status = ensemble.awaitWith(address, timeout, ready);
         if (!ready.test(status)) {
             throw refusal("Server " + id + " has not caught up within " + timeout.toSeconds()
@@ -185,10 +189,10 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             throws InterruptedException {
         apply(
                 before,
-                StagedVoter.stage(config(before), line(before, id)),
+                StagedVoter.stage(config(before), requireMember(before, id)),
                 "Server " + id + " is rejoining as a follower with weight 0.");
-        EnsembleStatus status = ensemble.await(timeout, now -> follows(now, id));
-        if (!follows(status, id)
+        EnsembleStatus status = ensemble.await(timeout, now -> isFollower(now, id));
+        if (!isFollower(status, id)
                 || !config(status).lines().equals(config(before).lines())) {
             throw refusal("Server " + id + " has not rejoined, or the membership was changed concurrently. "
                     + EnsembleCommand.describe(status) + " Run \"member promote\" again, or \"member remove\".");
@@ -196,14 +200,14 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return apply(status, result, "Promoted server " + id + " to a voter.");
     }
 
-    private static boolean follows(EnsembleStatus status, long id) {
+    private static boolean isFollower(EnsembleStatus status, long id) {
         return status.member(id)
                 .filter(member -> "follower".equals(member.report().text(Field.ROLE)))
                 .isPresent();
     }
 
-    private EnsembleConfig promoted(EnsembleStatus status, long id, UnaryOperator<EnsembleConfig> grouping) {
-        return grouping.apply(config(status).with(line(status, id).withVote(true)));
+    private EnsembleConfig withPromoted(EnsembleStatus status, long id, UnaryOperator<EnsembleConfig> grouping) {
+        return grouping.apply(config(status).with(requireMember(status, id).withVote(true)));
     }
 
     private static boolean hasCaughtUp(EnsembleStatus status, long id) {
@@ -224,7 +228,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return StagedVoter.unstage(config);
     }
 
-    private ServerLine line(EnsembleStatus status, long id) {
+    private ServerLine requireMember(EnsembleStatus status, long id) {
         ServerLine line = config(status).servers().get(id);
         if (line == null) {
             throw refusal("Server " + id + " is not a member.");
@@ -233,7 +237,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     /** Commits a membership, and returns the status once the ensemble serves with it. */
-    EnsembleStatus apply(EnsembleStatus before, EnsembleConfig next, String done) throws InterruptedException {
+    EnsembleStatus apply(EnsembleStatus before, EnsembleConfig next, String successMessage)
+            throws InterruptedException {
         EnsembleConfig config = config(before);
         Set<Long> serving = servingAfter(before, config, next);
         Long leader = before.leader().map(Member::id).orElse(null);
@@ -249,20 +254,22 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             throw refusal("Refusing the change: the healthy, undrained members would not form a quorum of the voters "
                     + next.voters() + ". " + EnsembleCommand.describe(before) + " Use --force to skip this check.");
         }
-        boolean confirmed = request(before, next);
+        boolean confirmed = sendReconfig(before, next);
+        // The first request has only started a later epoch. Repeat it once the ensemble serves again.
         if (!confirmed && precedesMembership(before)) {
             ensemble.await(
                     timeout, now -> !precedesMembership(now) && now.serving().containsAll(before.serving()));
-            confirmed = request(before, next);
+            confirmed = sendReconfig(before, next);
         }
         if (confirmed) {
-            out.println(done);
+            out.println(successMessage);
             out.flush();
         }
         Predicate<EnsembleStatus> recovered = now -> isNewer(now, config)
                 && (before.faultTolerance() == null || now.faultTolerance() != null)
                 && now.serving().containsAll(serving);
         EnsembleStatus after = ensemble.await(timeout, recovered);
+        // The response was lost, so the current membership must show whether the change was committed.
         if (!confirmed) {
             EnsembleConfig found = after.config();
             if (found == null
@@ -271,7 +278,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                     || !found.servers().keySet().equals(next.servers().keySet())) {
                 throw refusal("The connection was lost, and the change has not taken effect so far. Check the status.");
             }
-            out.println(done);
+            out.println(successMessage);
         }
         // --force is also for members that the tool cannot query.
         if (!recovered.test(after) && !(force && after.health() == EnsembleStatus.Health.UNKNOWN)) {
@@ -282,7 +289,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     /** Sends the reconfiguration, and returns false if the connection was lost before the response. */
-    private boolean request(EnsembleStatus before, EnsembleConfig next) throws InterruptedException {
+    private boolean sendReconfig(EnsembleStatus before, EnsembleConfig next) throws InterruptedException {
         try (Client client = ensemble.connect(entryPoints(before))) {
             return EnsembleAccess.confirmed(client.reconfigure(
                     null, null, String.join(",", next.lines()), config(before).version()));
@@ -336,7 +343,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return given.isEmpty() ? serving : given;
     }
 
-    private void finish(EnsembleStatus status) {
+    private void printSummary(EnsembleStatus status) {
         out.println(status.summary());
     }
 }
