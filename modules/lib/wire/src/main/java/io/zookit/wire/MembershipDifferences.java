@@ -16,8 +16,8 @@ public final class MembershipDifferences {
         Set<Long> ids = new TreeSet<>(ours.servers().keySet());
         ids.addAll(theirs.servers().keySet());
         for (long id : ids) {
-            String here = shown(ours.servers().get(id));
-            String there = shown(theirs.servers().get(id));
+            String here = describe(ours.servers().get(id));
+            String there = describe(theirs.servers().get(id));
             if (!agree(ours.servers().get(id), theirs.servers().get(id))) {
                 differences.add("server." + id + " is " + here + " here and " + there + " there");
             }
@@ -70,7 +70,7 @@ public final class MembershipDifferences {
                         || other.quorum().isWildcard());
     }
 
-    private static String shown(@Nullable ServerLine member) {
+    private static String describe(@Nullable ServerLine member) {
         if (member == null) {
             return "missing";
         }

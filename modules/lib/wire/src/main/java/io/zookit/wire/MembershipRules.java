@@ -64,14 +64,17 @@ public final class MembershipRules {
             MembershipText configured,
             @Nullable MembershipText stored,
             String linesComment) {
+        // Row 1.
         if (!reconfigEnabled) {
             return Source.CONFIGURATION;
         }
+        // Row 2.
         if (areDiscarded(configured, linesComment)) {
             return stored != null && !stored.isUnversioned() && stored.servers().containsKey(serverId)
                     ? Source.STORED
                     : Source.PROVISIONAL_LINES;
         }
+        // Row 3.
         if (!configured.isUnversioned()) {
             if (stored == null || stored.version() <= configured.version()) {
                 return Source.CONFIGURATION;
@@ -79,6 +82,7 @@ public final class MembershipRules {
             // A file without any stored address belongs to a copy, which must not connect to the original.
             return keepsAnyAddress(configured, stored) ? Source.STORED : Source.PROVISIONAL_LINES;
         }
+        // Rows 4 and 5.
         if (stored != null
                 && stored.isLogged()
                 && (configured.lines().equals(stored.lines())

@@ -175,6 +175,7 @@ public final class TxnCodec {
         List<Acl> acl = List.copyOf(reader.readAcls());
         boolean plain = type == OpCode.CREATE || type == OpCode.CREATE2;
         boolean ephemeral = plain && reader.readBoolean();
+        // The oldest format of a create has no parent cversion.
         int parentCversion = plain && reader.remaining() == 0 ? -1 : reader.readInt();
         long ttlMillis = type == OpCode.CREATE_TTL ? reader.readLong() : 0;
         return new Txn.Create(type, path, data, acl, ephemeral, ttlMillis, parentCversion);

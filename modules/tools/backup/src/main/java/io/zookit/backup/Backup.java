@@ -50,7 +50,7 @@ public final class Backup {
             if (Files.exists(target) && (!Files.isRegularFile(target) || !mayBeReplaced(target))) {
                 throw new BackupException(target + " exists and is not a backup, so it was not replaced");
             }
-            Path file = behindLinks(target);
+            Path file = resolveLinks(target);
             for (int attempt = 1; ; attempt++) {
                 try {
                     return attempt(top, file);
@@ -70,7 +70,7 @@ public final class Backup {
     }
 
     /** Follows symbolic links, even dangling ones, so that a link to another disk is not replaced. */
-    private static Path behindLinks(Path target) throws IOException {
+    private static Path resolveLinks(Path target) throws IOException {
         Path file = target;
         for (int links = 0; links < LINKS_MAX && Files.isSymbolicLink(file); links++) {
             file = file.resolveSibling(Files.readSymbolicLink(file));
@@ -88,9 +88,9 @@ public final class Backup {
      */
     private BackupSummary attempt(String top, Path target) throws IOException {
         CompletableFuture<BackupSummary> result = new CompletableFuture<>();
-        Link link = new Link(result);
+        ConnectionWatcher watcher = new ConnectionWatcher(result);
         try (ZnodeSpool spool = new ZnodeSpool(target);
-                Client client = connection.withoutChroot().open(link::changed)) {
+                Client client = connection.withoutChroot().open(watcher::changed)) {
             AncestorAcls ancestors = readAncestors(client, top);
             ClientSource source = new ClientSource(client, connection, result);
             Set<String> excluded = connection.isWholeTree() ? Set.of(ZnodePath.CONFIG, RestorePaths.ROOT) : Set.of();
@@ -107,7 +107,7 @@ public final class Backup {
             try {
                 return await(result);
             } finally {
-                await(stopped(client, source, capture));
+                await(stopCapture(client, source, capture));
             }
         }
     }
@@ -124,7 +124,7 @@ public final class Backup {
     }
 
     /** Ignores any further responses and removes the unfinished file. */
-    private static CompletableFuture<Boolean> stopped(Client client, ClientSource source, BackupCapture capture) {
+    private static CompletableFuture<Boolean> stopCapture(Client client, ClientSource source, BackupCapture capture) {
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         client.later(() -> {
             source.stop();
@@ -153,11 +153,11 @@ public final class Backup {
     }
 
     /** Fails the attempt when the connection is lost. */
-    private static final class Link {
+    private static final class ConnectionWatcher {
         private final CompletableFuture<BackupSummary> result;
         private boolean wasConnected;
 
-        Link(CompletableFuture<BackupSummary> result) {
+        ConnectionWatcher(CompletableFuture<BackupSummary> result) {
             this.result = result;
         }
 

@@ -57,37 +57,39 @@ final class BackupFileAssembler {
     private final ConsistentCut cut;
     private final ZnodeSpool spool;
     private final BackupWriter writer;
-    private final Listener done;
+    private final Listener listener;
 
-    private final ZnodeSpool.ScanCursor first;
+    private final ZnodeSpool.ScanCursor scanCursor;
     /**
      * The paths of the changed znodes that have already been written to the file. For these, a later read replaced the
      * read from the initial scan.
      */
-    private final Set<String> placed = new HashSet<>();
+    private final Set<String> writtenChangedPaths = new HashSet<>();
     /** The remaining changed znodes, written after the initial scan. */
-    private @Nullable Iterator<String> others;
+    private @Nullable Iterator<String> remainingChangedPaths;
 
     private final List<String> staleAcls = new ArrayList<>();
-    private final UnreportedZnodeFinder hidden;
+    private final UnreportedZnodeFinder unreported;
     private int pendingRequests;
-    private long dataBytes;
+    private long pendingDataBytes;
     private boolean ended;
 
-    BackupFileAssembler(BackupSource source, ConsistentCut cut, ZnodeSpool spool, BackupWriter writer, Listener done) {
+    BackupFileAssembler(
+            BackupSource source, ConsistentCut cut, ZnodeSpool spool, BackupWriter writer, Listener listener) {
         this.source = source;
         this.cut = cut;
         this.spool = spool;
         this.writer = writer;
-        this.done = done;
-        this.first = spool.first();
-        this.hidden = new UnreportedZnodeFinder(source, cut, this::advance);
+        this.listener = listener;
+        this.scanCursor = spool.first();
+        this.unreported = new UnreportedZnodeFinder(source, cut, this::advance);
     }
 
     void advance() {
-        while (!ended && pendingRequests < REQUESTS_MAX && dataBytes < DATA_BYTES_MAX && hidden.hasRoom()) {
+        while (!ended && pendingRequests < REQUESTS_MAX && pendingDataBytes < DATA_BYTES_MAX && unreported.hasRoom()) {
             List<OutputZnode> batch = new ArrayList<>();
             OutputZnode next = next();
+            // Collect small znodes for one multiRead. A large znode ends the batch, and gets a request of its own.
             while (next != null
                     && next.znode().dataBytes() <= SMALL_DATA_BYTES
                     && next.znode().path().length() <= SHORT_PATH_CHARS) {
@@ -101,44 +103,44 @@ final class BackupFileAssembler {
                 requestStat(next);
             } else if (batch.size() < MULTI_READ_ZNODES_MAX) {
                 ended = true;
-                first.close();
+                scanCursor.close();
             }
         }
-        if (ended && pendingRequests == 0 && hidden.isDone()) {
-            done.delivered(staleAcls, hidden.found());
+        if (ended && pendingRequests == 0 && unreported.isDone()) {
+            listener.delivered(staleAcls, unreported.found());
         }
     }
 
     private void requestBatch(List<OutputZnode> znodes) {
         long bytes = znodes.stream().mapToLong(each -> each.znode().size()).sum();
         pendingRequests++;
-        dataBytes += bytes;
+        pendingDataBytes += bytes;
         source.multiRead(znodes.stream().map(each -> each.znode().path()).toList(), response -> {
             pendingRequests--;
-            dataBytes -= bytes;
+            pendingDataBytes -= bytes;
             for (int i = 0; i < znodes.size(); i++) {
                 Data data = response == null ? null : response.parts().get(i).data();
-                take(znodes.get(i), data == null ? null : data.stat());
+                validateAndWrite(znodes.get(i), data == null ? null : data.stat());
             }
             advance();
         });
     }
 
-    private void requestStat(OutputZnode delivered) {
+    private void requestStat(OutputZnode output) {
         pendingRequests++;
-        dataBytes += delivered.znode().size();
-        source.stat(delivered.znode().path(), stat -> {
+        pendingDataBytes += output.znode().size();
+        source.stat(output.znode().path(), stat -> {
             pendingRequests--;
-            dataBytes -= delivered.znode().size();
-            take(delivered, stat);
+            pendingDataBytes -= output.znode().size();
+            validateAndWrite(output, stat);
             advance();
         });
     }
 
-    private void take(OutputZnode delivered, @Nullable Stat stat) {
-        ZnodeRead reading = delivered.reading();
+    private void validateAndWrite(OutputZnode output, @Nullable Stat stat) {
+        ZnodeRead reading = output.reading();
         if (stat != null && reading.isSame(stat)) {
-            hidden.checkChildren(reading.znode().path(), delivered.listedZxid(), stat);
+            unreported.checkChildren(reading.znode().path(), output.listedZxid(), stat);
             if (stat.aversion() != reading.aversion()) {
                 staleAcls.add(reading.znode().path());
             }
@@ -155,27 +157,27 @@ final class BackupFileAssembler {
      * for newer znodes.
      */
     private @Nullable OutputZnode next() {
-        if (others == null) {
-            for (ZnodeRead reading = first.next(); reading != null; reading = first.next()) {
+        if (remainingChangedPaths == null) {
+            for (ZnodeRead reading = scanCursor.next(); reading != null; reading = scanCursor.next()) {
                 String path = reading.znode().path();
                 ConsistentCut.ZnodeState known = cut.find(path);
                 if (known == null) {
                     return new OutputZnode(reading, reading.pzxid());
                 }
                 if (known.state() == ChangedZnodes.State.PRESENT) {
-                    placed.add(path);
+                    writtenChangedPaths.add(path);
                     ZnodeRead later = spool.later(known.offset());
                     return later.czxid() == reading.czxid() ? new OutputZnode(later, reading.pzxid()) : asNew(later);
                 }
             }
-            others = cut.present().stream()
-                    .filter(path -> !placed.contains(path))
+            remainingChangedPaths = cut.present().stream()
+                    .filter(path -> !writtenChangedPaths.contains(path))
                     .iterator();
         }
-        if (!others.hasNext()) {
+        if (!remainingChangedPaths.hasNext()) {
             return null;
         }
-        ConsistentCut.ZnodeState known = cut.find(others.next());
+        ConsistentCut.ZnodeState known = cut.find(remainingChangedPaths.next());
         return known == null ? null : asNew(spool.later(known.offset()));
     }
 

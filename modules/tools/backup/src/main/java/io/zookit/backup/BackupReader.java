@@ -52,18 +52,18 @@ public final class BackupReader implements AutoCloseable {
                     return true;
                 }
             }
-            return begin.length == 0 || isBegin(begin);
+            return begin.length == 0 || startsWithMarker(begin);
         }
     }
 
     /** Returns whether a file starts with the backup marker. */
     static boolean isBackup(Path path) throws IOException {
         try (InputStream file = Files.newInputStream(path)) {
-            return isBegin(file.readNBytes(BackupFormat.MARK_BYTES));
+            return startsWithMarker(file.readNBytes(BackupFormat.MARK_BYTES));
         }
     }
 
-    private static boolean isBegin(byte[] bytes) {
+    private static boolean startsWithMarker(byte[] bytes) {
         byte[] mark = BackupFormat.beginMark();
         return bytes.length >= mark.length && Arrays.equals(mark, Arrays.copyOf(bytes, mark.length));
     }
@@ -86,7 +86,7 @@ public final class BackupReader implements AutoCloseable {
 
     /** Verifies the checksum and returns a reader positioned at the first znode. */
     static BackupReader open(Path path) throws IOException {
-        checkBytes(path);
+        verifyMarkersAndChecksum(path);
         DataInputStream file = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), BUFFER_BYTES));
         try {
             file.skipNBytes(BackupFormat.MARK_BYTES);
@@ -156,22 +156,22 @@ public final class BackupReader implements AutoCloseable {
 
     private SavedZnode readRecord(int length, boolean withData) throws IOException {
         checkLength(length, BackupFormat.DATA_BYTES_MAX + BackupFormat.METADATA_BYTES_MAX);
-        int left = length - 2 * Integer.BYTES;
-        byte[] name = readBytes(znodes, znodes.readInt(), Math.min(left, BackupFormat.METADATA_BYTES_MAX));
-        left -= name.length;
+        int remaining = length - 2 * Integer.BYTES;
+        byte[] name = readBytes(znodes, znodes.readInt(), Math.min(remaining, BackupFormat.METADATA_BYTES_MAX));
+        remaining -= name.length;
         int dataLength = znodes.readInt();
         byte[] data = null;
         if (dataLength != -1) {
-            checkLength(dataLength, Math.min(left, BackupFormat.DATA_BYTES_MAX));
+            checkLength(dataLength, Math.min(remaining, BackupFormat.DATA_BYTES_MAX));
             if (withData) {
                 data = readBytes(znodes, dataLength, dataLength);
             } else {
                 znodes.skipNBytes(dataLength);
             }
-            left -= dataLength;
+            remaining -= dataLength;
             dataBytes += dataLength;
         }
-        JuteReader rest = JuteReader.of(readBytes(znodes, left, BackupFormat.METADATA_BYTES_MAX - name.length));
+        JuteReader rest = JuteReader.of(readBytes(znodes, remaining, BackupFormat.METADATA_BYTES_MAX - name.length));
         SavedZnode znode = BackupFormat.decode(new String(name, StandardCharsets.UTF_8), data, rest, hasVersions);
         if (rest.remaining() > 0) {
             throw new WireFormatException("its length is " + rest.remaining() + " bytes more than its fields");
@@ -217,7 +217,7 @@ public final class BackupReader implements AutoCloseable {
         znodes.close();
     }
 
-    private static void checkBytes(Path path) throws IOException {
+    private static void verifyMarkersAndChecksum(Path path) throws IOException {
         long length = Files.size(path);
         if (length == 0) {
             throw new DamagedBackupException(path, "is empty");
@@ -244,14 +244,14 @@ public final class BackupReader implements AutoCloseable {
 
     private static void update(MessageDigest checksum, InputStream file, long length) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
-        long left = length;
-        while (left > 0) {
-            int read = file.read(buffer, 0, (int) Math.min(buffer.length, left));
+        long remaining = length;
+        while (remaining > 0) {
+            int read = file.read(buffer, 0, (int) Math.min(buffer.length, remaining));
             if (read < 0) {
                 return;
             }
             checksum.update(buffer, 0, read);
-            left -= read;
+            remaining -= read;
         }
     }
 }

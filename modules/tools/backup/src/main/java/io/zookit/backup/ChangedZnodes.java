@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangedZnodes {
     /** The number of frequently changing znodes that are tracked. */
-    private static final int BUSY_MAX = 500;
+    private static final int HOT_PATHS_MAX = 500;
 
     private static final int UNKNOWN_BYTES = 64 * 1024;
 
@@ -72,12 +72,12 @@ final class ChangedZnodes {
         }
 
         /** Returns whether the latest read matches the stat. */
-        boolean isAsRead(Stat seen) {
+        boolean matchesLastRead(Stat seen) {
             return state == State.PRESENT && acl(seen) != null && mzxid == seen.mzxid();
         }
 
         /** Returns the znode's last known data length, or an estimate. */
-        int likelyBytes() {
+        int estimatedBytes() {
             return dataBytes;
         }
 
@@ -91,8 +91,8 @@ final class ChangedZnodes {
 
     private final Map<String, Entry> entries = new HashMap<>();
     private final Set<String> unread = new LinkedHashSet<>();
-    private final Set<String> busy = new LinkedHashSet<>();
-    private final Map<String, Events> waiting = new LinkedHashMap<>();
+    private final Set<String> hotPaths = new LinkedHashSet<>();
+    private final Map<String, Events> deferredEvents = new LinkedHashMap<>();
     /** The candidates that are still valid, oldest first. */
     private final List<ConsistentCut> candidates = new ArrayList<>();
 
@@ -100,7 +100,7 @@ final class ChangedZnodes {
 
     void event(WatchEvent.Type type, String path) {
         if (paused) {
-            waiting.merge(path, new Events(type, type), (old, added) -> new Events(old.first(), added.last()));
+            deferredEvents.merge(path, new Events(type, type), (old, added) -> new Events(old.first(), added.last()));
         } else {
             apply(path, new Events(type, type));
         }
@@ -114,30 +114,32 @@ final class ChangedZnodes {
     /** Resumes and applies the deferred events. */
     void resume() {
         paused = false;
-        waiting.forEach(this::apply);
-        waiting.clear();
+        deferredEvents.forEach(this::apply);
+        deferredEvents.clear();
     }
 
     private void apply(String path, Events events) {
         Entry entry = entries.get(path);
         boolean created = events.first() == WatchEvent.Type.CREATED;
-        changing(path, entry, created || events.last() == WatchEvent.Type.DELETED);
+        preserveInCandidates(path, entry, created || events.last() == WatchEvent.Type.DELETED);
         if (events.last() == WatchEvent.Type.DELETED) {
-            if (entry == null ? created : entry.isNew) {
-                forget(path);
+            boolean createdDuringBackup = entry == null ? created : entry.isNew;
+            if (createdDuringBackup) {
+                removeEntry(path);
             } else {
-                setAbsent(path, entry == null ? added(path) : entry);
+                setAbsent(path, entry == null ? addEntry(path) : entry);
             }
             return;
         }
         if (entry == null) {
-            entry = added(path);
+            entry = addEntry(path);
             entry.isNew = created;
         } else {
-            busy.remove(path);
-            busy.add(path);
-            if (busy.size() > BUSY_MAX) {
-                busy.remove(busy.iterator().next());
+            // A second change makes the znode hot. Reinsert it to keep the set in order of the last change.
+            hotPaths.remove(path);
+            hotPaths.add(path);
+            if (hotPaths.size() > HOT_PATHS_MAX) {
+                hotPaths.remove(hotPaths.iterator().next());
             }
         }
         setUnread(path, entry);
@@ -147,7 +149,7 @@ final class ChangedZnodes {
      * Saves a znode's current state in each candidate before the state changes. If the znode was created or deleted,
      * invalidates the candidates that still lack a read of that znode.
      */
-    private void changing(String path, @Nullable Entry entry, boolean replaced) {
+    private void preserveInCandidates(String path, @Nullable Entry entry, boolean replaced) {
         for (ConsistentCut cut : candidates) {
             if (replaced && cut.misses(path)) {
                 cut.lose();
@@ -161,16 +163,16 @@ final class ChangedZnodes {
         return candidates;
     }
 
-    private Entry added(String path) {
+    private Entry addEntry(String path) {
         Entry entry = new Entry();
         entries.put(path, entry);
         return entry;
     }
 
-    private void forget(String path) {
+    private void removeEntry(String path) {
         entries.remove(path);
         unread.remove(path);
-        busy.remove(path);
+        hotPaths.remove(path);
     }
 
     private void setUnread(String path, Entry entry) {
@@ -182,7 +184,7 @@ final class ChangedZnodes {
         entry.state = State.ABSENT;
         entry.acl = null;
         unread.remove(path);
-        busy.remove(path);
+        hotPaths.remove(path);
     }
 
     /** Returns the entry of a changed znode, or {@code null} if it has not changed. */
@@ -208,7 +210,7 @@ final class ChangedZnodes {
         String path = reading.znode().path();
         Entry entry = entries.get(path);
         if (entry != null) {
-            changing(path, entry, false);
+            preserveInCandidates(path, entry, false);
             entry.state = State.PRESENT;
             entry.offset = offset;
             entry.acl = reading.znode().acl();
@@ -224,7 +226,7 @@ final class ChangedZnodes {
     void absent(String path) {
         Entry entry = entries.get(path);
         if (entry != null) {
-            changing(path, entry, false);
+            preserveInCandidates(path, entry, false);
             setAbsent(path, entry);
         }
     }
@@ -232,9 +234,9 @@ final class ChangedZnodes {
     /** Marks a znode and its ACL for rereading although there was no event. */
     void markStale(String path) {
         Entry entry = entries.get(path);
-        changing(path, entry, false);
+        preserveInCandidates(path, entry, false);
         if (entry == null) {
-            entry = added(path);
+            entry = addEntry(path);
         } else if (entry.state == State.ABSENT) {
             return;
         }
@@ -245,8 +247,8 @@ final class ChangedZnodes {
     /** Schedules a read of a znode that exists although no event reported its creation. */
     void markUnreported(String path) {
         Entry entry = entries.get(path);
-        changing(path, entry, false);
-        setUnread(path, entry == null ? added(path) : entry);
+        preserveInCandidates(path, entry, false);
+        setUnread(path, entry == null ? addEntry(path) : entry);
     }
 
     /** Returns the znodes to reread, in the order of their changes. */
@@ -255,8 +257,8 @@ final class ChangedZnodes {
     }
 
     /** Returns the frequently changing znodes, least recently changed first. */
-    Collection<String> busy() {
-        return busy;
+    Collection<String> hotPaths() {
+        return hotPaths;
     }
 
     /** Returns the changed paths, except those that were created and deleted again. */

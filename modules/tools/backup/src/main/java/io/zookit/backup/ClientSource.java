@@ -32,7 +32,7 @@ final class ClientSource implements BackupSource {
     /** Whether the server reports container and TTL types. */
     private boolean readsTypes;
 
-    private boolean over;
+    private boolean stopped;
 
     /**
      * @param client has no chroot, so that it can reach {@link RestorePaths}
@@ -105,7 +105,7 @@ final class ClientSource implements BackupSource {
             for (int i = 0; read != null && i < paths.size(); i++) {
                 ErrorCode error = read.parts().get(i).error();
                 if (error != ErrorCode.OK && error != ErrorCode.NO_NODE) {
-                    throw explained(paths.get(i), error, error.toString());
+                    throw toException(paths.get(i), error, error.toString());
                 }
             }
             response.take(read);
@@ -129,11 +129,11 @@ final class ClientSource implements BackupSource {
             throw new IllegalStateException(what + " could not be read", cause);
         }
         if (known.code() != ErrorCode.NO_NODE) {
-            throw explained(what, known.code(), String.valueOf(known.getMessage()));
+            throw toException(what, known.code(), String.valueOf(known.getMessage()));
         }
     }
 
-    private static BackupException explained(String what, ErrorCode code, String message) {
+    private static BackupException toException(String what, ErrorCode code, String message) {
         return new BackupException(
                 switch (code) {
                     case NO_AUTH ->
@@ -148,19 +148,19 @@ final class ClientSource implements BackupSource {
     }
 
     private void guarded(Runnable step) {
-        if (over || result.isDone()) {
+        if (stopped || result.isDone()) {
             return;
         }
         try {
             step.run();
         } catch (RuntimeException failure) {
-            over = true;
+            stopped = true;
             result.completeExceptionally(failure);
         }
     }
 
     /** Ignores all further responses and events. */
     void stop() {
-        over = true;
+        stopped = true;
     }
 }

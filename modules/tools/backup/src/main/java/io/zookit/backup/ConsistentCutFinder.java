@@ -108,7 +108,7 @@ final class ConsistentCutFinder {
         }
         Set<String> selected = new LinkedHashSet<>();
         long bytes = addToRound(changed.unread(), requested, 0, selected);
-        long roundBytes = addToRound(changed.busy(), Set.of(), bytes, selected);
+        long roundBytes = addToRound(changed.hotPaths(), Set.of(), bytes, selected);
         requested.addAll(selected);
         // If nothing has changed, read the root of the subtree just to get a zxid.
         List<String> paths = selected.isEmpty() ? List.of(top) : List.copyOf(selected);
@@ -148,7 +148,7 @@ final class ConsistentCutFinder {
         for (String path : paths) {
             if (!excluded.contains(path) && !selected.contains(path)) {
                 Entry entry = changed.find(path);
-                long znodeBytes = entry == null ? 0 : entry.likelyBytes();
+                long znodeBytes = entry == null ? 0 : entry.estimatedBytes();
                 pathChars += path.length();
                 boolean tooLong =
                         sum + znodeBytes > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
@@ -213,7 +213,7 @@ final class ConsistentCutFinder {
             changed.absent(path);
             return;
         }
-        if (entry.isAsRead(data.stat())) {
+        if (entry.matchesLastRead(data.stat())) {
             return;
         }
         List<Acl> cachedAcl = entry.acl(data.stat());

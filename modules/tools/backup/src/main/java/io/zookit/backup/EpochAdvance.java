@@ -21,24 +21,24 @@ final class EpochAdvance {
     private final ConnectionSettings connection;
     private final long backupZxid;
     private final RestoreOptions options;
-    private final long wanted;
+    private final long targetEpoch;
 
     EpochAdvance(ConnectionSettings connection, long backupZxid, RestoreOptions options) {
         this.connection = connection.withoutChroot();
         this.backupZxid = backupZxid;
         this.options = options;
         Integer margin = options.epochMargin();
-        this.wanted = Zxid.epoch(backupZxid) + (margin == null ? RestoreOptions.EPOCH_MARGIN : margin);
+        this.targetEpoch = Zxid.epoch(backupZxid) + (margin == null ? RestoreOptions.EPOCH_MARGIN : margin);
     }
 
     /** Raises the epoch if necessary, and returns warnings for the user. */
     List<String> run() {
-        if (wanted == Zxid.epoch(backupZxid)) {
+        if (targetEpoch == Zxid.epoch(backupZxid)) {
             return List.of();
         }
         try (Client client = connection.open(state -> {})) {
             DataTogether probed = probe(client);
-            if (Zxid.epoch(probed.zxid()) >= wanted) {
+            if (Zxid.epoch(probed.zxid()) >= targetEpoch) {
                 return List.of();
             }
             if (options.epochMargin() == null && !isEmpty(client)) {
@@ -59,21 +59,21 @@ final class EpochAdvance {
             }
             throw failure;
         }
-        return wanted < 0 || wanted > RestorePaths.EPOCH_MAX
+        return targetEpoch < 0 || targetEpoch > RestorePaths.EPOCH_MAX
                 ? warning("the highest epoch that can be requested is " + RestorePaths.EPOCH_MAX)
                 : raise();
     }
 
     /** Raises the epoch. Each attempt uses its own session, because a local session may not survive the election. */
     private List<String> raise() {
-        List<Change> request = List.of(new Change.Check(RestorePaths.EPOCH, (int) wanted));
+        List<Change> request = List.of(new Change.Check(RestorePaths.EPOCH, (int) targetEpoch));
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             try (Client client = connection.open(state -> {})) {
                 // The epoch change takes effect only with the next transaction, so send the request a second time to
                 // provide that transaction.
                 Client.await(client.multi(request));
                 Client.await(client.multi(request));
-                if (Zxid.epoch(probe(client).zxid()) >= wanted) {
+                if (Zxid.epoch(probe(client).zxid()) >= targetEpoch) {
                     return List.of();
                 }
             } catch (ClientException failure) {
@@ -91,7 +91,7 @@ final class EpochAdvance {
                 }
             }
         }
-        throw new BackupException("The ensemble did not reach epoch " + wanted + " after " + ATTEMPTS_MAX
+        throw new BackupException("The ensemble did not reach epoch " + targetEpoch + " after " + ATTEMPTS_MAX
                 + " attempts. No znodes were written. Check that it has a leader, and retry.");
     }
 
@@ -102,6 +102,7 @@ final class EpochAdvance {
 
     private static boolean isEmpty(Client client) {
         try {
+            // The root always has the built-in child /zookeeper.
             return Client.await(client.stat(ZnodePath.ROOT, null)).numChildren() == 1;
         } catch (ClientException failure) {
             if (failure.code() == ErrorCode.NO_AUTH) {
@@ -112,7 +113,7 @@ final class EpochAdvance {
     }
 
     private List<String> warning(String reason) {
-        return List.of("The epoch was not raised to " + wanted + ": " + reason
+        return List.of("The epoch was not raised to " + targetEpoch + ": " + reason
                 + ". Zxids and fencing tokens that the original ensemble issued may repeat.");
     }
 }

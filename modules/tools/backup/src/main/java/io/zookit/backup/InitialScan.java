@@ -44,7 +44,7 @@ final class InitialScan {
     }
 
     /** The children of a znode that have not been read yet. */
-    private record Names(LinkedPath parent, Iterator<String> left) {}
+    private record Names(LinkedPath parent, Iterator<String> remaining) {}
 
     /** A znode whose children have yet to be listed. */
     private record Parent(LinkedPath link, int children) {}
@@ -54,60 +54,63 @@ final class InitialScan {
 
     private final BackupSource source;
     private final Set<String> excluded;
-    private final Listener found;
+    private final Listener listener;
 
     private final Deque<Names> names = new ArrayDeque<>();
     private final Deque<Parent> parents = new ArrayDeque<>();
-    private final Deque<LinkedPath> again = new ArrayDeque<>();
+    /** The top znode at first, and later the znodes that must be read again. */
+    private final Deque<LinkedPath> pathsToRead = new ArrayDeque<>();
     /** Znodes whose data has yet to be read. */
-    private final Deque<SizedZnode> waiting = new ArrayDeque<>();
+    private final Deque<SizedZnode> awaitingData = new ArrayDeque<>();
 
     private int pendingRequests;
-    private int accessLists;
-    private int lists;
-    private long dataBytes;
-    /** The total path length of pending requests and of {@link #waiting}. */
+    private int pendingAclRequests;
+    private int pendingListings;
+    private long pendingDataBytes;
+    /** The total path length of pending requests and of {@link #awaitingData}. */
     private long pathChars;
 
     /**
      * @param excluded the roots of subtrees to skip
      */
-    InitialScan(BackupSource source, Set<String> excluded, Listener found) {
+    InitialScan(BackupSource source, Set<String> excluded, Listener listener) {
         this.source = source;
         this.excluded = excluded;
-        this.found = found;
+        this.listener = listener;
     }
 
     void begin(String top) {
-        again.add(new LinkedPath(null, top));
+        pathsToRead.add(new LinkedPath(null, top));
         advance();
     }
 
     private void advance() {
-        while (dataBytes < DATA_BYTES_MAX
-                && (waiting.size() >= MULTI_READ_ZNODES_MAX || (accessLists == 0 && !waiting.isEmpty()))) {
+        // Read data in full batches, or in a partial one if no pending ACL request can add to it.
+        while (pendingDataBytes < DATA_BYTES_MAX
+                && (awaitingData.size() >= MULTI_READ_ZNODES_MAX
+                        || (pendingAclRequests == 0 && !awaitingData.isEmpty()))) {
             requestData();
         }
         while (pendingRequests < REQUESTS_MAX
-                && waiting.size() < MULTI_READ_ZNODES_MAX
+                && awaitingData.size() < MULTI_READ_ZNODES_MAX
                 && pathChars < BackupSource.PENDING_PATH_CHARS_MAX) {
             LinkedPath link = next();
             if (link != null) {
                 requestAcl(link);
-            } else if (!parents.isEmpty() && lists < LISTS_MAX) {
+            } else if (!parents.isEmpty() && pendingListings < LISTS_MAX) {
                 requestChildren(parents.pop());
             } else {
                 break;
             }
         }
         if (pendingRequests == 0) {
-            found.end();
+            listener.end();
         }
     }
 
     private @Nullable LinkedPath next() {
-        if (!again.isEmpty()) {
-            return again.pop();
+        if (!pathsToRead.isEmpty()) {
+            return pathsToRead.pop();
         }
         // Reading more znodes would only lengthen the backlog of listings.
         if (parents.size() >= PARENTS_MAX) {
@@ -115,8 +118,8 @@ final class InitialScan {
         }
         while (!names.isEmpty()) {
             Names last = names.peek();
-            if (last.left().hasNext()) {
-                return new LinkedPath(last.parent(), last.left().next());
+            if (last.remaining().hasNext()) {
+                return new LinkedPath(last.parent(), last.remaining().next());
             } else {
                 names.pop();
             }
@@ -135,15 +138,15 @@ final class InitialScan {
         }
         pathChars += path.length();
         pendingRequests++;
-        accessLists++;
+        pendingAclRequests++;
         source.accessList(path, list -> {
             pendingRequests--;
-            accessLists--;
+            pendingAclRequests--;
             if (list == null || EphemeralOwner.isSession(list.stat().ephemeralOwner())) {
                 pathChars -= path.length();
-                found.absent(path);
+                listener.absent(path);
             } else {
-                waiting.add(new SizedZnode(link, path, list));
+                awaitingData.add(new SizedZnode(link, path, list));
             }
             advance();
         });
@@ -153,23 +156,23 @@ final class InitialScan {
         List<SizedZnode> requested = new ArrayList<>();
         long bytes = 0;
         long chars = 0;
-        while (!waiting.isEmpty() && requested.size() < MULTI_READ_ZNODES_MAX && bytes < MULTI_READ_BYTES_MAX) {
-            chars += waiting.element().path().length();
+        while (!awaitingData.isEmpty() && requested.size() < MULTI_READ_ZNODES_MAX && bytes < MULTI_READ_BYTES_MAX) {
+            chars += awaitingData.element().path().length();
             if (chars > BackupSource.MULTI_READ_PATH_CHARS_MAX && !requested.isEmpty()) {
                 break;
             }
-            SizedZnode next = waiting.remove();
+            SizedZnode next = awaitingData.remove();
             bytes += next.list().stat().dataLength();
             requested.add(next);
         }
-        long sum = bytes;
+        long batchBytes = bytes;
         pendingRequests++;
-        dataBytes += sum;
+        pendingDataBytes += batchBytes;
         source.multiRead(requested.stream().map(SizedZnode::path).toList(), response -> {
             pendingRequests--;
-            dataBytes -= sum;
+            pendingDataBytes -= batchBytes;
             for (int i = 0; i < requested.size(); i++) {
-                take(
+                dataReceived(
                         requested.get(i),
                         response == null ? null : response.parts().get(i).data());
             }
@@ -177,21 +180,21 @@ final class InitialScan {
         });
     }
 
-    private void take(SizedZnode sized, @Nullable Data data) {
+    private void dataReceived(SizedZnode sized, @Nullable Data data) {
         String path = sized.path();
         pathChars -= path.length();
         if (data == null) {
-            found.absent(path);
+            listener.absent(path);
             return;
         }
         Stat before = sized.list().stat();
         Stat stat = data.stat();
         if (before.czxid() != stat.czxid() || before.aversion() != stat.aversion()) {
             // The znode was re-created or its ACL changed after the ACL was read, so read the znode again.
-            again.add(sized.link());
+            pathsToRead.add(sized.link());
             return;
         }
-        found.znode(ZnodeRead.of(path, data, sized.list().entries()));
+        listener.znode(ZnodeRead.of(path, data, sized.list().entries()));
         if (stat.numChildren() > 0) {
             parents.push(new Parent(sized.link(), stat.numChildren()));
         }
@@ -202,10 +205,10 @@ final class InitialScan {
         String path = link.path();
         pathChars += path.length();
         pendingRequests++;
-        lists++;
+        pendingListings++;
         source.children(path, parent.children(), children -> {
             pendingRequests--;
-            lists--;
+            pendingListings--;
             pathChars -= path.length();
             if (children != null) {
                 // Skip ephemeral children as if they did not exist. If a persistent znode later replaces an ephemeral

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     original location.
  */
 record PathMapping(String top, String place, String only, boolean whole, boolean withQuotas) {
-    private static final String INNER = ZnodePath.ZOOKEEPER + "/";
+    private static final String SYSTEM_PREFIX = ZnodePath.ZOOKEEPER + "/";
 
     /**
      * @throws BackupException if a path is invalid, reserved or not in the backup
@@ -31,8 +31,8 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
         }
         boolean whole = ConnectionSettings.chrootOf(header.source()).isEmpty()
                 && header.top().equals(ZnodePath.ROOT);
-        boolean back = target.isWholeTree() && place.equals(ZnodePath.ROOT);
-        return new PathMapping(header.top(), place, only, whole, whole && back);
+        boolean restoresToRoot = target.isWholeTree() && place.equals(ZnodePath.ROOT);
+        return new PathMapping(header.top(), place, only, whole, whole && restoresToRoot);
     }
 
     private static String checked(String path) {
@@ -46,16 +46,16 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
     /** Returns the target path of a znode, or {@code null} if it is not restored. */
     @Nullable
     String of(String path) {
-        return !isWithin(path, only) || isSystemPath(path) ? null : moved(path);
+        return !isWithin(path, only) || isSystemPath(path) ? null : toTargetPath(path);
     }
 
     /** Returns the target path of an ancestor of the restored subtree, or {@code null} for any other znode. */
     @Nullable
     String above(String path) {
-        return !path.equals(only) && isWithin(only, path) ? moved(path) : null;
+        return !path.equals(only) && isWithin(only, path) ? toTargetPath(path) : null;
     }
 
-    private String moved(String path) {
+    private String toTargetPath(String path) {
         if (path.equals(top)) {
             return place;
         }
@@ -65,7 +65,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
 
     /** Returns the target path of the restored subtree's root. */
     String first() {
-        return moved(only);
+        return toTargetPath(only);
     }
 
     /** Returns whether a znode is one of the built-in ancestors of the quotas, and is in the restored subtree. */
@@ -75,7 +75,7 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
 
     /** Returns whether a znode belongs to a quota. Quotas are restored last, because they could reject later writes. */
     boolean isQuota(String path) {
-        return withQuotas && path.startsWith(INNER);
+        return withQuotas && path.startsWith(SYSTEM_PREFIX);
     }
 
     /**
@@ -83,8 +83,8 @@ record PathMapping(String top, String place, String only, boolean whole, boolean
      * server, and their descendants are restored only as part of quotas.
      */
     private boolean isSystemPath(String path) {
-        boolean inner = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(INNER);
-        return whole && inner && (!withQuotas || ZnodePath.isReserved(path) || SavedQuotas.isOfRoot(path));
+        boolean isInSystemSubtree = path.equals(ZnodePath.ZOOKEEPER) || path.startsWith(SYSTEM_PREFIX);
+        return whole && isInSystemSubtree && (!withQuotas || ZnodePath.isReserved(path) || SavedQuotas.isOfRoot(path));
     }
 
     static boolean isWithin(String path, String above) {

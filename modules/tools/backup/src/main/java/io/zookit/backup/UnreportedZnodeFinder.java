@@ -34,13 +34,13 @@ final class UnreportedZnodeFinder {
 
     private final BackupSource source;
     private final ConsistentCut cut;
-    private final Runnable answered;
+    private final Runnable onResponse;
 
     private final Deque<Parent> parents = new ArrayDeque<>();
-    private final Deque<Names> lists = new ArrayDeque<>();
+    private final Deque<Names> uncheckedChildren = new ArrayDeque<>();
     private final List<String> found = new ArrayList<>();
     /** Pending getChildren requests. */
-    private int listing;
+    private int pendingListings;
 
     private int pendingRequests;
     /** The total path length of {@link #parents}. */
@@ -49,12 +49,12 @@ final class UnreportedZnodeFinder {
     private long pendingChars;
 
     /**
-     * @param answered runs after each response
+     * @param onResponse runs after each response
      */
-    UnreportedZnodeFinder(BackupSource source, ConsistentCut cut, Runnable answered) {
+    UnreportedZnodeFinder(BackupSource source, ConsistentCut cut, Runnable onResponse) {
         this.source = source;
         this.cut = cut;
-        this.answered = answered;
+        this.onResponse = onResponse;
     }
 
     /**
@@ -73,40 +73,40 @@ final class UnreportedZnodeFinder {
     private void advance() {
         while (pendingRequests < REQUESTS_MAX
                 && pendingChars < BackupSource.PENDING_PATH_CHARS_MAX
-                && !lists.isEmpty()) {
-            Names names = lists.element();
+                && !uncheckedChildren.isEmpty()) {
+            Names names = uncheckedChildren.element();
             if (names.left().hasNext()) {
-                request(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
+                requestStat(ZnodePath.child(names.parent().path(), names.left().next()), names.parent());
             } else {
-                lists.remove();
+                uncheckedChildren.remove();
             }
         }
-        while (!parents.isEmpty() && lists.size() + listing < LISTS_MAX) {
-            list(parents.remove());
+        while (!parents.isEmpty() && uncheckedChildren.size() + pendingListings < LISTS_MAX) {
+            requestChildren(parents.remove());
         }
     }
 
-    private void list(Parent parent) {
-        listing++;
+    private void requestChildren(Parent parent) {
+        pendingListings++;
         parentChars -= parent.path().length();
         source.children(parent.path(), parent.children(), children -> {
-            listing--;
+            pendingListings--;
             if (children != null && children.stats().isEmpty()) {
-                lists.add(new Names(parent, children.names().iterator()));
+                uncheckedChildren.add(new Names(parent, children.names().iterator()));
             } else if (children != null) {
                 children.stats().forEach((name, stat) -> {
                     String path = ZnodePath.child(parent.path(), name);
                     if (!isKnown(path)) {
-                        check(path, parent, stat);
+                        recordIfUnreported(path, parent, stat);
                     }
                 });
             }
             advance();
-            answered.run();
+            onResponse.run();
         });
     }
 
-    private void request(String path, Parent parent) {
+    private void requestStat(String path, Parent parent) {
         if (isKnown(path)) {
             return;
         }
@@ -116,10 +116,10 @@ final class UnreportedZnodeFinder {
             pendingRequests--;
             pendingChars -= path.length();
             if (stat != null) {
-                check(path, parent, stat);
+                recordIfUnreported(path, parent, stat);
             }
             advance();
-            answered.run();
+            onResponse.run();
         });
     }
 
@@ -128,7 +128,7 @@ final class UnreportedZnodeFinder {
         return known != null && known.state() == State.PRESENT;
     }
 
-    private void check(String path, Parent parent, Stat stat) {
+    private void recordIfUnreported(String path, Parent parent, Stat stat) {
         if (stat.czxid() > parent.listedZxid()
                 && stat.czxid() <= cut.zxid()
                 && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
@@ -142,7 +142,7 @@ final class UnreportedZnodeFinder {
 
     /** Returns whether all checks are complete. */
     boolean isDone() {
-        return parents.isEmpty() && lists.isEmpty() && listing == 0 && pendingRequests == 0;
+        return parents.isEmpty() && uncheckedChildren.isEmpty() && pendingListings == 0 && pendingRequests == 0;
     }
 
     /** Returns the znodes that existed at the backup's zxid but are not in the file. */

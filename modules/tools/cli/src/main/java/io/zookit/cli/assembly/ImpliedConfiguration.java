@@ -91,7 +91,7 @@ final class ImpliedConfiguration {
             listed.stream()
                     .filter(id -> !defaults.contains(id)
                             && !PluginDefaults.canBeImplied(kind.word(), id)
-                            && works(config, kind, id))
+                            && causesNoNewError(config, kind, id))
                     .forEach(selected::add);
         } else if (selected.isEmpty()) {
             return replacement(config, kind, listed);
@@ -109,14 +109,14 @@ final class ImpliedConfiguration {
             candidates.removeAll(List.of("memory", "encrypted"));
             if (candidates.size() > 1) {
                 // A third-party storage is preferred. Without its settings, or as a codec or wrapper, it does not work.
-                candidates.removeIf(id -> id.equals("files") || !works(config, kind, id));
+                candidates.removeIf(id -> id.equals("files") || !causesNoNewError(config, kind, id));
             }
         }
         return candidates.size() == 1 ? candidates : List.of();
     }
 
     /** Returns whether selecting a plugin causes no new error, such as a missing setting. */
-    private boolean works(Config config, PluginKind kind, String id) {
+    private boolean causesNoNewError(Config config, PluginKind kind, String id) {
         return errors(config).containsAll(errors(config.withDefaultPlugin(kind.word(), id)));
     }
 

@@ -51,7 +51,7 @@ public final class Main extends ToolCommand {
     private Path target = Path.of("");
 
     @Parameters(index = "2..*", paramLabel = "PLUGIN")
-    private List<Path> given = new ArrayList<>();
+    private List<Path> extraPlugins = new ArrayList<>();
 
     private final Programs programs = new Programs(System.getenv());
 
@@ -145,7 +145,7 @@ public final class Main extends ToolCommand {
                 : List.of(projects);
         Path plugins = temporary.resolve("plugins");
         for (Map.Entry<String, Path> plugin :
-                new PluginLocator(given, roots).locate(list, temporary).entrySet()) {
+                new PluginLocator(extraPlugins, roots).locate(list, temporary).entrySet()) {
             PluginFiles.copy(plugin.getValue(), plugins.resolve(plugin.getKey()));
         }
         return plugins;

@@ -130,17 +130,18 @@ public final class PurgeCommand extends ToolCommand {
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
             List<Long> members = session.members(member);
-            boolean counted = commandLine().getParseResult().hasMatchedOption("-n");
-            // Without --server, an empty variable in a script may have left PLACE out.
-            boolean implicit = credentials.option().isEmpty() && member == null;
-            if (!yes && (implicit ? reclaim || counted : reclaim && members.size() > 1)) {
+            boolean hasCount = commandLine().getParseResult().hasMatchedOption("-n");
+            // Without --server, an empty variable in a script may have left LOCATION out.
+            boolean isTargetImplicit = credentials.option().isEmpty() && member == null;
+            boolean needsConfirmation = isTargetImplicit ? (reclaim || hasCount) : (reclaim && members.size() > 1);
+            if (needsConfirmation && !yes) {
                 throw new ToolException(
                         "This would delete the history of every server, which undelete and recover need. Add --yes, or choose one with --member.",
                         ExitCodes.INVALID);
             }
             Jobs jobs = (id, query) -> session.jobs().run(id, query, Long.MAX_VALUE);
             for (long id : members.stream().sorted().toList()) {
-                purgeMember(jobs, id, counted ? count : MemberQuery.CONFIGURED_RETENTION);
+                purgeMember(jobs, id, hasCount ? count : MemberQuery.CONFIGURED_RETENTION);
                 out().flush();
             }
         }
@@ -166,17 +167,18 @@ public final class PurgeCommand extends ToolCommand {
         MemberQuery.Kind kind = reclaim ? MemberQuery.Kind.RECLAIM : MemberQuery.Kind.PURGE;
         MemberQuery query = new MemberQuery(kind, reclaim ? 0 : retained);
         try {
-            Fields left = Fields.parse(jobs.run(id, query));
-            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !left.flag("configured_retention")) {
-                incomplete("Server " + id + " keeps all files, because it runs an earlier build."
+            Fields remaining = Fields.parse(jobs.run(id, query));
+            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !remaining.flag("configured_retention")) {
+                reportIncomplete("Server " + id + " keeps all files, because it runs an earlier build."
                         + " Specify -n or --reclaim, which delete history.");
             }
-            if (left.flag("log_precedes_snapshot")) {
-                incomplete((id == LOCAL ? "The server" : "Server " + id) + KEEPS_LOG_FILE);
+            if (remaining.flag("log_precedes_snapshot")) {
+                reportIncomplete((id == LOCAL ? "The server" : "Server " + id) + KEEPS_LOG_FILE);
             }
-            printLeft(id == LOCAL ? "" : "server " + id + " ", left.list("snapshots"), left.text("log_from"));
+            printRemaining(
+                    id == LOCAL ? "" : "server " + id + " ", remaining.list("snapshots"), remaining.text("log_from"));
         } catch (QueryException failed) {
-            incomplete("Server " + id + " has not completed the purge: " + Console.reason(failed) + ".");
+            reportIncomplete("Server " + id + " has not completed the purge: " + Console.reason(failed) + ".");
         }
     }
 
@@ -208,11 +210,11 @@ public final class PurgeCommand extends ToolCommand {
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
                 // The file names of this storage do not show what is left.
-                printLeft(archive.get().snapshots().zxids(), logFiles(storage));
+                printRemaining(archive.get().snapshots().zxids(), logFiles(storage));
             } else {
                 printChanges(before, data.files());
             }
-            failure.ifPresent(this::incomplete);
+            failure.ifPresent(this::reportIncomplete);
             return true;
         }
     }
@@ -221,7 +223,7 @@ public final class PurgeCommand extends ToolCommand {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
-        printLeft(zxids(after, "snapshot."), zxids(after, "log."));
+        printRemaining(zxids(after, "snapshot."), zxids(after, "log."));
     }
 
     /** Returns a message if the log could not be deleted. */
@@ -246,7 +248,7 @@ public final class PurgeCommand extends ToolCommand {
         return reclaim ? 1 : count;
     }
 
-    private void incomplete(String message) {
+    private void reportIncomplete(String message) {
         out().println(message);
         exitCode = ExitCodes.FINDINGS;
     }
@@ -270,18 +272,18 @@ public final class PurgeCommand extends ToolCommand {
             storage.log().purgeBefore(oldest + 1);
         }
         storage.inventory().ifPresent(StorageInventory::reclaimSpace);
-        printLeft(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
+        printRemaining(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
         if (reclaim) {
-            incomplete(NO_SNAPSHOT + "the server is not running. Start it and repeat the command");
+            reportIncomplete(NO_SNAPSHOT + "the server is not running. Start it and repeat the command");
         }
     }
 
-    private void printLeft(List<Long> snapshots, List<Long> log) {
+    private void printRemaining(List<Long> snapshots, List<Long> log) {
         String logFrom = log.isEmpty() ? "nowhere" : Zxid.text(Collections.min(log));
-        printLeft("", snapshots.stream().map(Zxid::text).toList(), logFrom);
+        printRemaining("", snapshots.stream().map(Zxid::text).toList(), logFrom);
     }
 
-    private void printLeft(String server, List<?> snapshots, String logFrom) {
+    private void printRemaining(String server, List<?> snapshots, String logFrom) {
         if (!quiet) {
             out().println(server + "left: snapshots " + snapshots + ", log from " + logFrom);
         }

@@ -27,11 +27,11 @@ public final class CreatedFiles {
 
     private final List<Root> roots;
     /** The paths that existed at the start, with their owners; empty if the file system has no owners. */
-    private final Map<Path, Optional<FileOwner>> before;
+    private final Map<Path, Optional<FileOwner>> initialOwners;
 
-    private CreatedFiles(List<Root> roots, Map<Path, Optional<FileOwner>> before) {
+    private CreatedFiles(List<Root> roots, Map<Path, Optional<FileOwner>> initialOwners) {
         this.roots = roots;
-        this.before = before;
+        this.initialOwners = initialOwners;
     }
 
     /**
@@ -59,9 +59,9 @@ public final class CreatedFiles {
     /** Starts to track new files in these directories, and any of their ancestors that do not exist yet. */
     public static CreatedFiles since(List<Path> directories) {
         List<Root> roots = directories.stream().map(Root::of).toList();
-        Map<Path, Optional<FileOwner>> before = new HashMap<>();
-        roots.forEach(root -> root.all().forEach(path -> before.put(path, FileOwner.of(path))));
-        return new CreatedFiles(roots, before);
+        Map<Path, Optional<FileOwner>> initialOwners = new HashMap<>();
+        roots.forEach(root -> root.all().forEach(path -> initialOwners.put(path, FileOwner.of(path))));
+        return new CreatedFiles(roots, initialOwners);
     }
 
     /**
@@ -70,29 +70,30 @@ public final class CreatedFiles {
      * @return the paths whose owner could not be changed, because only root may do that
      */
     public List<Path> giveToOwners() {
-        Set<Path> elsewhere = new HashSet<>();
-        List<Path> left = new ArrayList<>();
+        Set<Path> behindNewLinks = new HashSet<>();
+        List<Path> failed = new ArrayList<>();
         for (Root root : roots) {
             // A directory is listed before its contents.
             for (Path path : root.all()) {
                 Path directory = path.resolveSibling("");
-                Optional<FileOwner> owner = before.get(path);
-                if (elsewhere.contains(directory) || (owner == null && Files.isSymbolicLink(path))) {
+                Optional<FileOwner> previousOwner = initialOwners.get(path);
+                if (behindNewLinks.contains(directory) || (previousOwner == null && Files.isSymbolicLink(path))) {
                     // The tool may run as root, so it must not follow a symbolic link that appeared while it ran.
-                    elsewhere.add(path);
-                } else if (!(owner == null ? FileOwner.ofDirectory(directory) : owner)
-                        .map(each -> each.take(path))
-                        .orElse(true)) {
-                    left.add(path);
+                    behindNewLinks.add(path);
+                    continue;
+                }
+                Optional<FileOwner> wanted = previousOwner == null ? FileOwner.ofDirectory(directory) : previousOwner;
+                if (wanted.isPresent() && !wanted.get().take(path)) {
+                    failed.add(path);
                 }
             }
         }
-        return left;
+        return failed;
     }
 
     /** Deletes the new files in some places, where no other process may be writing. */
     void removeBelow(List<Path> places) {
-        remove(now().stream()
+        remove(newPaths().stream()
                 .filter(path -> places.stream()
                         .anyMatch(
                                 place -> path.startsWith(place.toAbsolutePath().normalize())))
@@ -103,7 +104,8 @@ public final class CreatedFiles {
     void removeIfEmpty(List<Path> folders) {
         remove(folders.stream()
                 .map(folder -> folder.toAbsolutePath().normalize())
-                .filter(folder -> !before.containsKey(folder) && all(folder, 1).size() == 1)
+                .filter(folder ->
+                        !initialOwners.containsKey(folder) && all(folder, 1).size() == 1)
                 .toList());
     }
 
@@ -112,7 +114,7 @@ public final class CreatedFiles {
      * created by a running server that holds the lock are left alone.
      */
     public void removeEmpty() {
-        for (Path folder : now()) {
+        for (Path folder : newPaths()) {
             if (Files.isDirectory(folder)) {
                 List<Path> files = all(folder, 1);
                 files.remove(folder);
@@ -127,17 +129,17 @@ public final class CreatedFiles {
     }
 
     /** Returns the new paths, with each directory after its contents. */
-    private List<Path> now() {
-        List<Path> now = new ArrayList<>();
+    private List<Path> newPaths() {
+        List<Path> created = new ArrayList<>();
         for (Root root : roots) {
             for (Path each : root.all()) {
-                if (!before.containsKey(each) && !now.contains(each)) {
-                    now.add(each);
+                if (!initialOwners.containsKey(each) && !created.contains(each)) {
+                    created.add(each);
                 }
             }
         }
-        Collections.sort(now, Collections.reverseOrder());
-        return now;
+        Collections.sort(created, Collections.reverseOrder());
+        return created;
     }
 
     private static void remove(List<Path> paths) {
@@ -145,7 +147,7 @@ public final class CreatedFiles {
             try {
                 Files.deleteIfExists(path);
             } catch (IOException e) {
-                throw new UncheckedIOException("cannot remove the incomplete output " + path + "", e);
+                throw new UncheckedIOException("cannot remove the incomplete output " + path, e);
             }
         }
     }

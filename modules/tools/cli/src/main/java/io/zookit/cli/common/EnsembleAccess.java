@@ -50,8 +50,8 @@ public final class EnsembleAccess {
     private final Duration lookupLifetime;
     private final SocketNetwork network;
     private final StatusCollector collector;
-    private final Map<Endpoint, Lookup> lookups = new ConcurrentHashMap<>();
-    private final Map<Endpoint, Long> writtenNanos = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Lookup> cachedLookups = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Long> lastTestWriteNanos = new ConcurrentHashMap<>();
 
     private record Lookup(long nanos, Optional<MembershipLookup.Identity> result) {}
 
@@ -113,7 +113,7 @@ public final class EnsembleAccess {
 
     /** Commits a transaction that changes nothing. A success is not tested again for the lifetime of a lookup. */
     private WriteCheck.Result checkWrite(Endpoint server, @Nullable Long serverId) {
-        Long last = writtenNanos.get(server);
+        Long last = lastTestWriteNanos.get(server);
         if (last != null && System.nanoTime() - last < lookupLifetime.toNanos()) {
             return WriteCheck.Result.NOT_CHECKED;
         }
@@ -130,7 +130,7 @@ public final class EnsembleAccess {
                 return WriteCheck.Result.NOT_CHECKED;
             }
             if (found == WriteCheck.Result.COMPLETED) {
-                writtenNanos.put(server, System.nanoTime());
+                lastTestWriteNanos.put(server, System.nanoTime());
             }
             return found;
         }
@@ -205,7 +205,7 @@ public final class EnsembleAccess {
     }
 
     private Optional<MemberStatus> readRelayed(long serverId) {
-        List<Endpoint> known = Stream.concat(lookups.keySet().stream(), servers.stream())
+        List<Endpoint> known = Stream.concat(cachedLookups.keySet().stream(), servers.stream())
                 .distinct()
                 .toList();
         try (QuerySession session = QuerySession.openFirst(this, known).orElse(null)) {
@@ -220,10 +220,10 @@ public final class EnsembleAccess {
     }
 
     private Optional<MembershipLookup.Identity> lookUp(Endpoint server) {
-        Lookup known = lookups.get(server);
+        Lookup known = cachedLookups.get(server);
         if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
             known = new Lookup(System.nanoTime(), readMembership(server));
-            lookups.put(server, known);
+            cachedLookups.put(server, known);
         }
         return known.result();
     }

@@ -121,14 +121,18 @@ final class KeyPage {
                 ? " Any value but the default fails startup, because " + key.reason() + "."
                 : "";
         String property = key.propertyName();
-        String spelling = property.equals(key.name())
+        String propertyNote = property.equals(key.name())
                 ? " No prefix."
                 : property.isEmpty() && !KeyCatalogue.isOwn(key.name()) ? " File only." : "";
-        return once(key.name(), key.meaning()) + unit(key) + refusal + (key.isOurs() ? " Zookit only." : "") + spelling;
+        return describeOnce(key.name(), key.meaning())
+                + unit(key)
+                + refusal
+                + (key.isOurs() ? " Zookit only." : "")
+                + propertyNote;
     }
 
     /** Returns a description, or a reference to the first key that has it. Each TLS port has the same keys. */
-    private String once(String name, String description) {
+    private String describeOnce(String name, String description) {
         String first = firstByDescription.putIfAbsent(description, name);
         return first == null ? description : "Like " + code(first) + ".";
     }
@@ -144,7 +148,7 @@ final class KeyPage {
                 """);
         for (DeclaredSettings plugin : plugins) {
             List<Setting> own = plugin.settings().stream()
-                    .filter(setting -> !isStandard(setting))
+                    .filter(setting -> !overridesStandardKey(setting))
                     .toList();
             if (!own.isEmpty()) {
                 page.append("\n### " + plugin.kind().word() + " " + plugin.id() + "\n");
@@ -156,7 +160,7 @@ final class KeyPage {
                 addRow(
                         code(name),
                         code(Objects.requireNonNullElse(setting.defaultValue(), "")),
-                        once(name, setting.description()) + also);
+                        describeOnce(name, setting.description()) + also);
             }
         }
         List<String> without = plugins.stream()
@@ -170,7 +174,7 @@ final class KeyPage {
         }
     }
 
-    private static boolean isStandard(Setting setting) {
+    private static boolean overridesStandardKey(Setting setting) {
         return setting.aliases().stream()
                 .flatMap(alias -> KeyCatalogue.find(alias).stream())
                 .anyMatch(key -> key.meaning().equals(setting.description()));

@@ -27,48 +27,50 @@ final class MigrationNotes {
 
     static List<Problem> of(Config config) {
         MigrationNotes found = new MigrationNotes(config);
-        found.administration();
-        found.tls();
-        found.sessions();
-        found.failover();
-        found.limits();
-        found.defaultsOfVersion310();
-        found.files();
+        found.addAdminServerNotes();
+        found.addTlsNotes();
+        found.addSessionNotes();
+        found.addFailoverNotes();
+        found.addLimitNotes();
+        found.addVersion310Notes();
+        found.addStorageNotes();
         return found.notes;
     }
 
     /**
      * Returns the notes unless the server has moved to another storage, and so has been migrated.
      *
-     * @param always whether to list them without ZooKeeper's data too, instead of counting them
+     * @param verbose whether to list the notes even if there is no ZooKeeper data; otherwise they are only counted
      */
-    static List<Problem> unlessMigrated(Config config, boolean always) {
-        Set<String> stored = storagesWithData(config);
-        if (stored.contains(StorageSelection.name(config)) && !usesFiles(config)) {
+    static List<Problem> unlessMigrated(Config config, boolean verbose) {
+        Set<String> storages = storagesWithData(config);
+        // ZooKeeper writes only the files format, so data in another selected storage was written by Zookit.
+        boolean isMigrated = storages.contains(StorageSelection.name(config)) && !usesFiles(config);
+        if (isMigrated) {
             return List.of();
         }
         List<Problem> notes = of(config);
-        boolean migrates = stored.contains(StoredData.FILES);
-        return always || migrates || notes.isEmpty()
+        boolean hasZooKeeperData = storages.contains(StoredData.FILES);
+        return verbose || hasZooKeeperData || notes.isEmpty()
                 ? notes
                 : List.of(new Problem(
                         Problem.Severity.NOTE,
                         notes.size() + " differences from ZooKeeper apply to this file. --verbose lists them."));
     }
 
-    private void administration() {
+    private void addAdminServerNotes() {
         if (MonitoringKey.ADMIN_ENABLE_SERVER.flag(config) && !MonitoringKey.ADMIN_SERVER_ADDRESS.isSet(config)) {
             add(
                     "the admin server listens only on loopback. For remote probes, set admin.remoteProbes=true. For all commands, restrict the ACL of / and set admin.serverAddress=0.0.0.0");
         }
     }
 
-    private void tls() {
+    private void addTlsNotes() {
         if (config.secureClientPort().isPresent() || NetworkKey.CLIENT_PORT_UNIFICATION.flag(config)) {
-            protocols("ssl.", "clients");
+            addProtocolNotes("ssl.", "clients");
         }
         if (PeerSecurityKey.SSL_QUORUM.flag(config) || PeerSecurityKey.PORT_UNIFICATION.flag(config)) {
-            protocols("ssl.quorum.", "members");
+            addProtocolNotes("ssl.quorum.", "members");
             if (PeerSecurityKey.SSL_QUORUM_HOSTNAME_VERIFICATION.flag(config)) {
                 add(
                         "each member's certificate must name its host as the server.N entries do. Run check-config on every member");
@@ -76,7 +78,7 @@ final class MigrationNotes {
         }
     }
 
-    private void protocols(String prefix, String peers) {
+    private void addProtocolNotes(String prefix, String peers) {
         if (!has(prefix + "enabledProtocols")
                 && config.text(prefix + "protocol").orElse("").equalsIgnoreCase("TLSv1.3")) {
             add(prefix + "protocol=TLSv1.3 refuses TLS 1.2. Remove the line for " + peers
@@ -87,7 +89,7 @@ final class MigrationNotes {
         }
     }
 
-    private void sessions() {
+    private void addSessionNotes() {
         if (config.mode() == Mode.STANDALONE && storagesWithData(config).contains(StoredData.FILES)) {
             add(
                     "a standalone server derives session passwords from a secret, so the sessions of ZooKeeper expire at the migration");
@@ -98,21 +100,21 @@ final class MigrationNotes {
         }
     }
 
-    private void failover() {
+    private void addFailoverNotes() {
         if (config.mode() == Mode.QUORUM && !has("consensus.zab.heartbeatTimeout")) {
             add(
                     "the followers replace a silent leader long before syncLimit. If garbage collection pauses or round trips can last half a second, set consensus.zab.heartbeatTimeout");
         }
     }
 
-    private void limits() {
+    private void addLimitNotes() {
         if (!NetworkKey.LIMITS_DATA_BYTES.isSet(config)) {
             add(
                     "data and watches are refused before the heap is full, and writes before the disk is; see docs/reference/limits.md");
         }
     }
 
-    private void defaultsOfVersion310() {
+    private void addVersion310Notes() {
         if (!MonitoringKey.ADMIN_ENABLE_SERVER.isSet(config)) {
             add(
                     " 3.10",
@@ -130,7 +132,7 @@ final class MigrationNotes {
         }
     }
 
-    private void files() {
+    private void addStorageNotes() {
         if (!StorageSelection.isExplicit(config)) {
             add(
                     "a server that starts empty, such as a member with a new disk, stores its data in version-2/mapdb-1, in another format. For jobs that read single files, set plugin.storage=files");

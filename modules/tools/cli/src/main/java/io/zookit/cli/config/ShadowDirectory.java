@@ -30,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -44,7 +45,8 @@ record ShadowDirectory(Path path) {
                     + "|(ssl\\.quorum|quorum\\.auth|kerberos|sasl|security|java\\.security|enforce\\.auth|(Digest|SASL)AuthenticationProvider)\\..*");
 
     /** The keys of plugins that could use the data, the ports or the monitoring of a member. */
-    private static final Pattern EXTERNAL = Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
+    private static final Pattern MEMBER_RESOURCES =
+            Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
 
     private static final Pattern CLIENT_TLS = Pattern.compile("(ssl|X509AuthenticationProvider)\\..*");
 
@@ -116,14 +118,15 @@ record ShadowDirectory(Path path) {
         // Codecs keep the copy encrypted. The member's storage below them may name its data in a setting, so its
         // settings are not inherited.
         List<String> codecs = StorageSelection.codecs(ensemble);
-        entries.keySet()
-                .removeIf(key -> !INHERITED.matcher(key).matches()
-                        && !(plugins.containsKey(key) && !EXTERNAL.matcher(key).matches())
-                        && !(secure && CLIENT_TLS.matcher(key).matches())
-                        && codecs.stream().noneMatch(codec -> key.startsWith("storage." + codec + ".")));
+        Predicate<String> isKept = key -> INHERITED.matcher(key).matches()
+                || (plugins.containsKey(key) && !MEMBER_RESOURCES.matcher(key).matches())
+                || (secure && CLIENT_TLS.matcher(key).matches())
+                || codecs.stream().anyMatch(codec -> key.startsWith("storage." + codec + "."));
+        entries.keySet().removeIf(isKept.negate());
         if (!hasMapdb) {
             entries.put(BasicKey.PLUGIN_STORAGE.key(), StorageSelection.name(ensemble));
         } else if (!codecs.isEmpty()) {
+            // Keep the codecs of CODEC+...+STORAGE, and replace the storage.
             entries.put(
                     BasicKey.PLUGIN_STORAGE.key(),
                     StorageSelection.name(ensemble).replaceFirst("[^+]*$", "mapdb"));
@@ -161,6 +164,11 @@ record ShadowDirectory(Path path) {
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         }
         Files.writeString(configuration(), text(entries));
+        writeProduction(source, overrides);
+    }
+
+    /** Writes the files that {@link #readProduction} reads, or deletes them if the source was not a file. */
+    private void writeProduction(ShadowSource source, Map<String, String> overrides) throws IOException {
         if (source.complete()) {
             // The report is about the members, so only their corrected addresses apply.
             Map<String, String> members = new LinkedHashMap<>(source.entries());

@@ -26,7 +26,7 @@ final class ShadowReport {
     /** A running shadow updates its record every second. */
     private static final long STALE_MILLIS = 15_000;
     /** The recommended heap lets the data grow to this multiple before it reaches the limit. */
-    private static final int GROWTH = 2;
+    private static final int GROWTH_FACTOR = 2;
 
     private static final long HEAP_STEP_BYTES = 256L << 20;
 
@@ -99,7 +99,7 @@ final class ShadowReport {
 
     /** Adds the findings of {@code check-config}. A file that exists only on the members is not held against them. */
     void addConfiguration(Config production, List<Problem> findings) {
-        List<String> absent = production.entries().stream()
+        List<String> unreadableFiles = production.entries().stream()
                 .map(ConfigEntry::value)
                 .filter(value -> value.startsWith("/") && !new File(value).canRead())
                 .toList();
@@ -108,7 +108,7 @@ final class ShadowReport {
                 notes.add(finding.message());
             } else if (!finding.isError()) {
                 (blocksMigration(production, finding) ? problems : warnings).add(finding.message());
-            } else if (absent.stream().anyMatch(finding::namesFile)) {
+            } else if (unreadableFiles.stream().anyMatch(finding::namesFile)) {
                 missing.add(finding.message() + " Run zkTool.sh check-config on a member.");
             } else {
                 problems.add(finding.message());
@@ -186,7 +186,7 @@ final class ShadowReport {
     private static long heapFor(long dataBytes) {
         Config defaults = Config.builder().build();
         long heap = HEAP_STEP_BYTES;
-        while (new ServerHeap(heap, true, 0).dataLimitBytes(defaults) < GROWTH * dataBytes) {
+        while (new ServerHeap(heap, true, 0).dataLimitBytes(defaults) < GROWTH_FACTOR * dataBytes) {
             heap += HEAP_STEP_BYTES;
         }
         return heap;

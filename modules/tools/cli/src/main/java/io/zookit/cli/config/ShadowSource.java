@@ -94,15 +94,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
         Map<String, String> entries = entries(config);
         // The member's myid file is readable only on its own machine.
         config.serverId().ifPresent(id -> replaceWildcards(entries, "127.0.0.1"));
-        long id = config.serverId().orElseGet(() -> config.ensemble().members().values().stream()
-                .filter(member -> member.clients().stream()
-                        .anyMatch(client -> client.port() == config.clientPort().orElse(0)
-                                && config.clientPortAddress()
-                                        .map(client.host()::equals)
-                                        .orElse(true)))
-                .map(Ensemble.Member::id)
-                .findFirst()
-                .orElse(Collections.min(config.ensemble().members().keySet())));
+        long id = config.serverId().orElseGet(() -> guessServerId(config));
         entries.put(BasicKey.CONFIG_SERVER_ID.key(), Long.toString(id));
         Map<String, String> propertyNames = new LinkedHashMap<>();
         for (ConfigEntry entry : config.entries()) {
@@ -111,6 +103,19 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
             }
         }
         return new ShadowSource(entries, propertyNames, true);
+    }
+
+    /** Returns the id of the member with the configured client address, or else the lowest id. */
+    private static long guessServerId(Config config) {
+        return config.ensemble().members().values().stream()
+                .filter(member -> member.clients().stream()
+                        .anyMatch(client -> client.port() == config.clientPort().orElse(0)
+                                && config.clientPortAddress()
+                                        .map(client.host()::equals)
+                                        .orElse(true)))
+                .map(Ensemble.Member::id)
+                .findFirst()
+                .orElse(Collections.min(config.ensemble().members().keySet()));
     }
 
     private static ShadowSource ofResponse(String text, Endpoint server, Map<String, String> properties) {
@@ -131,6 +136,7 @@ record ShadowSource(Map<String, String> entries, Map<String, String> propertyNam
                 .anyMatch(line -> line.addresses().size() > 1)) {
             lines.add("multiAddress.enabled=true");
         }
+        // The extended types require server ids below 255.
         if (membership.servers().lastKey() < 255) {
             lines.add("extendedTypesEnabled=true");
         }

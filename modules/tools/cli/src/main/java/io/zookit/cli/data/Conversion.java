@@ -62,10 +62,10 @@ final class Conversion {
         this.out = out;
     }
 
-    /** A fingerprint for comparing two states. */
-    record Sum(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
-        static Sum of(RecoveredState state) {
-            return new Sum(
+    /** The values by which the source and the copy are compared. */
+    record StateSummary(long zxid, long digest, int nodeCount, long dataBytes, Map<Long, Integer> sessions) {
+        static StateSummary of(RecoveredState state) {
+            return new StateSummary(
                     state.zxid(),
                     state.tree().digest(),
                     state.tree().nodeCount(),
@@ -92,7 +92,7 @@ final class Conversion {
     /** Runs the conversion, or completes an interrupted one. */
     void run() throws IOException {
         boolean inPlace = origin.isBeside(target);
-        String sourceFiles = fingerprint();
+        String sourceFiles = sourceFingerprint();
         // A source elsewhere may be another one, or may have been used since an interruption.
         String command = "convert " + target.storage() + (inPlace ? "" : " " + sourceFiles);
         if (DataReplacement.resume(target, "convert", out).equals(Optional.of(command))) {
@@ -105,26 +105,26 @@ final class Conversion {
         if (inPlace) {
             origin.requireStopped();
         }
-        ConversionTarget replaced = new ConversionTarget(context, origin, target, setAside);
+        ConversionTarget targetCheck = new ConversionTarget(context, origin, target, setAside);
         try (DataLocation.Opened source = origin.readComplete(context)) {
             Console.printRepairs(source, out);
             requireLog();
-            replaced.requireReplaceable(source.storage());
+            targetCheck.requireReplaceable(source.storage());
             if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
                 origin.claim(source.files());
             }
             replacement.prepare(context, command, nowMillis, copy -> {
-                Sum sum = copy(source.storage(), copy);
-                sum.verify(copy, copy.snapshots().zxids().get(0));
+                StateSummary summary = copy(source.storage(), copy);
+                summary.verify(copy, copy.snapshots().zxids().get(0));
                 // A server may have started during the copy.
-                replaced.requireReplaceable(source.storage());
+                targetCheck.requireReplaceable(source.storage());
                 if (inPlace
                         && origin.storage().equals(DataLocation.APACHE_STORAGE)
-                        && !fingerprint().equals(sourceFiles)) {
+                        && !sourceFingerprint().equals(sourceFiles)) {
                     throw new ToolException(origin.text()
                             + " was written during the conversion; nothing was changed. Stop its server first");
                 }
-                out.println("compared: " + sum + ", now in "
+                out.println("compared: " + summary + ", now in "
                         + copy.location().replace(File.separator + DataSwap.STAGING, ""));
                 out.flush();
             });
@@ -135,6 +135,12 @@ final class Conversion {
         if (inPlace && !origin.hasFolder() && origin.ownership().storages().contains(origin.storage())) {
             markConverted();
         }
+        swapDirectories(replacement, inPlace, nowMillis);
+        finish(replacement);
+    }
+
+    /** Puts the verified copy in place, and prints where the old data is kept. */
+    private void swapDirectories(DataReplacement replacement, boolean inPlace, long nowMillis) throws IOException {
         List<Path> kept = new ArrayList<>(replacement.complete());
         // The target may have another dataLogDir than its source.
         for (Path path : inPlace ? origin.paths() : List.<Path>of()) {
@@ -145,11 +151,10 @@ final class Conversion {
             }
         }
         kept.forEach(folder -> out.println("the old data is kept in " + folder));
-        finish(replacement);
     }
 
     /** Returns a hash of the source's path, and of the names, sizes and times of its logs and snapshots. */
-    private String fingerprint() {
+    private String sourceFingerprint() {
         StringBuilder text =
                 new StringBuilder(origin.storage() + origin.config().dataDir().toAbsolutePath());
         for (Path file : origin.files()) {
@@ -178,14 +183,14 @@ final class Conversion {
             out.println("start the server with plugin.storage=" + target.storage()
                     + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }
-        boolean isOutside = target.paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
-        if (isOutside && StorageOwnership.isStandard(origin.storage())) {
+        boolean isOutsideVersion2 = target.paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
+        if (isOutsideVersion2 && StorageOwnership.isStandard(origin.storage())) {
             out.println(
                     "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
                             + " will no longer be updated, so backup jobs that copy it will not save the current data."
                             + " Switch them to zkTool.sh backup, and replace ZooKeeper's cleanup job with autopurge.purgeInterval=1");
         }
-        if (isOutside) {
+        if (isOutsideVersion2) {
             for (Path folder : StorageResolver.separateApacheFolders(target.config())) {
                 out.println(
                         "WARNING: " + folder
@@ -214,7 +219,7 @@ final class Conversion {
      * Writes the copy. Only this method references the source tree, so the tree can be garbage-collected before the
      * copy is read.
      */
-    private Sum copy(Storage source, Storage copy) {
+    private StateSummary copy(Storage source, Storage copy) {
         for (Damage damage : new IntegrityCheck(source, IntegritySettings.of(origin.config())).values()) {
             if (damage.cost() == Damage.Cost.STATE) {
                 throw new CorruptStorageException(damage.text() + ". Nothing was converted");
@@ -222,19 +227,21 @@ final class Conversion {
         }
         // A snapshot must contain only committed data, but the log of a member may end with proposals that the next
         // leader discards. Only a standalone server writes in epoch 0.
-        long logged = source.log().lastZxid();
+        long lastLoggedZxid = source.log().lastZxid();
         RecoveredState state = RecoveredState.committed(
                 source,
-                Zxid.epoch(logged) == 0 ? logged : new StoredValues(source.values(), source.location()).commitFloor());
-        out.println("read " + Zxid.text(Math.max(state.zxid(), logged)) + " from " + source.location());
-        if (logged == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
+                Zxid.epoch(lastLoggedZxid) == 0
+                        ? lastLoggedZxid
+                        : new StoredValues(source.values(), source.location()).commitFloor());
+        out.println("read " + Zxid.text(Math.max(state.zxid(), lastLoggedZxid)) + " from " + source.location());
+        if (lastLoggedZxid == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
             out.println("note: the source has no transaction log in "
                     + origin.config().dataLogDir());
         }
         out.flush();
         write(state, source, copy);
         state.warnings().forEach(warning -> out.println("note: " + warning));
-        return Sum.of(state);
+        return StateSummary.of(state);
     }
 
     private void write(RecoveredState state, Storage source, Storage copy) {
@@ -280,18 +287,20 @@ final class Conversion {
     /**
      * Prints a {@code chown} command if file ownership could prevent a server from opening the copy.
      *
-     * @param given whether all new files now belong to the owner of their directory
+     * @param ownersAssigned whether all new files now belong to the owner of their directory
      */
-    private void noteOwner(boolean given) {
+    private void noteOwner(boolean ownersAssigned) {
         for (Path directory : target.directories()) {
             Optional<FileOwner> owner = FileOwner.ofDirectory(directory);
             Optional<FileOwner> before = FileOwner.ofDirectory(origin.config().dataDir());
-            boolean roots = owner.filter(FileOwner::isRoot).isPresent()
+            boolean becomesRootOwned = owner.filter(FileOwner::isRoot).isPresent()
                     && !before.map(FileOwner::isRoot).orElse(true);
-            if (!given || roots) {
+            if (!ownersAssigned || becomesRootOwned) {
                 out.println("note: some files in " + directory
                         + " are not owned by the server's user. Before startup, run: chown -R "
-                        + (roots ? before : owner).map(FileOwner::toString).orElse("") + " \"" + directory + "\"");
+                        + (becomesRootOwned ? before : owner)
+                                .map(FileOwner::toString)
+                                .orElse("") + " \"" + directory + "\"");
             }
         }
     }

@@ -84,14 +84,14 @@ public final class DumpCommand extends DataCommand {
         try (LogReader reader = storage.log().read(from - 1)) {
             while (reader.next() && reader.zxid() <= to) {
                 LoggedTxn logged = Recovery.decode(storage, reader.zxid(), reader.record());
-                if (concerns(logged.header(), logged.txn())) {
+                if (matchesFilters(logged.header(), logged.txn())) {
                     out.println(Escapes.controls(text.line(logged)));
                 }
             }
         }
     }
 
-    private boolean concerns(TxnHeader header, Txn txn) {
+    private boolean matchesFilters(TxnHeader header, Txn txn) {
         return (session == null || session == header.sessionId()) && (path == null || touches(txn, path));
     }
 
@@ -118,14 +118,14 @@ public final class DumpCommand extends DataCommand {
             throw new ToolException(place() + " has no snapshot; print the log without --snapshot");
         }
         long zxid = which.equals("newest") ? zxids.get(0) : new HexConverter().convert(which);
-        storage.snapshots().read(zxid, new Lines(out));
+        storage.snapshots().read(zxid, new SnapshotPrinter(out));
         out.println("snapshot of " + Zxid.text(zxid) + " is whole");
     }
 
-    private final class Lines implements SnapshotSink {
+    private final class SnapshotPrinter implements SnapshotSink {
         private final PrintWriter out;
 
-        Lines(PrintWriter out) {
+        SnapshotPrinter(PrintWriter out) {
             this.out = out;
         }
 

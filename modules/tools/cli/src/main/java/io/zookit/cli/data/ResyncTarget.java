@@ -149,9 +149,9 @@ record ResyncTarget(
 
     /** Returns whether the configured server lines must be changed to match the ensemble. A stored membership with a version replaces the lines. */
     private boolean needsOtherLines() {
-        boolean namesOtherVoters = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
+        boolean otherVotersMatch = MembershipDifferences.between(otherVoters(lines()), otherVoters(members))
                 .isEmpty();
-        return members.isUnversioned() && !(namesOtherVoters && members.hasSameQuorumAs(lines()));
+        return members.isUnversioned() && !(otherVotersMatch && members.hasSameQuorumAs(lines()));
     }
 
     private MembershipText otherVoters(MembershipText all) {

@@ -40,18 +40,18 @@ public final class SalvageCommand extends RebuildCommand {
         if (!Files.isRegularFile(file)) {
             throw invalid(file + " is not a file. Specify the server's zoo.cfg");
         }
-        DataLocation place = DataLocation.parse(file.toString(), context());
-        if (resume(place)) {
+        DataLocation location = DataLocation.parse(file.toString(), context());
+        if (resume(location)) {
             return ExitCodes.NORMAL;
         }
-        boolean isMember = place.config().mode() == Mode.QUORUM;
+        boolean isMember = location.config().mode() == Mode.QUORUM;
         if (isMember && !restored) {
             throw EnsembleAccess.refusal(
                     "This server is a member of an ensemble, and copies the data of the others when it starts."
                             + " If they have lost it too, use force-quorum. If you have restored its files from a copy"
                             + " of a running server, add --restored. Nothing was changed.");
         }
-        ReadableData data = read(place);
+        ReadableData data = read(location);
         if (data.lostState().isEmpty()) {
             throw EnsembleAccess.refusal("The data is complete, so there is nothing to salvage. Nothing was changed.");
         }
@@ -70,9 +70,9 @@ public final class SalvageCommand extends RebuildCommand {
         }
         int exitCode = ExitCodes.NORMAL;
         if (restored) {
-            acceptCopy(place, data);
+            acceptCopy(location, data);
         } else {
-            exitCode = rebuild(place, data, epoch, Map.of(), System.currentTimeMillis());
+            exitCode = rebuild(location, data, epoch, Map.of(), System.currentTimeMillis());
         }
         out().println("Start the server.");
         return exitCode;
@@ -106,17 +106,17 @@ public final class SalvageCommand extends RebuildCommand {
      * Makes the readable data of a copy the server's accepted state. A log that was copied during a write may have a hole. Only then are the files
      * replaced.
      */
-    private void acceptCopy(DataLocation place, ReadableData data) throws IOException {
+    private void acceptCopy(DataLocation location, ReadableData data) throws IOException {
         long zxid = data.state().zxid();
-        Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(place.config()));
+        Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(location.config()));
         if (data.isConsistent()) {
-            data.requireUnchanged(place, context());
-            CreatedFiles created = CreatedFiles.since(place.directories());
-            new LostLog(place.config()).createDirectory();
+            data.requireUnchanged(location, context());
+            CreatedFiles created = CreatedFiles.since(location.directories());
+            new LostLog(location.config()).createDirectory();
             created.giveToOwners();
-            ReadableData.putValues(place, context(), values);
+            ReadableData.putValues(location, context(), values);
         } else {
-            replace(place, data, zxid, values, null, System.currentTimeMillis());
+            replace(location, data, zxid, values, null, System.currentTimeMillis());
         }
     }
 }

@@ -70,10 +70,11 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
             for (long zxid : storage.snapshots().zxids()) {
                 Path original = file(place, zxid);
                 try {
-                    Conversion.Sum sum = write(storage, zxid, copy.storage().snapshots());
-                    sum.verify(copy.storage(), zxid);
+                    Conversion.StateSummary summary =
+                            write(storage, zxid, copy.storage().snapshots());
+                    summary.verify(copy.storage(), zxid);
                     replace(original, file(temporary, zxid));
-                    out.println("converted " + original + " to " + format + ": " + sum);
+                    out.println("converted " + original + " to " + format + ": " + summary);
                 } catch (CorruptStorageException | UnreadableStorageException | BrokenSnapshotException corrupt) {
                     out.println("skipped " + original + ": " + corrupt.getMessage());
                     complete = false;
@@ -93,12 +94,12 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
     }
 
     /** Writes the copy. Only this method references the tree, so the tree can be collected before the copy is read. */
-    private Conversion.Sum write(Storage source, long zxid, SnapshotStore target) {
+    private Conversion.StateSummary write(Storage source, long zxid, SnapshotStore target) {
         RecoveredState state = RecoveredState.ofSnapshot(source, zxid);
         try (SnapshotWriter writer = target.write(zxid)) {
             state.writeTo(writer, new Progress(out, "znodes written"), state.snapshotHasDigest());
         }
-        return Conversion.Sum.of(state);
+        return Conversion.StateSummary.of(state);
     }
 
     private static void replace(Path original, Path copy) throws IOException {

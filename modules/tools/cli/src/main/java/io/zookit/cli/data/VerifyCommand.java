@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class VerifyCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "LOCATION", description = "The data location: " + DataLocation.HELP)
-    private String place = "";
+    private String location = "";
 
     private int damagedFiles;
     private boolean historyHasGap;
@@ -55,8 +55,8 @@ public final class VerifyCommand extends ToolCommand {
     @Override
     public Integer call() {
         try {
-            Integer backup = BackupText.verify(place, context(), out());
-            return backup != null ? backup : verify(DataLocation.parse(place, context()));
+            Integer backup = BackupText.verify(location, context(), out());
+            return backup != null ? backup : verify(DataLocation.parse(location, context()));
         } finally {
             out().flush();
         }
@@ -152,11 +152,11 @@ public final class VerifyCommand extends ToolCommand {
             while (reader.next()) {
                 long zxid = reader.zxid();
                 // Apache ZooKeeper keeps its log when it receives a snapshot, which leaves a gap before that snapshot.
-                if (count > 0
+                boolean followsGap = count > 0
                         && !Zxid.follows(zxid, previous)
-                        && snapshots.stream().noneMatch(snapshot -> Zxid.follows(zxid, snapshot))
-                        && !snapshots.isEmpty()
-                        && zxid > snapshots.get(snapshots.size() - 1)) {
+                        && snapshots.stream().noneMatch(snapshot -> Zxid.follows(zxid, snapshot));
+                boolean isAfterOldestSnapshot = !snapshots.isEmpty() && zxid > snapshots.get(snapshots.size() - 1);
+                if (followsGap && isAfterOldestSnapshot) {
                     throw new CorruptStorageException("the transactions between " + Zxid.text(previous) + " and "
                             + Zxid.text(zxid) + " are missing");
                 }

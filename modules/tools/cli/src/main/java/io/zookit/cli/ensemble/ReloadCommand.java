@@ -60,10 +60,10 @@ public final class ReloadCommand extends EnsembleCommand {
     @Override
     public Integer call() throws InterruptedException {
         Duration timeout = timeout(timeoutSeconds);
-        boolean named = config == null
+        boolean namesServers = config == null
                 ? serverOptions().named(context().properties()).isPresent()
                 : serverOptions().option().isPresent();
-        if (arguments.isEmpty() && !named) {
+        if (arguments.isEmpty() && !namesServers) {
             return ReloadOutcome.print(List.of(reloadLocally(timeout)), dryRun, out());
         }
         if (config != null) {
@@ -72,14 +72,14 @@ public final class ReloadCommand extends EnsembleCommand {
         if (!arguments.isEmpty() && arguments.get(0).contains("/")) {
             throw invalid("To reload the local server with the file " + arguments.get(0) + ", use --config");
         }
-        boolean one = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
-        long id = one ? serverId(arguments) : 0;
-        EnsembleAccess ensemble = one || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
+        boolean hasMemberId = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
+        long id = hasMemberId ? serverId(arguments) : 0;
+        EnsembleAccess ensemble = hasMemberId || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
         EnsembleStatus status = ensemble.status();
         if (!status.standalone() && status.config() == null) {
             throw new ToolException(describe(status) + " Nothing was changed.", ExitCodes.INVALID);
         }
-        List<Member> members = one
+        List<Member> members = hasMemberId
                 ? List.of(status.member(id).orElseThrow(() -> invalid("Server " + id + " is not a member")))
                 : status.members();
         return reload(members, new EnsembleReload(ensemble, timeout));

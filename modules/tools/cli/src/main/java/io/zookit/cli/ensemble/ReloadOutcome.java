@@ -46,7 +46,9 @@ record ReloadOutcome(String server, State state, @Nullable ReloadReport report, 
                 .count();
         boolean rejected = outcomes.stream().anyMatch(outcome -> outcome.state == State.REJECTED);
         boolean unknown = outcomes.stream().anyMatch(outcome -> outcome.state == State.UNKNOWN);
-        if (dryRun ? rejected || valid == 0 : valid == 0 && !unknown) {
+        // A server that has not responded may have applied its file.
+        boolean failedWithoutChange = dryRun ? (rejected || valid == 0) : (valid == 0 && !unknown);
+        if (failedWithoutChange) {
             out.println("Nothing was changed.");
             return ExitCodes.INVALID;
         }

@@ -89,14 +89,14 @@ public final class LogFileCommand extends ToolCommand {
         StoredFile file = StoredFile.of(path);
         try {
             if (!file.isApacheLog()) {
-                return ofOtherStorage(file, out);
+                return dumpOtherFormat(file, out);
             }
             try (ApacheLog log = new ApacheLog(path)) {
                 out.println("ZooKeeper Transactional Log File with dbid "
                         + log.header().dbid() + " txnlog format version "
                         + log.header().version());
                 if (chop && zxid != null) {
-                    return chop(log, number(zxid), out);
+                    return chop(log, parseZxid(zxid), out);
                 }
                 return recover ? recover(log, out) : dump(log, out);
             }
@@ -105,7 +105,7 @@ public final class LogFileCommand extends ToolCommand {
         }
     }
 
-    private static long number(String text) {
+    private static long parseZxid(String text) {
         try {
             return Long.decode(text);
         } catch (NumberFormatException e) {
@@ -128,7 +128,7 @@ public final class LogFileCommand extends ToolCommand {
 
     private int chop(ApacheLog log, long last, PrintWriter out) throws IOException {
         int[] count = {0};
-        boolean more = write(target(".chopped" + last), copy -> {
+        boolean hasLaterTxns = write(target(".chopped" + last), copy -> {
             copy.write(log.headerBytes());
             for (ApacheLog.Entry entry = log.next(); entry != null; entry = log.next()) {
                 LoggedTxn logged = entry.txn();
@@ -145,7 +145,7 @@ public final class LogFileCommand extends ToolCommand {
             }
             return false;
         });
-        if (!more) {
+        if (!hasLaterTxns) {
             throw new ToolException(
                     "Failed to chop " + path.getFileName() + ": nothing in it comes after 0x" + Long.toHexString(last),
                     ExitCodes.FINDINGS);
@@ -156,13 +156,14 @@ public final class LogFileCommand extends ToolCommand {
 
     private int recover(ApacheLog log, PrintWriter out) throws IOException {
         Path fixed = target(".fixed");
-        BufferedReader answers = context().inputReader();
+        BufferedReader input = context().inputReader();
         int[] repaired = {0};
         boolean complete = write(fixed, copy -> {
             int count = 0;
             copy.write(log.headerBytes());
             for (ApacheLog.Entry entry = log.next(); entry != null; entry = log.next()) {
-                char answer = entry.isSound() ? 'n' : yes ? 'y' : prompt(entry, answers, out);
+                // y repairs the checksum, n copies the entry unchanged, and a aborts.
+                char answer = entry.isSound() ? 'n' : yes ? 'y' : prompt(entry, input, out);
                 if (answer == 'a') {
                     return false;
                 }
@@ -189,13 +190,13 @@ public final class LogFileCommand extends ToolCommand {
         return target == null ? path.resolveSibling(path.getFileName() + ending) : target;
     }
 
-    private interface Writing {
+    private interface ContentWriter {
         /** Writes the content, and returns whether to keep the file. */
-        boolean to(OutputStream copy) throws IOException;
+        boolean writeTo(OutputStream copy) throws IOException;
     }
 
     /** Writes a new file, and deletes it again if writing fails or is abandoned. */
-    private boolean write(Path file, Writing writing) throws IOException {
+    private boolean write(Path file, ContentWriter content) throws IOException {
         if (Files.exists(file)) {
             throw new ToolException("Recovery file " + file + " already exists or not writable", ExitCodes.FINDINGS);
         }
@@ -208,28 +209,28 @@ public final class LogFileCommand extends ToolCommand {
         } else {
             Files.createFile(file);
         }
-        boolean stays = false;
+        boolean keep = false;
         try (OutputStream copy = new BufferedOutputStream(
                 Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS))) {
-            stays = writing.to(copy);
+            keep = content.writeTo(copy);
         } finally {
-            if (!stays) {
+            if (!keep) {
                 Files.deleteIfExists(file);
             }
         }
-        if (stays) {
+        if (keep) {
             // The copy is meant to replace the original, so the server's user must be able to open it.
             FileOwner.of(path).ifPresent(owner -> owner.take(file));
         }
-        return stays;
+        return keep;
     }
 
-    private char prompt(ApacheLog.Entry entry, BufferedReader answers, PrintWriter out) throws IOException {
+    private char prompt(ApacheLog.Entry entry, BufferedReader input, PrintWriter out) throws IOException {
         out.println("CRC ERROR - " + text.line(entry));
         while (true) {
             out.print("Would you like to fix it (Yes/No/Abort) ? ");
             out.flush();
-            String line = answers.readLine();
+            String line = input.readLine();
             if (line == null) {
                 return 'a';
             }
@@ -240,7 +241,7 @@ public final class LogFileCommand extends ToolCommand {
         }
     }
 
-    private int ofOtherStorage(StoredFile file, PrintWriter out) throws IOException {
+    private int dumpOtherFormat(StoredFile file, PrintWriter out) throws IOException {
         if (recover || chop) {
             throw new ToolException(
                     path + " is a log of the storage engine " + file.storage()
@@ -255,7 +256,7 @@ public final class LogFileCommand extends ToolCommand {
     /** Returns the commands to use instead of truncating or repairing the log. */
     private String advice() {
         String data = " --data " + path.toAbsolutePath().getParent();
-        String at = " --at " + (chop && zxid != null ? Zxid.text(number(zxid)) : "ZXID");
+        String at = " --at " + (chop && zxid != null ? Zxid.text(parseZxid(zxid)) : "ZXID");
         return String.join(
                 System.lineSeparator(),
                 "The log need not be changed to go back to an earlier state:",

@@ -102,7 +102,7 @@ public final class SnapshotCompareCommand extends ToolCommand {
     }
 
     private void prompt(Comparison comparison, PrintWriter out) throws IOException {
-        BufferedReader answers = context().inputReader();
+        BufferedReader input = context().inputReader();
         int depth = 0;
         while (depth < comparison.levels) {
             out.println("Current depth is " + depth);
@@ -110,7 +110,7 @@ public final class SnapshotCompareCommand extends ToolCommand {
             out.println("- Type a number to print all nodes at a given depth, and continue from there;");
             out.println("- Enter an ABSOLUTE path to print the children of a node. Path must start with '/'.");
             out.flush();
-            String answer = answers.readLine();
+            String answer = input.readLine();
             if (answer == null) {
                 return;
             }
@@ -178,12 +178,12 @@ public final class SnapshotCompareCommand extends ToolCommand {
         /** Prints the znodes that are a number of levels below a path. */
         private void printBelow(String top, int distance) {
             StringBuilder path = new StringBuilder(top.equals("/") ? "" : top);
-            Deque<Level> open = new ArrayDeque<>();
-            open.push(Level.of(left.find(top), right.find(top), path.length(), distance == 1));
-            while (!open.isEmpty()) {
-                Level level = open.element();
+            Deque<Level> stack = new ArrayDeque<>();
+            stack.push(Level.of(left.find(top), right.find(top), path.length(), distance == 1));
+            while (!stack.isEmpty()) {
+                Level level = stack.element();
                 if (!level.names().hasNext()) {
-                    open.pop();
+                    stack.pop();
                     continue;
                 }
                 String name = level.names().next();
@@ -191,28 +191,28 @@ public final class SnapshotCompareCommand extends ToolCommand {
                 path.append('/').append(name);
                 Sum one = Level.child(level.one(), name);
                 Sum other = Level.child(level.other(), name);
-                if (open.size() == distance) {
+                if (stack.size() == distance) {
                     print(path.toString(), one, other);
                 } else {
-                    open.push(Level.of(one, other, path.length(), open.size() + 1 == distance));
+                    stack.push(Level.of(one, other, path.length(), stack.size() + 1 == distance));
                 }
             }
         }
 
         private void print(String path, @Nullable Sum one, @Nullable Sum other) {
-            long moreBytes = (other == null ? 0 : other.bytes()) - (one == null ? 0 : one.bytes());
-            int moreNodes = (other == null ? 0 : other.descendants()) - (one == null ? 0 : one.descendants());
-            if (Math.abs(moreBytes) <= bytes && Math.abs(moreNodes) <= nodes) {
+            long bytesDelta = (other == null ? 0 : other.bytes()) - (one == null ? 0 : one.bytes());
+            int nodesDelta = (other == null ? 0 : other.descendants()) - (one == null ? 0 : one.descendants());
+            if (Math.abs(bytesDelta) <= bytes && Math.abs(nodesDelta) <= nodes) {
                 if (debug || interactive) {
-                    out.println("Filtered node " + path + ", which differs by " + moreBytes + " bytes");
+                    out.println("Filtered node " + path + ", which differs by " + bytesDelta + " bytes");
                 }
             } else if (one != null && other != null) {
-                out.println("Node " + path + " found in both trees. Delta: " + moreBytes + " bytes, " + moreNodes
+                out.println("Node " + path + " found in both trees. Delta: " + bytesDelta + " bytes, " + nodesDelta
                         + " descendants");
             } else {
                 out.println("Node " + path + " found only in " + (one == null ? "right" : "left")
-                        + " tree. Descendant size: " + Math.abs(moreBytes) + ". Descendant count: "
-                        + Math.abs(moreNodes));
+                        + " tree. Descendant size: " + Math.abs(bytesDelta) + ". Descendant count: "
+                        + Math.abs(nodesDelta));
             }
         }
     }

@@ -86,15 +86,18 @@ record StoredFile(Path path, String storage, String folder) {
     /**
      * Opens a storage that contains only this file, and applies a function to it.
      *
-     * @param word the file name prefix, {@code log} or {@code snapshot}
+     * @param prefix the file name prefix, {@code log} or {@code snapshot}
      */
-    <T> T read(String word, ToolContext context, Function<Storage, T> reading) throws IOException {
-        Path alone = Files.createTempDirectory("zookit-file");
+    <T> T read(String prefix, ToolContext context, Function<Storage, T> reading) throws IOException {
+        Path tempDirectory = Files.createTempDirectory("zookit-file");
         try {
-            Path copy = Files.createDirectory(alone.resolve(folder)).resolve(name(word));
+            Path copy = Files.createDirectory(tempDirectory.resolve(folder)).resolve(name(prefix));
             // Windows allows symbolic links only to privileged users.
-            if (word.equals("snapshot")
-                    && alone.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            if (prefix.equals("snapshot")
+                    && tempDirectory
+                            .getFileSystem()
+                            .supportedFileAttributeViews()
+                            .contains("posix")) {
                 Files.createSymbolicLink(copy, path.toRealPath());
             } else {
                 // Copy log files instead of linking them, because opening the storage truncates an incomplete last
@@ -102,15 +105,15 @@ record StoredFile(Path path, String storage, String folder) {
                 Files.copy(path, copy);
             }
             try (DataLocation.Opened opened =
-                    DataLocation.parse(storage + ":" + alone, context).read(context)) {
+                    DataLocation.parse(storage + ":" + tempDirectory, context).read(context)) {
                 return reading.apply(opened.storage());
             }
         } catch (StorageException | BrokenSnapshotException unusable) {
-            String why = String.valueOf(unusable.getMessage())
-                    .replace(alone + alone.getFileSystem().getSeparator(), "");
-            throw new ToolException(path + ": " + why, ExitCodes.FINDINGS);
+            String reason = String.valueOf(unusable.getMessage())
+                    .replace(tempDirectory + tempDirectory.getFileSystem().getSeparator(), "");
+            throw new ToolException(path + ": " + reason, ExitCodes.FINDINGS);
         } finally {
-            Directories.delete(alone);
+            Directories.delete(tempDirectory);
         }
     }
 
@@ -118,14 +121,14 @@ record StoredFile(Path path, String storage, String folder) {
      * Returns the file name that the storage expects. The actual name may differ, because users often add suffixes to
      * copies.
      */
-    private String name(String word) throws IOException {
+    private String name(String prefix) throws IOException {
         String name = String.valueOf(path.getFileName());
-        if (StoredData.zxidOf(path) >= 0 && name.startsWith(word)) {
+        if (StoredData.zxidOf(path) >= 0 && name.startsWith(prefix)) {
             return name;
         }
         Matcher form = ZXID.matcher(name);
         String magic = magic(path);
-        return word + "." + (form.find() ? form.group(1) : "0")
+        return prefix + "." + (form.find() ? form.group(1) : "0")
                 + (magic.startsWith(GZIP) ? ".gz" : magic.equals(SNAPPY) ? ".snappy" : "");
     }
 }

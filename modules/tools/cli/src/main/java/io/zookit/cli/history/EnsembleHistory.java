@@ -53,7 +53,7 @@ final class EnsembleHistory implements AutoCloseable {
     private boolean lags;
 
     /** The members whose history begins earlier than that of the first choice, but has a gap. */
-    private final Queue<Candidate> older = new ArrayDeque<>();
+    private final Queue<Candidate> fallbacks = new ArrayDeque<>();
 
     /** Creates the object without connecting. */
     EnsembleHistory(EnsembleAccess ensemble, @Nullable Long requestedMember, PrintWriter err) {
@@ -88,8 +88,8 @@ final class EnsembleHistory implements AutoCloseable {
         }
     }
 
-    private <T> T query(QuerySession through, Function<HistoryQueries, T> query) {
-        RemoteHistory history = history(through, member, Long.MAX_VALUE);
+    private <T> T query(QuerySession querySession, Function<HistoryQueries, T> query) {
+        RemoteHistory history = history(querySession, member, Long.MAX_VALUE);
         try {
             T result = query.apply(history);
             history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
@@ -97,12 +97,12 @@ final class EnsembleHistory implements AutoCloseable {
         } catch (HistoryException failure) {
             if (failure.reason() == HistoryException.Reason.TOO_LARGE) {
                 throw new UnavailableException(Console.reason(failure) + ".");
-            } else if (failure.reason() != HistoryException.Reason.NOT_FOUND || older.isEmpty()) {
+            } else if (failure.reason() != HistoryException.Reason.NOT_FOUND || fallbacks.isEmpty()) {
                 throw failure;
             }
             err.println(Console.reason(failure) + ".");
-            use(older.remove());
-            return query(through, query);
+            use(fallbacks.remove());
+            return query(querySession, query);
         }
     }
 
@@ -111,15 +111,15 @@ final class EnsembleHistory implements AutoCloseable {
         return lags;
     }
 
-    private void choose(QuerySession through, List<Long> members) {
+    private void choose(QuerySession querySession, List<Long> members) {
         member = members.get(0);
         if (members.size() == 1) {
-            lags = history(through, member, Long.MAX_VALUE).lags();
+            lags = history(querySession, member, Long.MAX_VALUE).lags();
             return;
         }
         List<Candidate> candidates = new ArrayList<>();
         for (long each : members) {
-            RemoteHistory history = history(through, each, PROBE_MILLIS);
+            RemoteHistory history = history(querySession, each, PROBE_MILLIS);
             try {
                 candidates.add(new Candidate(each, history.lags(), history.range()));
             } catch (QueryException | HistoryException failed) {
@@ -137,7 +137,7 @@ final class EnsembleHistory implements AutoCloseable {
         for (Candidate other : candidates) {
             if (!other.lags()
                     && other.range().fromZxid() < candidates.get(0).range().fromZxid()) {
-                older.add(other);
+                fallbacks.add(other);
                 err.println("Server " + other.member() + " also has older changes; --member " + other.member()
                         + " reads them. " + other.range());
             }
@@ -151,11 +151,12 @@ final class EnsembleHistory implements AutoCloseable {
         err.flush();
     }
 
-    private static RemoteHistory history(QuerySession through, long serverId, long timeoutMillis) {
+    private static RemoteHistory history(QuerySession querySession, long serverId, long timeoutMillis) {
         return new RemoteHistory(
                 (path, request) -> {
                     try {
-                        return through.jobs()
+                        return querySession
+                                .jobs()
                                 .run(
                                         serverId,
                                         new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request),

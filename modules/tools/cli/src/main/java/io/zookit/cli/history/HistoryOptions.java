@@ -65,24 +65,24 @@ final class HistoryOptions {
 
     /** Runs a query, and then prints its warnings. */
     <T> T query(ToolContext context, PrintWriter err, Function<HistoryQueries, T> query) {
-        DataLocation place = place(context);
-        try (Storage storage = place.load(context)) {
+        DataLocation location = resolveLocation(context);
+        try (Storage storage = location.load(context)) {
             Optional<StorageArchive> archive = storage.archive();
             if (archive.isEmpty()) {
-                Optional<LocalServer> server = LocalServer.of(place);
+                Optional<LocalServer> server = LocalServer.of(location);
                 if (server.isPresent()) {
                     return run(history(server.get()), err, query);
                 }
                 return StorageCopy.read(
-                        place, context, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
+                        location, context, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
             }
-            if (!place.hasFolder()
-                    && (StorageOwnership.isStandard(place.storage())
+            if (!location.hasFolder()
+                    && (StorageOwnership.isStandard(location.storage())
                             || !storage.paths().isEmpty())) {
                 throw new ToolException(
-                        place.text() + " has no data of the storage engine " + place.storage() + ". " + ADVICE);
+                        location.text() + " has no data of the storage engine " + location.storage() + ". " + ADVICE);
             }
-            return run(archive.get(), withoutIndex ? null : indexes(context, place, archive.get(), err), err, query);
+            return run(archive.get(), withoutIndex ? null : indexes(context, location, archive.get(), err), err, query);
         } finally {
             err.flush();
         }
@@ -122,7 +122,7 @@ final class HistoryOptions {
                 || indexDirectory != null
                 || withoutIndex
                 || localData(context)
-                        .filter(place -> EnsembleKey.SHADOW_ENABLED.flag(place.config()))
+                        .filter(location -> EnsembleKey.SHADOW_ENABLED.flag(location.config()))
                         .isPresent();
     }
 
@@ -131,40 +131,40 @@ final class HistoryOptions {
         if (data == null) {
             return false;
         }
-        Config config = place(context).config();
+        Config config = resolveLocation(context).config();
         return BasicKey.CONFIG_FILE.isSet(config) && !EnsembleKey.SHADOW_ENABLED.flag(config);
     }
 
     /** Returns the data of the server on this machine, if there is any. */
     Optional<DataLocation> localData(ToolContext context) {
         try {
-            return Optional.of(place(context)).filter(DataLocation::hasFolder);
+            return Optional.of(resolveLocation(context)).filter(DataLocation::hasFolder);
         } catch (ToolException | StartException | StorageException | UncheckedIOException noUsableServer) {
             return Optional.empty();
         }
     }
 
-    private DataLocation place(ToolContext context) {
+    private DataLocation resolveLocation(ToolContext context) {
         String text = data != null ? data : context.properties().get(ToolTarget.CONFIG_PROPERTY);
         if (text == null) {
             throw new ToolException(ADVICE, ExitCodes.INVALID);
         }
         // Users often pass the storage directory itself, such as a copy of version-2. Use its parent as the data
         // directory in that case.
-        Path named = text.contains(",") || !Files.isDirectory(Path.of(text))
+        Path directory = text.contains(",") || !Files.isDirectory(Path.of(text))
                 ? null
                 : Path.of(text).toAbsolutePath();
-        boolean isStorageFolder = named != null && StoredData.isStandardFolder(named);
+
         return DataLocation.parse(
-                named != null && isStorageFolder
-                        ? String.valueOf(MapdbLayout.entryOf(named).getParent())
+                directory != null && StoredData.isStandardFolder(directory)
+                        ? String.valueOf(MapdbLayout.entryOf(directory).getParent())
                         : text,
                 context);
     }
 
     private @Nullable IndexDirectory indexes(
-            ToolContext context, DataLocation place, StorageArchive archive, PrintWriter err) {
-        Path dataDirectory = place.config().dataDir();
+            ToolContext context, DataLocation location, StorageArchive archive, PrintWriter err) {
+        Path dataDirectory = location.config().dataDir();
         Optional<FileOwner> owner = indexDirectory == null ? FileOwner.ofDirectory(dataDirectory) : Optional.empty();
         return archive.sortedTables()
                 .or(() ->
@@ -191,7 +191,7 @@ final class HistoryOptions {
 
     /** Returns the server in the configuration file. A plain data directory has none. */
     ToolTarget ownServer(ToolContext context, ServerOptions options) {
-        Config config = place(context).config();
+        Config config = resolveLocation(context).config();
         if (EnsembleKey.SHADOW_ENABLED.flag(config)) {
             throw new ToolException(
                     "A shadow accepts no writes. Specify the ensemble with --server HOST:PORT, and your credentials with --auth.",

@@ -97,12 +97,12 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                             "ephemeral znodes are not restored. Their owners must create them again."));
         }
         SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
-        Report plan = listing(action -> verbose || !isKept(action), out);
+        Report plan = printingReport(action -> verbose || !isKept(action), out);
         List<String> notes = recovery.run(true, plan);
-        boolean confirmed = yes && !dryRun;
-        out.println((confirmed ? "Writing to " : "Dry run on ") + servers() + ": "
+        boolean skipsPrompt = yes && !dryRun;
+        out.println((skipsPrompt ? "Writing to " : "Dry run on ") + servers() + ": "
                 + summary(plan, "to create", "to update", "to delete"));
-        if (!confirmed) {
+        if (!skipsPrompt) {
             int exitCode = printNotes(notes, out);
             if (dryRun) {
                 return exitCode;
@@ -111,13 +111,13 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                 out.println(notes.isEmpty() ? "Nothing to restore." : "Nothing was changed.");
                 return exitCode;
             }
-            if (!isConfirmed(out)) {
+            if (!promptForConfirmation(out)) {
                 out.println("Nothing was changed. Add --yes to write the changes.");
                 return ExitCodes.FINDINGS;
             }
         }
         // Run even without changes, because an interrupted run may have left the sequence counters too low.
-        Report done = listing(action -> !isKept(action) && !action.isChange(), out);
+        Report done = printingReport(action -> !isKept(action) && !action.isChange(), out);
         notes = recovery.run(false, done);
         out.println(
                 plan.changes() + done.changes() == 0 && notes.isEmpty()
@@ -126,7 +126,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         return printNotes(notes, out);
     }
 
-    private boolean isConfirmed(PrintWriter out) throws IOException {
+    private boolean promptForConfirmation(PrintWriter out) throws IOException {
         if (!context().isOutputTerminal()) {
             return false;
         }
@@ -146,7 +146,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
     }
 
     /** Returns a report that prints the first znodes with a selected action. */
-    private Report listing(Predicate<Action> selected, PrintWriter out) {
+    private Report printingReport(Predicate<Action> selected, PrintWriter out) {
         AtomicLong listed = new AtomicLong();
         return new Report((action, path) -> {
             if (!selected.test(action)) {
