@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Scenarios of the fault suite for ensembles of only Zookit members. Every scenario ends with all the checks of {@link FaultRun}. */
 @Timeout(3600)
@@ -34,6 +36,17 @@ class FaultScenariosIT {
             run.execute(step);
             run.execute(FaultStep.untilProgress(new Fault(Kind.PAUSE, Target.LEADER)));
             run.execute(FaultStep.untilProgress(new Fault(Kind.KILL, Target.ALL)));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CUT, LEADER", "SILENCE_OUTBOUND, LEADER", "SILENCE_INBOUND, LEADER", "CUT_FROM_LEADER, FOLLOWER"})
+    void noWriteIsLostUnderANetworkPartition(Kind kind, Target target, TestInfo test) throws Exception {
+        FaultStep step = FaultStep.untilProgress(new Fault(kind, target));
+        FaultSuite.runScenario(test, three.with(Option.LINKS).with(List.of(step)), run -> {
+            run.start();
+            run.addLedger(run.ensemble().connectString(), LEDGER_CLIENTS);
+            run.executeSchedule();
         });
     }
 
