@@ -4,6 +4,7 @@ import static io.zookit.assembly.fixture.SecureEnsemble.OPERATOR;
 import static io.zookit.assembly.fixture.SecureEnsemble.documented;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -47,7 +48,7 @@ class SetupScriptIT {
             assertConsoleWorks(ensemble);
             assertApachesClientWorks(ensemble.port(2281, 1));
             addMember(ensemble, page);
-            page.runThrough("revoke billing");
+            renewAndRevoke(page);
             page.assertComplete();
             assertNewMemberVotes(ensemble);
         }
@@ -77,8 +78,37 @@ class SetupScriptIT {
         // Reverts the protection, so that the page's "protect" prints what the page shows.
         String revert = "for path in / /zookeeper /zookeeper/quota; do zkCli.sh setAcl $path world:anyone:cdrwa; done";
         ensemble.shell(OPERATOR + revert).expect(0);
+        assertMemberRows(page.runThrough("zkTool.sh status"));
         page.runThrough("/billing/invoices");
         ensemble.shell("zkSetup.sh application billing").expect(1, "already exists");
+    }
+
+    /** The free heap and disk space are shown only to the superuser. */
+    private static void assertMemberRows(ToolRun status) {
+        String row = " +\\S+ +serving +(leader|follower) +0x\\w+ +\\d+ +\\d+( +[\\d.]+ [KMGT]iB){2} +ok +\\S+-zookit-\\S+ +\\d+ \\w+";
+        assertLinesMatch(
+                List.of(
+                        "ID +ADDRESS +STATE +ROLE +ZXID +LAG +CLIENTS +HEAP FREE +DISK FREE +DIGEST +VERSION +HISTORY",
+                        "1" + row,
+                        "2" + row,
+                        "3" + row,
+                        ">> summary >>"),
+                status.text().lines().map(String::strip).toList());
+    }
+
+    private static void renewAndRevoke(Transcript page) throws Exception {
+        page.runThrough("zkSetup.sh renew")
+                .expect(
+                        0,
+                        "ensemble/billing: renewed for 825 days",
+                        "ensemble/operator: renewed for 825 days",
+                        "Next, copy the renewed files to their hosts. Members load them without a restart.");
+        page.runThrough("revoke billing")
+                .expect(
+                        0,
+                        "To issue a new key, run: zkSetup.sh renew NAME --dir ensemble",
+                        "Next, copy the ca.crl of each directory to its host. Members and clients load it without a restart.",
+                        "A gateway needs it too, beside each of its trust stores.");
     }
 
     private static void assertApplicationIsConfined(SecureEnsemble ensemble) throws Exception {
