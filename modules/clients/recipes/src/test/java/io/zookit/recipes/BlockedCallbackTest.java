@@ -71,11 +71,15 @@ class BlockedCallbackTest {
                 new FutureTask<>(() -> Balancer.over(client, "/group", new Random(1), failure -> {}));
         Thread creator = new Thread(creation);
         creator.start();
-        while (!creation.isDone()) {
-            assertFalse(isWaitingForACallback(creator));
+        try {
+            while (creator.isAlive()) {
+                assertFalse(isWaitingForACallback(creator));
+                creator.join(1);
+            }
+        } finally {
+            unblock.release();
         }
 
-        unblock.release();
         try (Balancer balancer = creation.get()) {
             assertEquals(Optional.of("address"), balancer.next());
         }
