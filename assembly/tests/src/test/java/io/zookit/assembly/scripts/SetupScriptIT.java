@@ -85,7 +85,8 @@ class SetupScriptIT {
 
     /** The free heap and disk space are shown only to the superuser. */
     private static void assertMemberRows(ToolRun status) {
-        String row = " +\\S+ +serving +(leader|follower) +0x\\w+ +\\d+ +\\d+( +[\\d.]+ [KMGT]iB){2} +ok +\\S+-zookit-\\S+ +\\d+ \\w+";
+        String row =
+                " +\\S+ +serving +(leader|follower) +0x\\w+ +\\d+ +\\d+( +[\\d.]+ [KMGT]iB){2} +ok +\\S+-zookit-\\S+ +\\d+ \\w+";
         assertLinesMatch(
                 List.of(
                         "ID +ADDRESS +STATE +ROLE +ZXID +LAG +CLIENTS +HEAP FREE +DISK FREE +DIGEST +VERSION +HISTORY",

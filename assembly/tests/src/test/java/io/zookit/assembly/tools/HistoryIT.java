@@ -11,6 +11,7 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.OrderedWriter;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.SlowDisk;
 import io.zookit.assembly.fixture.ToolRun;
@@ -30,8 +31,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
@@ -148,59 +147,27 @@ class HistoryIT {
         assertEquals(expected.size(), actual.size());
     }
 
-    /** Creates numbered znodes below a path until it is stopped. */
-    private static final class Load implements AutoCloseable {
-        private final AtomicBoolean stopped = new AtomicBoolean();
-        private final AtomicInteger acknowledged = new AtomicInteger();
-        private final CompletableFuture<Void> ended = new CompletableFuture<>();
-        private final ZooKeeper client;
-        private final String top;
-
-        Load(ZooKeeper client, String top) throws Exception {
-            this.client = client;
-            this.top = top;
-            client.create(top, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            next();
-        }
-
-        private void next() {
-            byte[] number = Client.bytes(Integer.toString(acknowledged.get()));
+    /** Starts transactions that each create a child of a new znode, numbered from 0, and store that number in the znode. */
+    private static OrderedWriter startLoad(ZooKeeper client, String top) throws Exception {
+        client.create(top, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        OrderedWriter.Sequence transactions = (number, callback) -> {
+            int child = Math.toIntExact(number - 1);
+            byte[] data = Client.bytes(Integer.toString(child));
             List<Op> ops = List.of(
-                    Op.create(top + "/" + acknowledged.get(), number, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
-                    Op.setData(top, number, acknowledged.get()));
-            client.multi(
-                    ops,
-                    (code, path, context, results) -> {
-                        if (code != 0) {
-                            ended.completeExceptionally(new AssertionError("a write failed with " + code));
-                        } else if (acknowledged.incrementAndGet() > 0 && stopped.get()) {
-                            ended.complete(null);
-                        } else {
-                            next();
-                        }
-                    },
-                    null);
-        }
+                    Op.create(top + "/" + child, data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT),
+                    Op.setData(top, data, child));
+            client.multi(ops, (code, path, context, results) -> callback.accept(code), null);
+        };
+        return OrderedWriter.start(transactions, 0, 1);
+    }
 
-        void assertIntact(ZooKeeper reader) throws Exception {
-            stop();
-            reader.sync("/");
-            Stat stat = new Stat();
-            assertEquals("" + (acknowledged.get() - 1), Client.text(reader.getData(top, false, stat)));
-            assertEquals(acknowledged.get(), stat.getNumChildren());
-            assertEquals(acknowledged.get(), stat.getCversion(), "nothing was deleted or created twice");
-            assertEquals(acknowledged.get(), stat.getVersion());
-        }
-
-        @Override
-        public void close() {
-            stop();
-        }
-
-        void stop() {
-            stopped.set(true);
-            ended.join();
-        }
+    private static void assertLoadIsIntact(ZooKeeper reader, String top, long transactions) throws Exception {
+        reader.sync("/");
+        Stat stat = new Stat();
+        assertEquals("" + (transactions - 1), Client.text(reader.getData(top, false, stat)));
+        assertEquals(transactions, stat.getNumChildren());
+        assertEquals(transactions, stat.getCversion(), "nothing was deleted or created twice");
+        assertEquals(transactions, stat.getVersion());
     }
 
     @Test
@@ -208,8 +175,8 @@ class HistoryIT {
         try (Ensemble ensemble =
                         Ensemble.ofOurs(directory, 3).with("snapCount=3000").startAll();
                 Client client = ensemble.client();
-                Client other = ensemble.client();
-                Load load = new Load(other.zk(), "/application")) {
+                Client other = ensemble.client()) {
+            OrderedWriter load = startLoad(other.zk(), "/application");
             Znodes.authenticate(client.zk());
             fill(client.zk(), 100);
             Map<String, String> before = describe(client.zk(), true);
@@ -222,12 +189,12 @@ class HistoryIT {
             String plan = tool(1, "undelete", "/app", "--data", follower.configuration());
             assertTrue(plan.contains("10002 znodes to create") && plan.contains("Nothing was changed"), plan);
             assertNull(client.zk().exists("/app", false));
-            int writes = load.acknowledged.get();
+            long writes = load.lastAcknowledged();
             String done = tool(0, "undelete", "/app", "--data", follower.configuration(), "--yes");
             assertTrue(done.contains("10002 znodes created"), done);
-            assertTrue(load.acknowledged.get() > writes, "clients wrote meanwhile");
+            assertTrue(load.lastAcknowledged() > writes, "clients wrote meanwhile");
             assertSameZnodes(before, describe(client.zk(), true));
-            load.assertIntact(client.zk());
+            assertLoadIsIntact(client.zk(), "/application", load.finish());
         }
     }
 
@@ -274,14 +241,14 @@ class HistoryIT {
         int children;
         try (ApacheProcess apache =
                         ApacheProcess.start(directory.resolve("apache"), "snapCount=100", "preAllocSize=64");
-                Client client = Client.connect(apache.connectString());
-                Load load = new Load(client.zk(), "/load")) {
-            Waiting.until(() -> load.acknowledged.get() > 300, () -> "writes");
+                Client client = Client.connect(apache.connectString())) {
+            OrderedWriter load = startLoad(client.zk(), "/load");
+            Waiting.until(() -> load.lastAcknowledged() > 300, () -> "writes");
             Stat stat = client.zk().exists("/load", false);
             zxid = stat.getMzxid();
             children = stat.getNumChildren();
-            Waiting.until(() -> load.acknowledged.get() > children + 200, () -> "more writes");
-            load.stop();
+            Waiting.until(() -> load.lastAcknowledged() > children + 200, () -> "more writes");
+            load.finish();
             ZKUtil.deleteRecursive(client.zk(), "/load");
         }
         try (var files = Files.walk(directory.resolve("apache"))) {
