@@ -11,7 +11,6 @@ import java.util.List;
  *
  * @param header the header of the future transaction: session ID, xid, zxid and time
  * @param pending the tree after all transactions proposed so far
- * @param access checks the client's permissions
  * @param identities the client's identities; empty for a request of the server itself
  * @param ephemerals whether the session is global and can therefore own ephemeral znodes
  * @param extendedTypes whether TTL znodes are enabled
@@ -22,34 +21,12 @@ import java.util.List;
 public record PrepareContext(
         TxnHeader header,
         PendingTree pending,
-        AccessControl access,
         List<Id> identities,
         boolean ephemerals,
         boolean extendedTypes,
         MemberChange members,
         RequestLimits limits,
         AccessCheck check) {
-    /** Creates the context for one request. */
-    public PrepareContext(
-            TxnHeader header,
-            PendingTree pending,
-            AccessControl access,
-            List<Id> identities,
-            boolean ephemerals,
-            boolean extendedTypes,
-            MemberChange members,
-            RequestLimits limits) {
-        this(
-                header,
-                pending,
-                access,
-                identities,
-                ephemerals,
-                extendedTypes,
-                members,
-                limits,
-                new AccessCheck(access, limits.listener()));
-    }
 
     /**
      * Returns whether the client has a permission on a znode.

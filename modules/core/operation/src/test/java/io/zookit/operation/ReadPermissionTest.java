@@ -261,8 +261,15 @@ class ReadPermissionTest {
         if (request instanceof WriteRequest<?> write) {
             TxnHeader header = new TxnHeader(caller.sessionId(), 1, LAST_ZXID + 1, 0);
             MemberChange members = (wish, zxid) -> new MembershipAnswer.Proposable("members");
-            Txn txn = write.prepare(
-                    new PrepareContext(header, new PendingTree(tree), access, List.of(), true, true, members, limits));
+            Txn txn = write.prepare(new PrepareContext(
+                    header,
+                    new PendingTree(tree),
+                    List.of(),
+                    true,
+                    true,
+                    members,
+                    limits,
+                    new AccessCheck(access, limits.listener())));
             txn = write.finish(txn);
             Outcome outcome = tree.apply(header, txn, TreeListener.NONE);
             result = outcome.error();

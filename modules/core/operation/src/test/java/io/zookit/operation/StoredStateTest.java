@@ -94,7 +94,6 @@ class StoredStateTest {
                 new PrepareContext(
                         new TxnHeader(SESSION, 1, zxid + 1, 1_000),
                         pending,
-                        new AccessControl(Map.of(), Map.of(), true),
                         List.of(),
                         true,
                         false,
@@ -102,6 +101,7 @@ class StoredStateTest {
                             throw new AssertionError("the members are not to be changed");
                         },
                         new RequestLimits(
-                                0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {})));
+                                0, 0, false, WatchLimits.UNLIMITED, MultiReadLimits.UNLIMITED, (limit, what) -> {}),
+                        new AccessCheck(new AccessControl(Map.of(), Map.of(), true), (limit, what) -> {})));
     }
 }

@@ -8,6 +8,7 @@ import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.Staleness;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PipelineSettingsTest {
@@ -29,10 +30,12 @@ class PipelineSettingsTest {
 
     @Test
     void clientsAreHeldForHalfATickUnlessConfigured() {
-        assertEquals(1_500, PipelineSettings.ensemble(config("tickTime", 3_000)).leaderWaitMillis());
+        assertEquals(
+                1_500,
+                PipelineSettings.ensemble(config("tickTime", 3_000), Map.of()).leaderWaitMillis());
         assertEquals(
                 5_000,
-                PipelineSettings.ensemble(config("session.electionHoldMillis", 5_000))
+                PipelineSettings.ensemble(config("session.electionHoldMillis", 5_000), Map.of())
                         .leaderWaitMillis());
     }
 

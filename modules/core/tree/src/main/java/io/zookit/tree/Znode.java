@@ -5,7 +5,6 @@ import io.zookit.model.EphemeralOwner;
 import io.zookit.model.Stat;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,14 +140,6 @@ public abstract sealed class Znode implements PendingZnode permits PackedLeaf, Z
     public long childNameBytes() {
         ChildTable table = children();
         return table == null ? 0 : table.nameBytes();
-    }
-
-    /** Passes the name of each child to a consumer, in no particular order. */
-    public void children(Consumer<String> consumer) {
-        ChildTable table = children();
-        if (table != null) {
-            table.forEach(child -> consumer.accept(child.name()));
-        }
     }
 
     /** Returns the child table, or {@code null} if there are no children. */

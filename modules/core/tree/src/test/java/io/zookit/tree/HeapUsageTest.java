@@ -34,7 +34,7 @@ class HeapUsageTest extends DataTreeFixture {
             if (node.ephemeralOwner() != EphemeralOwner.PERSISTENT) {
                 usage.addIndexEntry(path, 1);
             }
-            node.children(name -> paths.add((path.length() == 1 ? "" : path) + "/" + name));
+            TreeModel.forEachChild(node, name -> paths.add((path.length() == 1 ? "" : path) + "/" + name));
         }
         acls.forEach(acl -> usage.addAcl(acl, 1));
         usage.add(HeapUsage.Part.SESSION_INDEX, tree.ephemeralsBySession().size());

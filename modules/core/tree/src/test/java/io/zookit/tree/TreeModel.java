@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /** A minimal reference model of the tree: a sorted map from path to znode state, which every query scans. */
@@ -214,7 +215,7 @@ final class TreeModel {
             String path = left.remove(left.size() - 1);
             Znode node = tree.find(path);
             model.nodes.put(path, of(node));
-            node.children(name -> left.add(ZnodePath.child(path, name)));
+            forEachChild(node, name -> left.add(ZnodePath.child(path, name)));
         }
         return model;
     }
@@ -246,5 +247,13 @@ final class TreeModel {
                         + children.stream().mapToLong(Znode::subtreeDataBytes).sum(),
                 node.subtreeDataBytes(),
                 node.name());
+    }
+
+    /** Passes the name of each child to a consumer, in no particular order. */
+    static void forEachChild(Znode node, Consumer<String> consumer) {
+        ChildTable table = node.children();
+        if (table != null) {
+            table.forEach(child -> consumer.accept(child.name()));
+        }
     }
 }

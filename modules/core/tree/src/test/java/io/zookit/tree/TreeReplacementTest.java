@@ -90,7 +90,7 @@ class TreeReplacementTest {
                     path,
                     node.dataLength() + Arrays.toString(data) + node.version() + " " + node.aversion() + " "
                             + node.acl() + " " + node.ephemeralOwner());
-            node.children(name -> collect(ZnodePath.child(path, name), all));
+            TreeModel.forEachChild(node, name -> collect(ZnodePath.child(path, name), all));
         }
     }
 

@@ -3,6 +3,7 @@ package io.zookit.simulator;
 import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.SessionScope;
 import io.zookit.simulator.world.RandomStream;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -66,6 +67,9 @@ record Deployment(SessionScope sessionScope, boolean readOnlyMode, Set<Long> apa
                 true,
                 readOnlyMode ? READ_ONLY_AFTER_MILLIS * 3 / 4 : EnsembleOptions.DEFAULT.leaderWaitMillis(),
                 readOnlyMode ? READ_ONLY_AFTER_MILLIS : EnsembleOptions.NEVER,
-                sessionScope);
+                sessionScope,
+                true,
+                1,
+                Map.of());
     }
 }

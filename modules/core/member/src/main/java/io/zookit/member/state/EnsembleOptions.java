@@ -24,46 +24,13 @@ public record EnsembleOptions(
         boolean observerMasters,
         int logSlotsMin,
         Map<String, List<String>> sharedSettings) {
-    private static final int DEFAULT_LOG_SLOTS = 1 << 15;
+    /** The size of a log ring that is large enough for slow disks. */
+    public static final int DEFAULT_LOG_SLOTS = 1 << 15;
 
     /** The value of {@code readOnlyAfterMillis} that disables read-only mode. */
     public static final int NEVER = -1;
 
-    /** The defaults. */
-    public static final EnsembleOptions DEFAULT = new EnsembleOptions(true, 1_000, NEVER, SessionScope.GLOBAL);
-
-    /** Creates options that allow for observer masters, with a log ring that only covers the credits. */
-    public EnsembleOptions(
-            boolean leaderServes, int leaderWaitMillis, int readOnlyAfterMillis, SessionScope sessionScope) {
-        this(leaderServes, leaderWaitMillis, readOnlyAfterMillis, sessionScope, true, 1, Map.of());
-    }
-
-    /** Creates options with a log ring for slow disks. */
-    public EnsembleOptions(
-            boolean leaderServes,
-            int leaderWaitMillis,
-            int readOnlyAfterMillis,
-            SessionScope sessionScope,
-            boolean observerMasters) {
-        this(
-                leaderServes,
-                leaderWaitMillis,
-                readOnlyAfterMillis,
-                sessionScope,
-                observerMasters,
-                DEFAULT_LOG_SLOTS,
-                Map.of());
-    }
-
-    /** Returns these options with other shared settings. */
-    public EnsembleOptions sharing(Map<String, List<String>> settings) {
-        return new EnsembleOptions(
-                leaderServes,
-                leaderWaitMillis,
-                readOnlyAfterMillis,
-                sessionScope,
-                observerMasters,
-                logSlotsMin,
-                settings);
-    }
+    /** The defaults, but with a log ring that only covers the credits. */
+    public static final EnsembleOptions DEFAULT =
+            new EnsembleOptions(true, 1_000, NEVER, SessionScope.GLOBAL, true, 1, Map.of());
 }

@@ -27,6 +27,7 @@ import io.zookit.wire.TxnCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -352,7 +353,13 @@ class RoleTransitionsTest {
                 fixture,
                 connections,
                 new EnsembleOptions(
-                        true, BRIEF_WAIT_MILLIS, EnsembleOptions.NEVER, EnsembleOptions.DEFAULT.sessionScope()));
+                        true,
+                        BRIEF_WAIT_MILLIS,
+                        EnsembleOptions.NEVER,
+                        EnsembleOptions.DEFAULT.sessionScope(),
+                        true,
+                        1,
+                        Map.of()));
         brief.startWait(fixture.clock.monotonicMillis());
         brief.outageShared(true);
         return brief;

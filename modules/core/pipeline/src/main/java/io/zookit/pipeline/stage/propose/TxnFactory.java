@@ -4,6 +4,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.operation.AccessCheck;
 import io.zookit.operation.AccessControl;
 import io.zookit.operation.DataLimit;
 import io.zookit.operation.MemberChange;
@@ -83,7 +84,14 @@ public final class TxnFactory {
             return rejected(ErrorCode.SESSION_EXPIRED);
         }
         Txn txn = request.prepare(new PrepareContext(
-                header, state.pending(), access, identities, !session.isLocal(), extendedTypes, members, limits));
+                header,
+                state.pending(),
+                identities,
+                !session.isLocal(),
+                extendedTypes,
+                members,
+                limits,
+                new AccessCheck(access, limits.listener())));
         if (AclBytes.of(txn) > aclBytesMax) {
             return rejected(ErrorCode.INVALID_ACL);
         }
