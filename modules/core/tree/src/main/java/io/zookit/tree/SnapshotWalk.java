@@ -48,13 +48,13 @@ public final class SnapshotWalk {
     private final long zxid;
 
     /** The mark of a znode that has been captured, although its children may not have been. */
-    private final int captured;
+    private final int capturedMark;
 
     /**
      * The mark of a captured znode whose children are queued or visited, and also the mark of a znode created during
      * the walk.
      */
-    private final int entered;
+    private final int enteredMark;
 
     private final Deque<Directory> stack = new ArrayDeque<>();
 
@@ -78,8 +78,8 @@ public final class SnapshotWalk {
         this.znodes = znodes;
         this.capture = capture;
         this.zxid = zxid;
-        captured = 2 * number;
-        entered = 2 * number + 1;
+        capturedMark = 2 * number;
+        enteredMark = 2 * number + 1;
     }
 
     /** Returns the zxid of the captured state. */
@@ -107,14 +107,14 @@ public final class SnapshotWalk {
         }
         Check.state(znodes.walk() == this, "the snapshot walk was aborted: start another one");
         Znode root = znodes.root();
-        if (root != null && root.walkMark() != entered) {
+        if (root != null && root.walkMark() != enteredMark) {
             visit(root, LinkedPath.ROOT);
         }
-        long left = (long) nodesMax + createdSinceStep * (long) VISITS_PER_CREATION;
+        long visitsLeft = (long) nodesMax + createdSinceStep * (long) VISITS_PER_CREATION;
         createdSinceStep = 0;
         stepBytes = 0;
-        while (left > 0 && !complete && stepBytes < STEP_BYTES_MAX) {
-            left -= visitPage();
+        while (visitsLeft > 0 && !complete && stepBytes < STEP_BYTES_MAX) {
+            visitsLeft -= visitPage();
         }
         return complete;
     }
@@ -145,12 +145,12 @@ public final class SnapshotWalk {
         for (; slot < page.slots() && stepBytes < STEP_BYTES_MAX; slot++) {
             Znode child = page.slot(slot, znodes.leaves);
             if (child == null
-                    || child.walkMark() == entered
-                    || (child.walkMark() == captured && child.children() == null)) {
+                    || child.walkMark() == enteredMark
+                    || (child.walkMark() == capturedMark && child.children() == null)) {
                 continue;
             }
             if (child instanceof PackedLeaf leaf) {
-                leaf.walkMark(captured);
+                leaf.walkMark(capturedMark);
                 leaves.add(leaf);
             } else {
                 visit(child, directory.path.child(child));
@@ -164,6 +164,7 @@ public final class SnapshotWalk {
         return 1 + page.size();
     }
 
+    /** Copies the pending packed leaves to the snapshot, in batches of consecutive leaves with the same ACL. */
     private void captureLeaves(LinkedPath parent) {
         for (int next = 0; next < leaves.size(); ) {
             int first = next;
@@ -181,14 +182,14 @@ public final class SnapshotWalk {
     private void visit(Znode node, LinkedPath path) {
         captureOnce(node, path);
         if (node.children() != null) {
-            node.walkMark(entered);
+            node.walkMark(enteredMark);
             stack.addLast(new Directory(node, path));
         }
     }
 
     private void captureOnce(Znode node, LinkedPath path) {
-        if (node.walkMark() != captured && node.walkMark() != entered) {
-            node.walkMark(captured);
+        if (node.walkMark() != capturedMark && node.walkMark() != enteredMark) {
+            node.walkMark(capturedMark);
             stepBytes += node.dataBytes();
             byte[] content = node.content();
             int offset = node.dataOffset();
@@ -203,7 +204,7 @@ public final class SnapshotWalk {
     /** Marks a new znode, so that neither it nor its descendants are captured. */
     void created(Znode node) {
         createdSinceStep++;
-        node.walkMark(entered);
+        node.walkMark(enteredMark);
     }
 
     /** Releases a deleted znode, which has already been captured. */
@@ -220,7 +221,7 @@ public final class SnapshotWalk {
      * @param path a string whose first {@code length} characters are the znode's path
      */
     void beforeChange(Znode node, String path, int length) {
-        if (node.walkMark() == captured || node.walkMark() == entered) {
+        if (node.walkMark() == capturedMark || node.walkMark() == enteredMark) {
             return;
         }
         Znode ancestor = Objects.requireNonNull(znodes.root(), "root");

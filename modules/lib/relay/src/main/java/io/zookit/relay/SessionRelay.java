@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The relay keeps its member connection until a candidate has accepted the session, and never closes the client's connection while it has one. A
  * client therefore keeps its connection as it would without the relay; the package documentation lists exceptions.
  *
+ * <p>The <em>member</em> is the server that has the session, and a <em>candidate</em> is a server that is requested to take it. Two states change
+ * independently: {@link Phase} describes the member connection, and {@link MemberSearch.Step} the search for a candidate. A move connects to a
+ * candidate and performs the handshake, during which the member's frames are deferred. It then promotes the candidate to member, and replays the
+ * credentials, the watches and the requests in flight. The first connection takes the same steps, but needs no replay.
+ *
  * <p>Frames include their length prefix. Times are milliseconds of one monotonic clock. Not thread-safe.
  *
  * @param <M> identifies a member
@@ -152,7 +157,7 @@ public final class SessionRelay<M> {
         renewalEndMillis = now + moveTimeoutMillis();
         startMove(MoveCause.UNRESPONSIVE, now);
         if (!search.hasCandidate()) {
-            attempt(now);
+            attemptMove(now);
         }
         return isRenewing();
     }
@@ -168,7 +173,7 @@ public final class SessionRelay<M> {
         }
         begin(request, now);
         queueToken(now);
-        attempt(now);
+        attemptMove(now);
     }
 
     private void begin(ConnectRequest request, long now) {
@@ -213,17 +218,22 @@ public final class SessionRelay<M> {
             } else if (notice.has(RelayNotice.UNCONFIRMED)) {
                 silence.unconfirmed(now);
             }
-            if (search.is(Step.HANDSHAKING)
-                    && !(usesMemberDuringMove() && stream.state().staysMovable(notice))) {
+            if (mustDefer(notice)) {
                 defer(frame, now);
             } else if (notice != null) {
-                memberNotice(notice, now);
+                onMemberNotice(notice, now);
             } else {
-                progressed(stream.received(frame, xid, reader), now);
+                onProgress(stream.received(frame, xid, reader), now);
             }
         } catch (WireFormatException malformed) {
             close(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage());
         }
+    }
+
+    /** Returns whether a frame from the member must wait for the end of a handshake, because it could invalidate the requested move. */
+    private boolean mustDefer(@Nullable RelayNotice notice) {
+        return search.is(Step.HANDSHAKING)
+                && !(usesMemberDuringMove() && stream.state().staysMovable(notice));
     }
 
     /** Handles the header of a long frame, if possible. The caller then sends the rest to the client itself, and calls {@link #partialFrameEnded}. */
@@ -251,7 +261,7 @@ public final class SessionRelay<M> {
         } else if (search.is(Step.HANDSHAKING)) {
             search.memberRecovered(now);
         } else {
-            stay();
+            stayWithMember();
         }
     }
 
@@ -261,32 +271,32 @@ public final class SessionRelay<M> {
         }
     }
 
-    private void memberNotice(RelayNotice notice, long now) {
+    private void onMemberNotice(RelayNotice notice, long now) {
         stream.state().notice(notice);
         if (notice.kind() == RelayNotice.Kind.CLOSE && expectsClose) {
             memberClosed(now);
         } else if (notice.kind() == RelayNotice.Kind.CLOSE) {
-            notServed(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
+            onSessionNotServed(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
-            replayRefused(notice.reason(), notice.has(RelayNotice.PERMANENT), now);
+            onReplayRefused(notice.reason(), notice.has(RelayNotice.PERMANENT), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
             expectsClose = true;
-            stay();
+            stayWithMember();
             startMove(MoveCause.MEMBER_LEAVING, now);
             drain(now);
         }
     }
 
     /** Closes the client's connection, unless a requested move has led to this member. The previous one may then take the session back. */
-    private void notServed(CloseCause cause, String reason, long now) {
+    private void onSessionNotServed(CloseCause cause, String reason, long now) {
         if (phase == Phase.REPLAYING && move().cause() == MoveCause.REQUESTED) {
-            replayRefused(reason, true, now);
+            onReplayRefused(reason, true, now);
         } else {
             close(cause, reason);
         }
     }
 
-    private void replayRefused(String reason, boolean permanently, long now) {
+    private void onReplayRefused(String reason, boolean permanently, long now) {
         M refusing = Objects.requireNonNull(member);
         detach(MoveCause.REFUSED, now);
         move().refused(refusing, reason, permanently, now);
@@ -295,9 +305,10 @@ public final class SessionRelay<M> {
         }
     }
 
-    private void progressed(SessionStream.Progress progress, long now) {
+    private void onProgress(SessionStream.Progress progress, long now) {
         if (progress == SessionStream.Progress.NOT_RESTORED) {
-            notServed(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches", now);
+            onSessionNotServed(
+                    CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches", now);
         } else if (progress == SessionStream.Progress.TOKEN_REJECTED) {
             // Passing AuthFailed on would make the client give up its session, although the next token may be valid.
             close(CloseCause.CLOSED_BY_MEMBER, "the member has rejected the shared token; its log gives the reason");
@@ -306,9 +317,9 @@ public final class SessionRelay<M> {
         } else if (progress == SessionStream.Progress.REPLAYED && phase == Phase.REPLAYING) {
             effects.moved(move().cause(), now - move().startMillis());
             phase = Phase.SERVING;
-            stay();
+            stayWithMember();
         } else if (search.is(Step.DRAINING) && stream.requests().oldest() == null) {
-            attempt(now);
+            attemptMove(now);
         } else {
             sendRequests();
         }
@@ -335,7 +346,7 @@ public final class SessionRelay<M> {
         } else if (wasReplaying) {
             retry(MoveCause.CONNECTION_LOST, now);
         } else {
-            attempt(now);
+            attemptMove(now);
         }
     }
 
@@ -377,12 +388,12 @@ public final class SessionRelay<M> {
     private void drain(long now) {
         search.drain(handshake().timeoutMillis(), now);
         if (stream.requests().oldest() == null) {
-            attempt(now);
+            attemptMove(now);
         }
     }
 
     /** Ends the search, and continues with the member. */
-    private void stay() {
+    private void stayWithMember() {
         if (search.is(Step.CONNECTING)) {
             effects.cancel(MoveCause.REQUESTED);
         }
@@ -393,13 +404,14 @@ public final class SessionRelay<M> {
         sendRequests();
     }
 
-    private void attempt(long now) {
+    /** Connects to the next candidate. If there is none, closes the client's connection, gives up the move or postpones it. */
+    private void attemptMove(long now) {
         if (!mayAttempt(now) || search.connect(member, now)) {
             return;
         } else if (!hasMember()) {
             close(CloseCause.NO_MEMBER, move().failure(now));
         } else if (move().cause() == MoveCause.REQUESTED) {
-            stay();
+            stayWithMember();
         } else {
             search.postpone(now);
             sendRequests();
@@ -410,9 +422,10 @@ public final class SessionRelay<M> {
     private boolean mayAttempt(long now) {
         String obstacle = sessionId() == 0 ? null : obstacle(now);
         boolean isBusy = silence.isReadPaused() || stream.requests().oldest() != null;
+        // A requested move is optional, so it is also abandoned while reads are paused or responses are outstanding.
         if (hasMember()
                 && (obstacle != null || (isBusy && phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED))) {
-            stay();
+            stayWithMember();
             return false;
         } else if (obstacle != null) {
             close(CloseCause.NOT_MOVABLE, obstacle);
@@ -468,19 +481,20 @@ public final class SessionRelay<M> {
         try {
             JuteReader reader = Frames.payload(frame);
             if (reader.readInt() == Xid.RELAY_NOTICE) {
-                candidateNotice(RelayNotice.read(Frames.payload(frame)), now);
+                onCandidateNotice(RelayNotice.read(Frames.payload(frame)), now);
             } else {
-                connectResponse(frame, reader, now);
+                onConnectResponse(frame, reader, now);
             }
         } catch (WireFormatException malformed) {
-            rejected(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage(), now);
+            onCandidateRejection(
+                    CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage(), now);
         }
     }
 
-    private void candidateNotice(RelayNotice notice, long now) {
+    private void onCandidateNotice(RelayNotice notice, long now) {
         boolean leave = notice.kind() == RelayNotice.Kind.LEAVE;
         if (notice.kind() == RelayNotice.Kind.CLOSE || (leave && adopted && sessionId() == 0)) {
-            rejected(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
+            onCandidateRejection(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (leave) {
             move().refused(search.candidate(), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
             attemptFailed(MoveCause.REFUSED, now);
@@ -497,7 +511,8 @@ public final class SessionRelay<M> {
         deferred.takeFrames().forEach(frame -> memberFrame(frame, now));
     }
 
-    private void connectResponse(byte[] frame, JuteReader response, long now) {
+    /** Handles the candidate's connect response, which completes a renewal, the first connection or the handshake of a move. */
+    private void onConnectResponse(byte[] frame, JuteReader response, long now) {
         int timeoutMillis = response.readInt();
         long id = response.readLong();
         byte[] password = response.readBuffer();
@@ -507,11 +522,11 @@ public final class SessionRelay<M> {
         if (isRenewing()) {
             endRenewal();
         } else if (timeoutMillis <= 0 || password == null) {
-            rejected(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
+            onCandidateRejection(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
         } else if (sessionId() == 0) {
             handshake().established(id, timeoutMillis, password);
             promote(Phase.SERVING, now);
-            stay();
+            stayWithMember();
         } else if (!handshake().matches(timeoutMillis, password)) {
             close(CloseCause.NOT_MOVABLE, "the member grants a shorter session timeout or another password");
         } else if (stream.state().obstacle() != null) {
@@ -523,6 +538,7 @@ public final class SessionRelay<M> {
         }
     }
 
+    /** Makes the candidate the member, and closes the connection to the previous one. */
     private void promote(Phase next, long now) {
         if (hasMember()) {
             effects.disconnect(move().cause());
@@ -545,7 +561,7 @@ public final class SessionRelay<M> {
     }
 
     /** Handles a response that ends the session's connection, unless the member still has the session or may take it back. */
-    private void rejected(CloseCause cause, String reason, long now) {
+    private void onCandidateRejection(CloseCause cause, String reason, long now) {
         boolean mayReturn = cause == CloseCause.CLOSED_BY_MEMBER
                 && move().cause() == MoveCause.REQUESTED
                 && move().hasPermanentRefusal();
@@ -568,7 +584,7 @@ public final class SessionRelay<M> {
                 usesMemberDuringMove() && move().cause() == MoveCause.UNRESPONSIVE && silence.wasAliveRecently(now);
         search.backOff(reason, now);
         if (recovered || (phase == Phase.SERVING && move().cause() == MoveCause.REQUESTED)) {
-            stay();
+            stayWithMember();
         }
         boolean closed = deferred.takeClosed();
         handleDeferredFrames(now);
@@ -577,14 +593,14 @@ public final class SessionRelay<M> {
         }
         sendRequests();
         if (search.isAttemptDue(now)) {
-            attempt(now);
+            attemptMove(now);
         }
     }
 
     private void retry(MoveCause reason, long now) {
         search.backOff(reason, now);
         if (search.isAttemptDue(now)) {
-            attempt(now);
+            attemptMove(now);
         }
     }
 
@@ -596,24 +612,24 @@ public final class SessionRelay<M> {
             endRenewal();
         }
         if (now >= silenceDeadline()) {
-            memberSilent(now);
+            onMemberSilent(now);
         }
         MoveCause timeout = search.timeout(now);
         if (timeout != null) {
             attemptFailed(timeout, now);
         } else if (search.isAttemptDue(now)) {
-            attempt(now);
+            attemptMove(now);
         }
     }
 
-    private void memberSilent(long now) {
+    private void onMemberSilent(long now) {
         silence.timedOut(now);
         effects.memberUnresponsive(silence.isUnconfirmed());
         if (!search.isActive()) {
             if (!search.hasMove()) {
                 startMove(MoveCause.UNRESPONSIVE, silence.silenceStartMillis(now));
             }
-            attempt(now);
+            attemptMove(now);
         }
     }
 
@@ -729,7 +745,7 @@ public final class SessionRelay<M> {
             return false;
         }
         stream.state().pin(reason);
-        stay();
+        stayWithMember();
         return true;
     }
 
