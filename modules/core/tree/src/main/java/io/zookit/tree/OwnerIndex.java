@@ -49,9 +49,9 @@ final class OwnerIndex {
         }
         usage.addIndexEntry(path, 1);
         if (isSession(owner)) {
-            SessionPaths sessionPaths = ephemerals.computeIfAbsent(owner, session -> new SessionPaths());
-            usage.add(HeapUsage.Part.SESSION_INDEX, sessionPaths.paths.isEmpty() ? 1 : 0);
-            sessionPaths.add(path);
+            SessionPaths owned = ephemerals.computeIfAbsent(owner, session -> new SessionPaths());
+            usage.add(HeapUsage.Part.SESSION_INDEX, owned.paths.isEmpty() ? 1 : 0);
+            owned.add(path);
             ephemeralCount++;
         } else {
             (owner == EphemeralOwner.CONTAINER ? containers : ttlZnodes).add(path);
@@ -65,10 +65,10 @@ final class OwnerIndex {
         }
         usage.addIndexEntry(path, -1);
         if (isSession(owner)) {
-            SessionPaths sessionPaths = ephemerals.get(owner);
-            if (sessionPaths != null && sessionPaths.remove(path)) {
+            SessionPaths owned = ephemerals.get(owner);
+            if (owned != null && owned.remove(path)) {
                 ephemeralCount--;
-                if (sessionPaths.paths.isEmpty()) {
+                if (owned.paths.isEmpty()) {
                     usage.add(HeapUsage.Part.SESSION_INDEX, -1);
                     ephemerals.remove(owner);
                 }
@@ -83,19 +83,18 @@ final class OwnerIndex {
     }
 
     int ephemeralCount(long sessionId) {
-        SessionPaths sessionPaths = ephemerals.get(sessionId);
-        return sessionPaths == null ? 0 : sessionPaths.paths.size();
+        SessionPaths owned = ephemerals.get(sessionId);
+        return owned == null ? 0 : owned.paths.size();
     }
 
     Set<String> ephemerals(long sessionId) {
-        SessionPaths sessionPaths = ephemerals.get(sessionId);
-        return sessionPaths == null ? Set.of() : Collections.unmodifiableSet(sessionPaths.paths);
+        SessionPaths owned = ephemerals.get(sessionId);
+        return owned == null ? Set.of() : Collections.unmodifiableSet(owned.paths);
     }
 
     Map<Long, Set<String>> ephemeralsBySession() {
         Map<Long, Set<String>> bySession = new LinkedHashMap<>();
-        ephemerals.forEach(
-                (session, sessionPaths) -> bySession.put(session, Collections.unmodifiableSet(sessionPaths.paths)));
+        ephemerals.forEach((session, owned) -> bySession.put(session, Collections.unmodifiableSet(owned.paths)));
         return bySession;
     }
 

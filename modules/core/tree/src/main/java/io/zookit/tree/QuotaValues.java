@@ -72,8 +72,7 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
             if (equals > 0) {
                 int end = part.indexOf('=', equals + 1);
                 numbers.put(
-                        part.substring(0, equals),
-                        parseOrNone(part.substring(equals + 1, end < 0 ? part.length() : end)));
+                        part.substring(0, equals), toLong(part.substring(equals + 1, end < 0 ? part.length() : end)));
             }
         }
         Long count = numbers.remove(COUNT);
@@ -111,7 +110,8 @@ public record QuotaValues(long count, long bytes, SortedMap<String, Long> others
         }
     }
 
-    private static long parseOrNone(String digits) {
+    /** Returns {@link #NONE} for a malformed number. */
+    private static long toLong(String digits) {
         try {
             return Long.parseLong(digits);
         } catch (NumberFormatException unreadable) {

@@ -142,16 +142,16 @@ public final class RecentChanges {
 
     /** Returns an empty page. At the memory limit, evicts the oldest pages and reuses one if possible. */
     private ChangePage nextPage(String path) {
-        ChangePage reusable = null;
+        ChangePage spare = null;
         while (bytes + pageBytes > bytesMax && !pages.isEmpty()) {
             ChangePage oldest = pages.removeFirst();
             bytes -= oldest.bytes();
             knownAfter = Math.max(knownAfter, oldest.lastZxid());
             oldest.clear();
-            reusable = oldest;
+            spare = oldest;
         }
-        return reusable != null && reusable.bytes() == pageBytes && reusable.hasRoom(path)
-                ? reusable
+        return spare != null && spare.bytes() == pageBytes && spare.hasRoom(path)
+                ? spare
                 : ChangePage.of(pageBytes, path);
     }
 

@@ -79,7 +79,7 @@ public final class TreeReplacement {
     /**
      * Does a bounded amount of work.
      *
-     * @param committed the committed tree
+     * @param tree the committed tree
      * @param pending the tree after all outstanding proposals
      * @param stepsMax the maximum number of steps, each of which handles one znode, page of children or transaction
      * @param canPropose returns whether another transaction may be proposed
@@ -87,7 +87,7 @@ public final class TreeReplacement {
      * @return whether work may remain
      */
     public boolean work(
-            DataTree committed, PendingTree pending, int stepsMax, BooleanSupplier canPropose, Consumer<Txn> propose) {
+            DataTree tree, PendingTree pending, int stepsMax, BooleanSupplier canPropose, Consumer<Txn> propose) {
         for (int stepCount = 0; stepCount < stepsMax && canPropose.getAsBoolean(); stepCount++) {
             Txn next = ready.poll();
             if (next != null) {
@@ -101,7 +101,7 @@ public final class TreeReplacement {
             if (step == null) {
                 return false;
             }
-            execute(step, committed, pending);
+            execute(step, tree, pending);
         }
         return true;
     }
@@ -116,8 +116,8 @@ public final class TreeReplacement {
             return parent != null && !parent.isEphemeral() && pending.find(create.path()) == null;
         }
         if (txn instanceof Txn.Delete delete) {
-            PendingZnode current = pending.find(delete.path());
-            return current != null && current.childCount() == 0;
+            PendingZnode live = pending.find(delete.path());
+            return live != null && live.childCount() == 0;
         }
         if (txn instanceof Txn.SetData change) {
             return pending.find(change.path()) != null;
@@ -139,36 +139,36 @@ public final class TreeReplacement {
 
     private void compare(LinkedPath linked, PendingTree pending, boolean isRetry) {
         String path = linked.toString();
-        Znode targetNode = target.find(path);
-        if (targetNode == null || targetNode.isEphemeral() || path.equals(ZnodePath.CONFIG)) {
+        Znode desired = target.find(path);
+        if (desired == null || desired.isEphemeral() || path.equals(ZnodePath.CONFIG)) {
             return;
         }
-        PendingZnode current = pending.find(path);
-        if (current == null) {
-            create(path, targetNode, pending);
-        } else if (current.ephemeralOwner() != targetNode.ephemeralOwner()) {
+        PendingZnode live = pending.find(path);
+        if (live == null) {
+            create(path, desired, pending);
+        } else if (live.ephemeralOwner() != desired.ephemeralOwner()) {
             if (!isRetry) {
                 steps.push(new Step(Kind.COMPARE_AGAIN, linked));
                 steps.push(new Step(Kind.REMOVE, linked));
             }
             return;
         } else {
-            update(path, targetNode, current);
+            update(path, desired, live);
         }
         steps.push(new Step(Kind.ADVANCE_COUNTER, linked));
-        if (targetNode.childCount() > 0 || (current != null && current.childCount() > 0)) {
+        if (desired.childCount() > 0 || (live != null && live.childCount() > 0)) {
             // The steps form a stack, so deletions run before creations.
             steps.push(new Step(Kind.COMPARE_CHILDREN, linked));
             steps.push(new Step(Kind.PRUNE_CHILDREN, linked));
         }
     }
 
-    private void create(String path, Znode targetNode, PendingTree pending) {
+    private void create(String path, Znode desired, PendingTree pending) {
         Znode parent = target.find(ZnodePath.parent(path));
         if (parent == null || pending.find(ZnodePath.parent(path)) == null) {
             return;
         }
-        long owner = targetNode.ephemeralOwner();
+        long owner = desired.ephemeralOwner();
         OpCode type = OpCode.CREATE;
         if (owner == EphemeralOwner.CONTAINER) {
             type = OpCode.CREATE_CONTAINER;
@@ -177,23 +177,23 @@ public final class TreeReplacement {
         }
         long ttl = type == OpCode.CREATE_TTL ? EphemeralOwner.ttlMillis(owner) : 0;
         // A create yields version 0, so any other version takes a separate setData.
-        boolean createsWithData = targetNode.version() == 0 || Quotas.isCounted(path);
-        byte[] data = createsWithData ? targetNode.copyData() : null;
-        ready.add(new Txn.Create(type, path, data, targetNode.acl(), false, ttl, parent.cversion()));
+        boolean createsWithData = desired.version() == 0 || Quotas.isCounted(path);
+        byte[] data = createsWithData ? desired.copyData() : null;
+        ready.add(new Txn.Create(type, path, data, desired.acl(), false, ttl, parent.cversion()));
         if (!createsWithData) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, targetNode.copyData(), targetNode.version()));
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), desired.version()));
         }
-        if (targetNode.aversion() != 0) {
-            ready.add(new Txn.SetAcl(path, targetNode.acl(), targetNode.aversion()));
+        if (desired.aversion() != 0) {
+            ready.add(new Txn.SetAcl(path, desired.acl(), desired.aversion()));
         }
     }
 
-    private void update(String path, Znode targetNode, PendingZnode current) {
-        if (!Quotas.isCounted(path) && (targetNode.version() != current.version() || !sameData(targetNode, current))) {
-            ready.add(new Txn.SetData(OpCode.SET_DATA, path, targetNode.copyData(), targetNode.version()));
+    private void update(String path, Znode desired, PendingZnode live) {
+        if (!Quotas.isCounted(path) && (desired.version() != live.version() || !sameData(desired, live))) {
+            ready.add(new Txn.SetData(OpCode.SET_DATA, path, desired.copyData(), desired.version()));
         }
-        if (targetNode.aversion() != current.aversion() || !targetNode.acl().equals(current.acl())) {
-            ready.add(new Txn.SetAcl(path, targetNode.acl(), targetNode.aversion()));
+        if (desired.aversion() != live.aversion() || !desired.acl().equals(live.acl())) {
+            ready.add(new Txn.SetAcl(path, desired.acl(), desired.aversion()));
         }
     }
 
@@ -228,21 +228,21 @@ public final class TreeReplacement {
 
     private void removeUnlessInTarget(LinkedPath linked, DataTree committed) {
         String path = linked.toString();
-        Znode targetNode = target.find(path);
-        Znode current = committed.find(path);
-        boolean isInTarget = targetNode != null && !targetNode.isEphemeral();
-        if (!isInTarget && current != null && !current.isEphemeral() && !ZnodePath.isReserved(path)) {
+        Znode desired = target.find(path);
+        Znode live = committed.find(path);
+        boolean isInTarget = desired != null && !desired.isEphemeral();
+        if (!isInTarget && live != null && !live.isEphemeral() && !ZnodePath.isReserved(path)) {
             steps.push(new Step(Kind.REMOVE, linked));
         }
     }
 
     private void remove(LinkedPath linked, PendingTree pending, boolean emptied) {
         String path = linked.toString();
-        PendingZnode current = pending.find(path);
-        if (current == null) {
+        PendingZnode live = pending.find(path);
+        if (live == null) {
             return;
         }
-        if (current.childCount() == 0) {
+        if (live.childCount() == 0) {
             ready.add(new Txn.Delete(OpCode.DELETE, path));
         } else if (!emptied) {
             steps.push(new Step(Kind.REMOVE_EMPTY, linked));
@@ -253,17 +253,17 @@ public final class TreeReplacement {
     }
 
     private void advanceCounter(String path, PendingTree pending) {
-        Znode targetNode = target.find(path);
-        PendingZnode current = pending.find(path);
-        if (targetNode == null
-                || current == null
-                || current.cversion() >= targetNode.cversion()
+        Znode desired = target.find(path);
+        PendingZnode live = pending.find(path);
+        if (desired == null
+                || live == null
+                || live.cversion() >= desired.cversion()
                 || path.equals(ZnodePath.ZOOKEEPER)) {
             return;
         }
         String child = ZnodePath.child(path, TEMPORARY_CHILD);
         if (pending.find(child) == null) {
-            ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, targetNode.cversion()));
+            ready.add(new Txn.Create(OpCode.CREATE, child, null, Acl.OPEN_UNSAFE, false, 0, desired.cversion()));
             ready.add(new Txn.Delete(OpCode.DELETE, child));
         }
     }

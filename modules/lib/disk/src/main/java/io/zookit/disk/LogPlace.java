@@ -36,7 +36,7 @@ public final class LogPlace {
     private final ValueFiles valueFiles;
 
     /** The content of the marker, or {@code null} if there is no marker. */
-    private @Nullable String recordedLocation;
+    private @Nullable String recorded;
 
     private boolean corrupt;
     /** Whether a write of the marker has failed. It may still have created the file. */
@@ -58,12 +58,12 @@ public final class LogPlace {
             byte[] stored = valueFiles.get(NAME);
             if (stored != null) {
                 String text = new String(stored, StandardCharsets.UTF_8).strip();
-                recordedLocation = text;
+                recorded = text;
                 corrupt = !text.equals(configured)
                         && (text.isEmpty() || text.chars().anyMatch(c -> c < ' ' || c == '\uFFFD'));
             }
         } catch (CorruptStorageException | UnreadableStorageException damaged) {
-            recordedLocation = "";
+            recorded = "";
             corrupt = true;
         }
     }
@@ -93,12 +93,12 @@ public final class LogPlace {
 
     /** Returns whether the marker exists, in which case a log must exist too. */
     boolean isNoted() {
-        return recordedLocation != null;
+        return recorded != null;
     }
 
     /** Returns the exception to throw if the marker exists but the log directory contains no log. */
     StorageException missing() {
-        return corrupt || configured.equals(recordedLocation)
+        return corrupt || configured.equals(recorded)
                 ? new CorruptStorageException(
                         log + " contains no log file, but " + data.resolve(NAME) + " records that it had one")
                 : misconfigured();
@@ -107,11 +107,9 @@ public final class LogPlace {
     /** Returns the exception to throw if the log is in another directory than the configured one. */
     StorageException misconfigured() {
         return new StorageException(
-                "the log that belongs to " + data + " is in " + recordedLocation + ", and there is none in " + log
+                "the log that belongs to " + data + " is in " + recorded + ", and there is none in " + log
                         + ": the latest transactions would be missing. "
-                        + (configured.equals(recordedLocation)
-                                ? "Check"
-                                : "Set dataLogDir=" + recordedSetting() + " and check")
+                        + (configured.equals(recorded) ? "Check" : "Set dataLogDir=" + recordedSetting() + " and check")
                         + " that the disk is mounted, or move the files log.* to " + log
                         + ". If that log is lost, run zkTool.sh resync CONFIG on a member of an ensemble, or zkTool.sh salvage CONFIG on a standalone server."
                         + " Accept a restored copy of the snapshots with zkTool.sh salvage --restored CONFIG,"
@@ -121,23 +119,21 @@ public final class LogPlace {
 
     /** Returns the marker without the subdirectory that the server adds to both directories, such as {@code encrypted+mapdb}. */
     private String recordedSetting() {
-        String path = String.valueOf(recordedLocation);
+        String path = String.valueOf(recorded);
         String parent = data.getFileSystem().getSeparator()
                 + Objects.requireNonNullElse(data.getParent(), data).getFileName();
-        boolean hasPluginSubdirectory = parent.contains("+") || data.endsWith("version-2/mapdb-1");
-        return hasPluginSubdirectory && path.endsWith(parent)
-                ? path.substring(0, path.length() - parent.length())
-                : path;
+        boolean isPluginDirectory = parent.contains("+") || data.endsWith("version-2/mapdb-1");
+        return isPluginDirectory && path.endsWith(parent) ? path.substring(0, path.length() - parent.length()) : path;
     }
 
     /** Records that the log has files. Call this once the first file is durable, or after opening a non-empty log. */
     public void begins() {
         if (data.equals(log)) {
             ends();
-        } else if (!configured.equals(recordedLocation)) {
+        } else if (!configured.equals(recorded)) {
             try {
                 valueFiles.put(NAME, configured.getBytes(StandardCharsets.UTF_8));
-                recordedLocation = configured;
+                recorded = configured;
             } catch (StorageException failure) {
                 writeFailed = true;
                 // Only log the failure: no transaction is affected, and the next startup writes the marker again.
@@ -155,9 +151,9 @@ public final class LogPlace {
      * @throws StorageException if the marker cannot be deleted
      */
     public void ends() {
-        if (recordedLocation != null || writeFailed) {
+        if (recorded != null || writeFailed) {
             PurgedFiles.delete(disk, data.resolve(NAME));
-            recordedLocation = null;
+            recorded = null;
             writeFailed = false;
         }
     }

@@ -214,11 +214,9 @@ public final class RealDisk implements DiskCalls {
      * @param existingAncestor the deepest directory on the path that existed before, which may be the directory itself
      */
     private void forceParents(Path directory, Path existingAncestor) throws IOException {
-        for (Path parent = directory.getParent();
-                parent != null && Files.isReadable(parent);
-                parent = parent.getParent()) {
-            forceDirectory(parent);
-            boolean isNew = parent.startsWith(existingAncestor) && !parent.equals(existingAncestor);
+        for (Path dir = directory.getParent(); dir != null && Files.isReadable(dir); dir = dir.getParent()) {
+            forceDirectory(dir);
+            boolean isNew = dir.startsWith(existingAncestor) && !dir.equals(existingAncestor);
             if (!isNew) {
                 return;
             }

@@ -20,7 +20,6 @@ import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,10 +88,9 @@ final class EffectDispatcher implements ZabEffects {
 
     /** Reports to the replica why the node does not serve, if a report is due. */
     void reportWait(ZabNode waiting) {
-        Optional<Wait> wait = waiting.pollWait(electionCause);
-        if (wait.isPresent()) {
-            replica.waiting(
-                    wait.get().reason().code(), wait.get().detail(), wait.get().logDetail());
+        Wait wait = waiting.pollWait(electionCause).orElse(null);
+        if (wait != null) {
+            replica.waiting(wait.reason().code(), wait.detail(), wait.logDetail());
         }
     }
 

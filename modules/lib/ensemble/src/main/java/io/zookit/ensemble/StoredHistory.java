@@ -113,16 +113,15 @@ public final class StoredHistory {
         if (value == null) {
             return snapshot != 0 || storage.log().lastZxid() == 0 ? snapshot : StoredState.UNMARKED;
         }
-        return Math.max(snapshot, parseCommitMark(value).floor());
+        return Math.max(snapshot, commitMark(value).floor());
     }
 
     /** Returns the {@link HistoryOrigin}: the saved one, or else the one that the first record of an unpurged log yields. */
     private long origin() {
         byte[] value = storage.values().get(COMMITTED.key());
-        long savedOrigin =
-                value == null ? HistoryOrigin.UNKNOWN : parseCommitMark(value).origin();
-        if (savedOrigin != HistoryOrigin.UNKNOWN) {
-            return savedOrigin;
+        long saved = value == null ? HistoryOrigin.UNKNOWN : commitMark(value).origin();
+        if (saved != HistoryOrigin.UNKNOWN) {
+            return saved;
         }
         // Without a snapshot the log cannot have been purged, so it starts with the very first transaction.
         if (storage.snapshots().zxids().isEmpty()) {
@@ -148,7 +147,7 @@ public final class StoredHistory {
         }
     }
 
-    private CommitMark parseCommitMark(byte[] value) {
+    private CommitMark commitMark(byte[] value) {
         return CommitMark.parse(new String(value, StandardCharsets.US_ASCII).strip())
                 .orElseThrow(() -> new CorruptStorageException(storage.location() + ": the value " + COMMITTED.key()
                         + " does not contain two hexadecimal numbers"));
@@ -230,7 +229,7 @@ public final class StoredHistory {
         byte[] value = storage.values().get(COMMITTED.key());
         return value != null
                 && epoch != 0
-                && ForcedOrigin.firstEpoch(parseCommitMark(value).origin(), epoch) == epoch;
+                && ForcedOrigin.firstEpoch(commitMark(value).origin(), epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */
@@ -325,7 +324,7 @@ public final class StoredHistory {
         long committed = Zxid.of(epoch, 0);
         byte[] floor = storage.values().get(COMMITTED.key());
         if (floor != null) {
-            committed = Math.max(committed, parseCommitMark(floor).floor());
+            committed = Math.max(committed, commitMark(floor).floor());
         }
         for (long snapshot : storage.snapshots().zxids()) {
             // A snapshot of a later epoch does not show which proposals of this epoch the next leader kept.
@@ -390,12 +389,9 @@ public final class StoredHistory {
             // A snapshot of Apache ZooKeeper may be named after a transaction that was truncated later.
             long firstKept = Zxid.epoch(purgeable) == Zxid.epoch(lastZxid) ? purgeable : zxidAfter(purgeable - 1);
             if (firstKept >= purgeable && firstKept <= newestSnapshot()) {
-                long epochStart = Zxid.of(Zxid.epoch(firstKept), 1);
-                long unbrokenFrom = storage.log().unbrokenFrom();
-                return new History(
-                        epochStart > unbrokenFrom ? epochStart : afterZxid,
-                        lastZxid,
-                        epochEnds(firstKept - 1, lastZxid));
+                long start = Zxid.of(Zxid.epoch(firstKept), 1);
+                long logStart = storage.log().unbrokenFrom();
+                return new History(start > logStart ? start : afterZxid, lastZxid, epochEnds(firstKept - 1, lastZxid));
             }
         }
         return new History(afterZxid, lastZxid, epochEnds(afterZxid, lastZxid));

@@ -133,8 +133,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         }
         boolean sent = false;
         try {
-            ChannelFuture lastWrite =
-                    new ResponseWriter(channel, deadline, clock).stream(callHandler(request), headersOnly);
+            ChannelFuture lastWrite = new ResponseWriter(channel, deadline, clock).stream(invoke(request), headersOnly);
             channel.eventLoop().execute(() -> finish(lastWrite));
             sent = true;
         } catch (IOException | RejectedExecutionException closed) {
@@ -148,7 +147,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private HttpAnswer callHandler(HttpRequest request) {
+    private HttpAnswer invoke(HttpRequest request) {
         try {
             return options.handler().apply(request);
         } catch (Throwable bug) {

@@ -112,11 +112,10 @@ final class RequestQueue {
             return true;
         }
         // A resent read must not see a later write, and a cxid must identify one write.
-        int repeatableReads =
-                (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
-        boolean areAllReadsRepeatable = inFlight.size() == writes + repeatableReads;
+        int repeatable = (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
+        boolean areAllReadsRepeatable = inFlight.size() == writes + repeatable;
         return areAllReadsRepeatable
-                && repeatableReads <= READS_BEFORE_A_WRITE_MAX
+                && repeatable <= READS_BEFORE_A_WRITE_MAX
                 && (writes == 0 || RelayConnect.cxid(next.xid()) > lastWriteCxid);
     }
 

@@ -276,7 +276,7 @@ public final class SessionRelay<M> {
         if (notice.kind() == RelayNotice.Kind.CLOSE && expectsClose) {
             memberClosed(now);
         } else if (notice.kind() == RelayNotice.Kind.CLOSE) {
-            onSessionNotServed(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
+            onNotServed(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE && phase == Phase.REPLAYING) {
             onReplayRefused(notice.reason(), notice.has(RelayNotice.PERMANENT), now);
         } else if (notice.kind() == RelayNotice.Kind.LEAVE) {
@@ -288,7 +288,7 @@ public final class SessionRelay<M> {
     }
 
     /** Closes the client's connection, unless a requested move has led to this member. The previous one may then take the session back. */
-    private void onSessionNotServed(CloseCause cause, String reason, long now) {
+    private void onNotServed(CloseCause cause, String reason, long now) {
         if (phase == Phase.REPLAYING && move().cause() == MoveCause.REQUESTED) {
             onReplayRefused(reason, true, now);
         } else {
@@ -307,8 +307,7 @@ public final class SessionRelay<M> {
 
     private void onProgress(SessionStream.Progress progress, long now) {
         if (progress == SessionStream.Progress.NOT_RESTORED) {
-            onSessionNotServed(
-                    CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches", now);
+            onNotServed(CloseCause.NOT_MOVABLE, "the member has rejected the session's credentials or watches", now);
         } else if (progress == SessionStream.Progress.TOKEN_REJECTED) {
             // Passing AuthFailed on would make the client give up its session, although the next token may be valid.
             close(CloseCause.CLOSED_BY_MEMBER, "the member has rejected the shared token; its log gives the reason");
@@ -486,15 +485,14 @@ public final class SessionRelay<M> {
                 onConnectResponse(frame, reader, now);
             }
         } catch (WireFormatException malformed) {
-            onCandidateRejection(
-                    CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage(), now);
+            onRejected(CloseCause.PROTOCOL_ERROR, "invalid frame from the member: " + malformed.getMessage(), now);
         }
     }
 
     private void onCandidateNotice(RelayNotice notice, long now) {
         boolean leave = notice.kind() == RelayNotice.Kind.LEAVE;
         if (notice.kind() == RelayNotice.Kind.CLOSE || (leave && adopted && sessionId() == 0)) {
-            onCandidateRejection(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
+            onRejected(CloseCause.CLOSED_BY_MEMBER, notice.reason(), now);
         } else if (leave) {
             move().refused(search.candidate(), notice.reason(), notice.has(RelayNotice.PERMANENT), now);
             attemptFailed(MoveCause.REFUSED, now);
@@ -522,7 +520,7 @@ public final class SessionRelay<M> {
         if (isRenewing()) {
             endRenewal();
         } else if (timeoutMillis <= 0 || password == null) {
-            onCandidateRejection(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
+            onRejected(CloseCause.SESSION_ENDED, "the session has expired or was closed", now);
         } else if (sessionId() == 0) {
             handshake().established(id, timeoutMillis, password);
             promote(Phase.SERVING, now);
@@ -561,7 +559,7 @@ public final class SessionRelay<M> {
     }
 
     /** Handles a response that ends the session's connection, unless the member still has the session or may take it back. */
-    private void onCandidateRejection(CloseCause cause, String reason, long now) {
+    private void onRejected(CloseCause cause, String reason, long now) {
         boolean mayReturn = cause == CloseCause.CLOSED_BY_MEMBER
                 && move().cause() == MoveCause.REQUESTED
                 && move().hasPermanentRefusal();

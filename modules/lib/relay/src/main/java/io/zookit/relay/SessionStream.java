@@ -76,9 +76,8 @@ final class SessionStream {
             return Progress.NONE;
         }
         state.advance(zxid);
-        boolean isReplayResponse =
-                state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME;
-        if (isReplayResponse) {
+        boolean isReplay = state.restoredCredential(zxid) || xid == Xid.RELAY_WATCHES || xid == Xid.RELAY_RESUME;
+        if (isReplay) {
             if (error != 0) {
                 return Progress.NOT_RESTORED;
             }

@@ -13,7 +13,7 @@ import io.zookit.wire.WireFormatException;
 /** Derives from completed reads which watches the member has set or removed. */
 final class WatchRequests {
     /** The watch kinds by the watcher type of a removeWatches request. */
-    private static final int[] KINDS_BY_WATCHER_TYPE = {
+    private static final int[] KINDS_BY_TYPE = {
         0, CHILD, DATA, DATA | CHILD | PERSISTENT | RECURSIVE, PERSISTENT, RECURSIVE
     };
 
@@ -37,7 +37,7 @@ final class WatchRequests {
         } else if (request.is(OpCode.ADD_WATCH)) {
             watches.add(body.readRequiredString(), body.readInt() == 0 ? PERSISTENT : RECURSIVE);
         } else if (request.is(OpCode.REMOVE_WATCHES)) {
-            watches.remove(body.readRequiredString(), KINDS_BY_WATCHER_TYPE[body.readInt()]);
+            watches.remove(body.readRequiredString(), KINDS_BY_TYPE[body.readInt()]);
         } else if (request.restoresWatches()) {
             body.readLong(); // relativeZxid
             // The lists are the data, exists and child watches. setWatches2 adds the persistent and recursive ones.

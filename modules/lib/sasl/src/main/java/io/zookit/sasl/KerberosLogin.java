@@ -25,7 +25,7 @@ final class KerberosLogin {
     private static final Logger LOG = LoggerFactory.getLogger(KerberosLogin.class);
 
     /** Percentage of its lifetime after which a ticket is renewed. */
-    private static final int RENEWAL_PERCENT = 80;
+    private static final int DUE_PERCENT = 80;
 
     /** The longest interval between two attempts once the ticket has expired. */
     private static final long EXPIRED_RETRY_MILLIS = 5_000;
@@ -153,9 +153,8 @@ final class KerberosLogin {
                 Instant from =
                         (ticket.getStartTime() == null ? ticket.getAuthTime() : ticket.getStartTime()).toInstant();
                 expiry = ticket.getEndTime().toInstant();
-                renewal = from.plus(Duration.between(from, expiry)
-                        .multipliedBy(RENEWAL_PERCENT)
-                        .dividedBy(100));
+                renewal = from.plus(
+                        Duration.between(from, expiry).multipliedBy(DUE_PERCENT).dividedBy(100));
             }
         }
     }

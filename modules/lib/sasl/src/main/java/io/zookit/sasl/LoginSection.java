@@ -50,7 +50,7 @@ public final class LoginSection {
         this.file = file;
         Map<String, String> passwordsByUser = new TreeMap<>();
         List<AppConfigurationEntry> kerberosEntries = new ArrayList<>();
-        UserPassword firstCredentials = null;
+        UserPassword credentials = null;
         for (AppConfigurationEntry entry : entries) {
             Map<String, ?> options = entry.getOptions();
             options.forEach((key, value) -> {
@@ -60,13 +60,13 @@ public final class LoginSection {
             });
             if (!holdsPasswords(entry)) {
                 kerberosEntries.add(entry);
-            } else if (firstCredentials == null && options.containsKey(USERNAME) && options.containsKey(PASSWORD)) {
-                firstCredentials =
+            } else if (credentials == null && options.containsKey(USERNAME) && options.containsKey(PASSWORD)) {
+                credentials =
                         new UserPassword(String.valueOf(options.get(USERNAME)), String.valueOf(options.get(PASSWORD)));
             }
         }
         this.users = Collections.unmodifiableMap(passwordsByUser);
-        this.own = firstCredentials;
+        this.own = credentials;
         this.modules = List.copyOf(kerberosEntries);
     }
 
@@ -112,12 +112,10 @@ public final class LoginSection {
     private static Configuration ofFile(String file) throws LoginException {
         // In the JDK's syntax, a leading = means "use only this file". This class never reads other files, so the = is
         // ignored.
-        String location = file.startsWith("=") ? file.substring(1) : file;
-        URI uri = location.startsWith("file:")
-                ? URI.create(location)
-                : Path.of(location).toUri();
+        String path = file.startsWith("=") ? file.substring(1) : file;
+        URI uri = path.startsWith("file:") ? URI.create(path) : Path.of(path).toUri();
         if (!Files.isReadable(Path.of(uri))) {
-            throw new LoginException("there is no file " + location + " that this server may read");
+            throw new LoginException("there is no file " + path + " that this server may read");
         }
         try {
             return Configuration.getInstance("JavaLoginConfig", new URIParameter(uri));
@@ -128,7 +126,7 @@ public final class LoginSection {
                 Matcher matcher = LINE.matcher(String.valueOf(cause.getMessage()));
                 line = matcher.find() ? " near line " + matcher.group(1) : line;
             }
-            throw new LoginException(location + " is not a valid JAAS file" + line);
+            throw new LoginException(path + " is not a valid JAAS file" + line);
         }
     }
 

@@ -37,7 +37,7 @@ final class Assessment {
         this.config = config;
         this.self = self;
         this.competingQuorums = SplitBrain.quorums(all);
-        Optional<Observation> reporter =
+        Optional<Observation> witness =
                 leader(all).or(() -> all.stream().filter(Observation::serves).findFirst());
         Set<Long> ids = new HashSet<>();
         // Two addresses may lead to the same member. The one that responded is kept.
@@ -46,9 +46,8 @@ final class Assessment {
                 .sorted(Comparator.comparing((Observation server) -> server.id() == null ? Long.MAX_VALUE : server.id())
                         .thenComparing(server -> !server.responded()))
                 .filter(server -> server.id() == null || ids.add(server.id()))
-                .map(server -> reporter.isPresent()
-                        ? inferFromPeerReport(server, reporter.get().report())
-                        : server)
+                .map(server ->
+                        witness.isPresent() ? inferState(server, witness.get().report()) : server)
                 .toList();
         this.leader = leader(observations)
                 .or(() -> observations.stream()
@@ -89,9 +88,9 @@ final class Assessment {
      * Derives the state of a member that is running but cannot be queried from the leader's report of whether that
      * member is connected.
      */
-    private Observation inferFromPeerReport(Observation server, MemberStatus reporter) {
+    private Observation inferState(Observation server, MemberStatus witness) {
         Long id = server.id();
-        String connected = id == null || !server.mayServeOthers() ? null : reporter.peer(id, PeerField.CONNECTED);
+        String connected = id == null || !server.mayServeOthers() ? null : witness.peer(id, PeerField.CONNECTED);
         if (id == null || connected == null) {
             return server;
         }
@@ -100,11 +99,11 @@ final class Assessment {
             return new Observation(
                     id, server.address(), MemberState.UNREACHABLE, detail, server.certificateFault(), server.report());
         }
-        String role = id.equals(reporter.number(Field.LEADER)) ? "leader" : isVoter(server) ? "follower" : "observer";
+        String role = id.equals(witness.number(Field.LEADER)) ? "leader" : isVoter(server) ? "follower" : "observer";
         MemberStatus report = MemberStatus.builder()
                 .set(Field.ROLE, role)
                 .set(Field.ALARMS_UNKNOWN, "Run zkTool.sh status with its client address and TLS settings.")
-                .set(Field.EPOCH, reporter.number(Field.EPOCH))
+                .set(Field.EPOCH, witness.number(Field.EPOCH))
                 .build();
         String detail = "as reported by the leader; " + server.detail();
         return new Observation(id, server.address(), MemberState.SERVING, detail, server.certificateFault(), report);
@@ -156,11 +155,12 @@ final class Assessment {
                 .anyMatch(member -> "completed".equals(member.report().text(Field.WRITE)))) {
             return true;
         }
-        return faultTolerance(members, member -> member.inQuorum() || isUnreachableButConnected(member))
+        return faultTolerance(members, member -> member.inQuorum() || isStillConnected(member))
                 .isPresent();
     }
 
-    private boolean isUnreachableButConnected(Member member) {
+    /** Returns whether a member is unreachable for the query, although the leader reports it as connected. */
+    private boolean isStillConnected(Member member) {
         Long id = member.id();
         return id != null
                 && leader != null
@@ -221,8 +221,7 @@ final class Assessment {
             tolerance = OptionalInt.of(0);
         }
         List<String> problems = new ArrayList<>();
-        members.forEach(member ->
-                problems.addAll(Findings.of(member, leaderReport, config, isUnreachableButConnected(member))));
+        members.forEach(member -> problems.addAll(Findings.of(member, leaderReport, config, isStillConnected(member))));
         problems.addAll(RevocationFindings.of(members));
         if (isDigestUndecided(members)) {
             problems.add("No majority of the voters has the same data, so it is unknown which copy is correct.");

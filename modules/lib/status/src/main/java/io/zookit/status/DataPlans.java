@@ -130,9 +130,9 @@ record DataPlans(RunningMembers members) {
             return buildWithRemovalNote(removed, plan);
         }
         boolean reconfigEnabled = members.reconfigEnabled(id);
-        EnsembleConfig singleVoter =
+        EnsembleConfig forced =
                 new EnsembleConfig(new TreeMap<>(Map.of(id, own.withVote(true))), Map.of(), Map.of(), 0);
-        EnsembleConfig enlarged = addServers(plan, singleVoter, others, true, reconfigEnabled);
+        EnsembleConfig enlarged = addServers(plan, forced, others, true, reconfigEnabled);
         // The survivor was an observer, and force-quorum has made it a voter. Restore its role now that there are other
         // voters.
         if (!own.voter() && enlarged.voters().size() > 1) {

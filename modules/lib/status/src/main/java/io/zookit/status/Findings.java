@@ -141,10 +141,10 @@ final class Findings {
     /**
      * Returns one sentence for each problem of a member.
      *
-     * @param isStillConnected whether the leader reports an unreachable member as connected
+     * @param connected whether the leader reports an unreachable member as connected
      */
     static List<String> of(
-            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean isStillConnected) {
+            Member member, @Nullable MemberStatus leader, @Nullable EnsembleConfig config, boolean connected) {
         MemberStatus report = member.report();
         List<String> problems = new ArrayList<>();
         String detail = member.detail() == null ? "" : " (" + member.detail() + ")";
@@ -171,7 +171,7 @@ final class Findings {
             case UNKNOWN -> problems.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
                 problems.add("is " + member.state().text() + detail
-                        + (isStillConnected ? ", but still connected to the leader" : ""));
+                        + (connected ? ", but still connected to the leader" : ""));
         }
         problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {

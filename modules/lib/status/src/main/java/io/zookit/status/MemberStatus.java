@@ -228,10 +228,7 @@ public final class MemberStatus {
         StringBuilder text = new StringBuilder();
         values.forEach((key, value) -> {
             if (key.startsWith(CONFIG)) {
-                text.append(key.substring(CONFIG.length()))
-                        .append('=')
-                        .append(value)
-                        .append('\n');
+                text.append(key.substring(CONFIG.length()) + "=" + value + "\n");
             }
         });
         return EnsembleConfig.parse(text.toString());

@@ -63,16 +63,15 @@ final class Planner {
         }
         List<Long> waiting = members.ids(server -> server.report().waitReason().isPresent());
         if (waiting.isEmpty()) {
-            return combine(
-                    Stream.concat(Stream.of(stopDuplicates()), all.stream().map(this::forShadow))
-                            .toList());
+            return combine(Stream.concat(Stream.of(duplicates()), all.stream().map(this::forShadow))
+                    .toList());
         }
         Optional<Long> leader = Assessment.leader(all)
                 .map(Observation::id)
                 .filter(members.ids()::contains)
                 .or(() -> members.ids(Observation::serves).stream().findFirst());
         List<List<Plan>> problems = new ArrayList<>(List.of(
-                stopDuplicates(),
+                duplicates(),
                 planFor(
                         Remedy.RESTORE_DISK,
                         "let the storage complete its writes",
@@ -111,19 +110,16 @@ final class Planner {
         return dataPlans.keepLeader(Objects.requireNonNull(leader.id()), losers);
     }
 
-    private static boolean follows(Observation server, Observation leader) {
-        Long reportedLeader =
-                server.hasRole("leader") ? server.id() : server.report().number(Field.LEADER);
-        return reportedLeader == null
-                ? Assessment.epoch(server) == Assessment.epoch(leader)
-                : reportedLeader.equals(leader.id());
+    private static boolean follows(Observation node, Observation leader) {
+        Long leaderId = node.hasRole("leader") ? node.id() : node.report().number(Field.LEADER);
+        return leaderId == null ? Assessment.epoch(node) == Assessment.epoch(leader) : leaderId.equals(leader.id());
     }
 
     private static boolean hasConflict(Observation server) {
         return server.waitsFor(CONFLICT_WITH_LEADER, CONFLICT_WITHOUT_LEADER, REPAIR_WOULD_LOSE_DATA);
     }
 
-    private List<Plan> stopDuplicates() {
+    private List<Plan> duplicates() {
         return all.stream()
                 .filter(JoinFailure.DUPLICATE_ID::isCauseOf)
                 .map(server -> new PlanBuilder(Remedy.STOP_DUPLICATE, "Stop a second server with the id of a member.")
@@ -213,8 +209,7 @@ final class Planner {
         String purpose = "If an address in the server.N entries of server " + leader
                 + " is outdated, correct it on all members.";
         return List.of(
-                plan.build(),
-                reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + fullRestartNote()), List.of()));
+                plan.build(), reconnectAll(new PlanBuilder(Remedy.RECONNECT_ALL, purpose + restartNote()), List.of()));
     }
 
     private Plan reconnectAll(PlanBuilder plan, List<Long> absent) {
@@ -223,7 +218,7 @@ final class Planner {
         return plan.remedySteps(Map.of(Servers.ALL, ids)).build();
     }
 
-    private String fullRestartNote() {
+    private String restartNote() {
         return members.ids().stream().anyMatch(members::reconfigEnabled)
                 ? " With reconfigEnabled=true, new entries apply only if all members stop first."
                 : "";
@@ -291,7 +286,7 @@ final class Planner {
         }
         PlanBuilder reconnect = new PlanBuilder(
                 Remedy.RECONNECT_ALL,
-                Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + fullRestartNote());
+                Remedy.RECONNECT_ALL.condition() + ", correct their configuration." + restartNote());
         if (!absent.isEmpty() && all.stream().anyMatch(server -> server.hasRole("standalone"))) {
             return List.of(reconnectAll(reconnect, absent));
         }

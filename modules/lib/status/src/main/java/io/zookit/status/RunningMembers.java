@@ -87,7 +87,7 @@ final class RunningMembers {
     /** Returns a member's line. Its own may have the wildcard address, and then that of another member replaces it. */
     Optional<ServerLine> line(long id) {
         List<ServerLine> lines = Stream.concat(Stream.of(id), ids().stream())
-                .filter(each -> byId.containsKey(each))
+                .filter(byId::containsKey)
                 .flatMap(each -> membership(each).stream())
                 .flatMap(members -> Stream.ofNullable(members.servers().get(id)))
                 .toList();

@@ -44,11 +44,10 @@ final class ServerLineCheck {
 
     /** Returns whether two members report different voters, groups or weights, or different addresses for the voters. */
     static boolean differ(MemberStatus first, MemberStatus second) {
-        Optional<EnsembleConfig> own = first.config();
-        Optional<EnsembleConfig> other = second.config();
-        if (own.isPresent() && other.isPresent()) {
-            return !MembershipDifferences.between(
-                            own.get().voterLines(), other.get().voterLines())
+        EnsembleConfig own = first.config().orElse(null);
+        EnsembleConfig other = second.config().orElse(null);
+        if (own != null && other != null) {
+            return !MembershipDifferences.between(own.voterLines(), other.voterLines())
                     .isEmpty();
         }
         return first.membership()

@@ -91,7 +91,7 @@ public final class SocketNetwork implements Network {
 
     private String tryAddresses(Endpoint server, Attempt attempt) throws ProbeException {
         List<InetAddress> addresses = addressesInPreferredOrder(server);
-        ProbeException firstFailure = null;
+        ProbeException first = null;
         for (InetAddress address : addresses) {
             try {
                 String response = attempt.run(new InetSocketAddress(address, server.port()));
@@ -104,12 +104,10 @@ public final class SocketNetwork implements Network {
                 if (failure.kind() == Kind.REJECTED) {
                     throw failure;
                 }
-                firstFailure = firstFailure == null ? failure : firstFailure;
+                first = first == null ? failure : first;
             }
         }
-        throw firstFailure != null
-                ? firstFailure
-                : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
+        throw first != null ? first : new ProbeException(Kind.NO_CONNECTION, "the host name does not resolve");
     }
 
     private String request(InetSocketAddress server, String name, String command) throws ProbeException {

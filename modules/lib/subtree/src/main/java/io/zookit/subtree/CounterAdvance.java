@@ -47,14 +47,14 @@ public final class CounterAdvance {
             this.path = path;
         }
 
-        int targetCounter() {
+        int target() {
             return Math.max(savedCounter, counterAboveChildren);
         }
 
         /** Reduces the names of the children to one number. The higher the known counter, the more names count as sequential. */
         void readChildren() {
             children.forEach(child -> counterAboveChildren = Math.max(
-                    counterAboveChildren, SequenceNumbers.counterAbove(child, Math.max(liveCounter, targetCounter()))));
+                    counterAboveChildren, SequenceNumbers.counterAbove(child, Math.max(liveCounter, target()))));
             children.clear();
         }
     }
@@ -152,7 +152,7 @@ public final class CounterAdvance {
                 // The single transaction has failed, so use temporary children. If the budget does not suffice, at
                 // least pass the
                 // restored children.
-                int required = requiresSaved ? parent.targetCounter() : parent.counterAboveChildren;
+                int required = requiresSaved ? parent.target() : parent.counterAboveChildren;
                 ErrorCode result = advanceWithChildren(
                         parent, required - parent.liveCounter <= budget ? required : parent.counterAboveChildren);
                 if (parent.liveCounter < required) {
@@ -177,7 +177,7 @@ public final class CounterAdvance {
             } else if (stat != null && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
                 parent.liveCounter = SequenceNumbers.counter(stat);
                 parent.readChildren();
-                if (parent.targetCounter() > parent.liveCounter) {
+                if (parent.target() > parent.liveCounter) {
                     low.add(parent);
                 }
             }
@@ -187,9 +187,8 @@ public final class CounterAdvance {
 
     private List<Write> transaction(Parent parent) {
         String child = session.absolute(ZnodePath.child(parent.path, temporaryName));
-        byte[] counter = ByteBuffer.allocate(Integer.BYTES)
-                .putInt(parent.targetCounter())
-                .array();
+        byte[] counter =
+                ByteBuffer.allocate(Integer.BYTES).putInt(parent.target()).array();
         return List.of(
                 new Write.Create(RestorePaths.of(RestorePaths.COUNTER, child), counter, Acl.OPEN_UNSAFE),
                 new Write.Delete(child, 0));

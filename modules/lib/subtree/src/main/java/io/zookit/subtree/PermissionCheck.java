@@ -76,25 +76,24 @@ final class PermissionCheck {
         String parentPath = ZnodePath.parent(plan.path());
         Planned parent = planned.get(parentPath);
         String top = parent == null ? plan.path() : parent.top();
-        Write failingCheck = failingCheck(top);
+        Write abort = failingCheck(top);
         if (childless.contains(parentPath)) {
             plan.record(ErrorCode.NO_NODE);
         } else if (parent == null) {
-            plan.record(probe(
-                    List.of("create", parentPath, plan.acl), new Write.Create(top, null, plan.acl), failingCheck));
+            plan.record(probe(List.of("create", parentPath, plan.acl), new Write.Create(top, null, plan.acl), abort));
         } else {
             // The parent does not exist yet, so try its ACL at a path that can be created now.
             plan.record(probe(
                     List.of("create", parent.acl(), plan.acl),
                     new Write.Create(top, null, parent.acl()),
                     new Write.Create(ZnodePath.child(top, "child"), null, plan.acl),
-                    failingCheck));
+                    abort));
         }
         if (plan.action == Action.CREATE) {
             planned.put(plan.path(), new Planned(plan.acl, top));
             Write raise = new Write.SetData(RestorePaths.of(RestorePaths.VERSION, top), null, plan.version);
             if (plan.version > 0
-                    && probe(List.of("version", plan.acl), new Write.Create(top, null, plan.acl), raise, failingCheck)
+                    && probe(List.of("version", plan.acl), new Write.Create(top, null, plan.acl), raise, abort)
                             != ErrorCode.OK) {
                 plan.refuseVersion();
             }

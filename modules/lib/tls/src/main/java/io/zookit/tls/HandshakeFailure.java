@@ -83,35 +83,34 @@ public final class HandshakeFailure {
     }
 
     /** Recognizes known causes by the message text of the JDK or BoringSSL, the only indication available. */
-    private static String diagnoseByMessage(String messages, String peer, String self, String prefix) {
-        if (messages.contains("empty client certificate chain")
-                || messages.contains("peer_did_not_return_a_certificate")) {
+    private static String diagnoseByMessage(String text, String peer, String self, String prefix) {
+        if (text.contains("empty client certificate chain") || text.contains("peer_did_not_return_a_certificate")) {
             return peer + " presented no certificate from a CA in " + prefix
                     + "trustStore.location; configure one, or set " + prefix + "clientAuth=want";
         }
         if (Stream.of("unable to find valid certification path", "path does not chain", "signature does not match")
-                .anyMatch(messages::contains)) {
+                .anyMatch(text::contains)) {
             return peer + "'s certificate is not signed by a CA in " + prefix + "trustStore.location";
         }
-        if (messages.contains("extended key usage") || messages.contains("extendedkeyusage")) {
+        if (text.contains("extended key usage") || text.contains("extendedkeyusage")) {
             return peer
                     + "'s certificate has the wrong key usage; issue one without extendedKeyUsage, or with serverAuth"
                     + " and clientAuth";
         }
-        if (messages.contains("revocation status")) {
+        if (text.contains("revocation status")) {
             return "cannot determine whether " + peer
                     + "'s certificate was revoked; see docs/operate/tls.md#revocation";
         }
-        if (Stream.of("no subject alternative", "no name matching").anyMatch(messages::contains)) {
+        if (Stream.of("no subject alternative", "no name matching").anyMatch(text::contains)) {
             return peer + "'s certificate does not match its host; see " + prefix + "hostnameVerification";
         }
         if (self.equals(CLIENT)
                 && Stream.of("alert: bad_certificate", "alert: certificate_required")
-                        .anyMatch(messages::contains)) {
+                        .anyMatch(text::contains)) {
             return "the server requires a certificate from a trusted CA; see " + prefix
                     + "keyStore.location and the server's log";
         }
-        if (messages.contains("alert: protocol_version")) {
+        if (text.contains("alert: protocol_version")) {
             return peer + " accepts none of the TLS versions that " + self + " offers; enable a common version with "
                     + prefix + "enabledProtocols on either side";
         }
@@ -120,14 +119,14 @@ public final class HandshakeFailure {
                         "client requested protocol",
                         "no appropriate protocol",
                         "unsupported_protocol")
-                .anyMatch(messages::contains)) {
+                .anyMatch(text::contains)) {
             return peer + " offers no TLS version that is enabled here; to accept TLS 1.2, set " + prefix
                     + "enabledProtocols=TLSv1.3,TLSv1.2";
         }
-        if (messages.contains("received fatal alert") || messages.contains("_alert_")) {
+        if (text.contains("received fatal alert") || text.contains("_alert_")) {
             return peer + " rejected " + self + "'s certificate or TLS parameters; see the peer's log";
         }
-        if (messages.contains("no cipher suites in common") || messages.contains("no_shared_cipher")) {
+        if (text.contains("no cipher suites in common") || text.contains("no_shared_cipher")) {
             return peer + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
         }
         if (Stream.of(
@@ -136,7 +135,7 @@ public final class HandshakeFailure {
                         "remote host closed",
                         "connection reset",
                         "broken pipe")
-                .anyMatch(messages::contains)) {
+                .anyMatch(text::contains)) {
             return peer + " ended the handshake; check that the peer uses TLS, and see the peer's log";
         }
         return "the handshake failed";

@@ -48,10 +48,10 @@ public final class PeerTls {
 
     private final PortCertificates certificates;
     private final TlsRules rules;
-    private final boolean verifiesServerNames;
-    private final boolean verifiesClientNames;
-    private final boolean allowsReverseDns;
-    private final Function<InetAddress, String> reverseDns;
+    private final boolean checksServers;
+    private final boolean checksClients;
+    private final boolean useReverseDns;
+    private final Function<InetAddress, String> dns;
 
     /** The faults that a peer has disproved by accepting this server. Its trust store or its server lines may differ from the local ones. */
     private final Set<Fault> disproved = ConcurrentHashMap.newKeySet();
@@ -60,13 +60,13 @@ public final class PeerTls {
     private final Set<Fault> presentSinceStartup = EnumSet.allOf(Fault.class);
     private Optional<List<String>> checkedHosts = Optional.empty();
 
-    private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> reverseDns) {
+    private PeerTls(PortCertificates certificates, Settings settings, Function<InetAddress, String> dns) {
         this.certificates = certificates;
         this.rules = certificates.rules().withoutNames();
-        this.verifiesServerNames = settings.flag(TlsRules.NAMES);
-        this.verifiesClientNames = verifiesServerNames && settings.flag(TlsRules.CLIENT_NAMES);
-        this.allowsReverseDns = settings.flag(REVERSE_DNS);
-        this.reverseDns = reverseDns;
+        this.checksServers = settings.flag(TlsRules.NAMES);
+        this.checksClients = checksServers && settings.flag(TlsRules.CLIENT_NAMES);
+        this.useReverseDns = settings.flag(REVERSE_DNS);
+        this.dns = dns;
     }
 
     /** Returns the settings that a plugin declares for quorum TLS. Their names start with {@code ssl.}. */
@@ -88,12 +88,12 @@ public final class PeerTls {
     /**
      * Reads the settings and loads the files, with a custom resolver.
      *
-     * @param reverseDns performs the reverse lookup of an address
+     * @param dns performs the reverse lookup of an address
      */
-    static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> reverseDns) {
+    static PeerTls open(Settings settings, ServerClock clock, Function<InetAddress, String> dns) {
         boolean separate = Stream.of(Direction.values()).anyMatch(side -> side.hasOwnStore(settings, PREFIX));
         List<Direction> directions = separate ? List.of(Direction.values()) : List.of(Direction.INCOMING);
-        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions, true), settings, reverseDns);
+        return new PeerTls(PortCertificates.open(settings, clock, PREFIX, directions, true), settings, dns);
     }
 
     /** Returns the expiry dates and problems. */
@@ -155,7 +155,7 @@ public final class PeerTls {
     public void acceptedByPeer(Collection<String> hosts) {
         if (rules.clientAuth() == ClientAuth.NEED) {
             disproved.add(Fault.UNTRUSTED);
-            if (verifiesClientNames && certificates.outgoing().names().stream().noneMatch(own -> own.isForAny(hosts))) {
+            if (checksClients && certificates.outgoing().names().stream().noneMatch(own -> own.isForAny(hosts))) {
                 disproved.add(Fault.WRONG_NAME);
             }
         }
@@ -168,14 +168,13 @@ public final class PeerTls {
                 .toList();
         NameCheck nameCheck = hosts.isEmpty()
                 ? acceptedNames()
-                : (found, direction) -> direction == Direction.INCOMING || verifiesClientNames
-                        ? mismatch(found, hosts)
-                        : Optional.empty();
+                : (found, direction) ->
+                        direction == Direction.INCOMING || checksClients ? mismatch(found, hosts) : Optional.empty();
         return new SelfCheck(
                 rules,
                 rules.clientAuth() != ClientAuth.NONE,
                 certificates.revocation(),
-                verifiesServerNames ? nameCheck : NameCheck.NONE);
+                checksServers ? nameCheck : NameCheck.NONE);
     }
 
     /** Requires a name of the certificate in use, once a peer has shown that one of them is right. */
@@ -187,13 +186,13 @@ public final class PeerTls {
     }
 
     private Optional<String> mismatch(CertificateNames found, List<String> hosts) {
-        if (found.isForAny(hosts) || (allowsReverseDns && found.isForAny(resolved(hosts)))) {
+        if (found.isForAny(hosts) || (useReverseDns && found.isForAny(resolved(hosts)))) {
             return Optional.empty();
         }
         return Optional.of("is for " + found + ", but this server's server.N entry names " + String.join(", ", hosts)
                 + ", so the other members will reject it. Use a name from the certificate in the server.N entries, or issue"
                 + " a certificate for " + String.join(", ", hosts) + "."
-                + (allowsReverseDns
+                + (useReverseDns
                         ? ""
                         : " If the certificate has the host's address or its name in reverse DNS, you can instead set "
                                 + PREFIX + "allowReverseDnsLookup=true on all members."));
@@ -222,7 +221,7 @@ public final class PeerTls {
      */
     public SSLSocket dialed(Socket socket, Collection<String> hosts) throws IOException {
         String address = socket.getInetAddress().getHostAddress();
-        Link link = new Link(certificates.outgoing(), socket, hosts, verifiesServerNames);
+        Link link = new Link(certificates.outgoing(), socket, hosts, checksServers);
         return link.handshake(link.sockets().createSocket(socket, address, socket.getPort(), true), true);
     }
 
@@ -232,7 +231,7 @@ public final class PeerTls {
      * @param consumed the bytes that were already read from the socket
      */
     public SSLSocket accepted(Socket socket, byte[] consumed, Collection<String> hosts) throws IOException {
-        Link link = new Link(certificates.incoming(), socket, hosts, verifiesClientNames);
+        Link link = new Link(certificates.incoming(), socket, hosts, checksClients);
         SSLSocket secure =
                 link.handshake(link.sockets().createSocket(socket, new ByteArrayInputStream(consumed), true), false);
         disproved.addAll(List.of(Fault.UNTRUSTED, Fault.WRONG_NAME));
@@ -278,9 +277,8 @@ public final class PeerTls {
          */
         private void check(SSLSocket socket) throws IOException {
             try {
-                X509Certificate peerCertificate =
-                        (X509Certificate) socket.getSession().getPeerCertificates()[0];
-                PeerTrust.check(peerCertificate, hosts, resolvedNames, verifiesName);
+                X509Certificate leaf = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+                PeerTrust.check(leaf, hosts, resolvedNames, verifiesName);
             } catch (SSLPeerUnverifiedException none) {
                 LOG.debug("The peer presented no certificate, which ssl.quorum.clientAuth allows", none);
             } catch (CertificateException refused) {
@@ -291,8 +289,6 @@ public final class PeerTls {
     }
 
     private List<String> reverseDnsNames(InetAddress address) {
-        return allowsReverseDns
-                ? List.of(address.getHostAddress(), address.getHostName(), reverseDns.apply(address))
-                : List.of();
+        return useReverseDns ? List.of(address.getHostAddress(), address.getHostName(), dns.apply(address)) : List.of();
     }
 }

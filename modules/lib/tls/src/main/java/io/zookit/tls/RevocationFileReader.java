@@ -80,23 +80,19 @@ final class RevocationFileReader {
 
     @SuppressWarnings("LockOnNonEnclosingClassLiteral")
     private Parsed readIfChanged(Path file, StoreSettings settings) throws IOException, StoreException {
-        BasicFileAttributes fileAttributes = Files.readAttributes(file, BasicFileAttributes.class);
-        if (fileAttributes.size() > BYTES_MAX) {
+        BasicFileAttributes stat = Files.readAttributes(file, BasicFileAttributes.class);
+        if (stat.size() > BYTES_MAX) {
             throw settings.wrongLocation(
                     file + " is larger than " + (BYTES_MAX >> 20) + " MB, the limit for certificate revocation lists."
                             + " Convert it to DER, or omit the lists of CAs that are not in the trust store.",
                     new IOException("the file is too large"));
         }
-        if (fileAttributes.isOther()) {
+        if (stat.isOther()) {
             throw new EmptyFileException(settings, file);
         }
-        List<Object> attributes =
-                Arrays.asList(fileAttributes.size(), fileAttributes.lastModifiedTime(), fileAttributes.fileKey());
+        List<Object> attributes = Arrays.asList(stat.size(), stat.lastModifiedTime(), stat.fileKey());
         Parsed before = lastParsed.get(file);
-        if (before != null
-                && trustsAttributes
-                && fileAttributes.size() > LARGE_BYTES
-                && attributes.equals(before.attributes())) {
+        if (before != null && trustsAttributes && stat.size() > LARGE_BYTES && attributes.equals(before.attributes())) {
             return before;
         }
         if (before != null && checksum(Files.newInputStream(file)) == before.checksum()) {
@@ -105,7 +101,7 @@ final class RevocationFileReader {
         // Parsing needs three times the size of the file, and all ports notice a change at about the same time.
         // The lock is a class of the JDK, because each plugin loads its own copy of this one.
         synchronized (X509CRL.class) {
-            return readAndParse(file, (int) fileAttributes.size(), attributes, settings);
+            return readAndParse(file, (int) stat.size(), attributes, settings);
         }
     }
 

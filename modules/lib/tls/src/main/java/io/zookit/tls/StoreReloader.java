@@ -116,14 +116,13 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
         for (ServerContext context : inUse) {
             Contents old = context.loaded().source();
             StoreContent keys = readOr(() -> StoreContent.ofKeys(old.keys().settings()), old.keys(), failures);
-            Optional<StoreContent> authorityContent =
+            Optional<StoreContent> trusted =
                     readOr(() -> read(old.authorities().map(StoreContent::settings)), old.authorities(), failures);
             // A directory that is being replaced must not look like one without revocations.
-            RevocationFile lists =
-                    readOr(() -> nextLists(authorityContent, old.lists(), warnings), old.lists(), failures);
+            RevocationFile lists = readOr(() -> nextLists(trusted, old.lists(), warnings), old.lists(), failures);
             lists = lists.lists().isEmpty() && !failures.isEmpty() ? old.lists() : lists;
-            withAllChanges.add(new Contents(keys, authorityContent, lists));
-            withOldKeys.add(new Contents(old.keys(), authorityContent, lists));
+            withAllChanges.add(new Contents(keys, trusted, lists));
+            withOldKeys.add(new Contents(old.keys(), trusted, lists));
             withOldStores.add(new Contents(old.keys(), old.authorities(), lists));
         }
         // New revocation lists always take effect. Then try all changes, and failing that, only the new trust stores.

@@ -62,7 +62,7 @@ final class Stores {
             if (store.size() == 0 && content.type() == StoreType.PKCS12) {
                 throw content.settings()
                         .wrongLocation(content.file() + " has no private key that Java can read. Java skips keys that"
-                                + " are stored without encryption. " + pemConversionAdvice(content, "-nodes"));
+                                + " are stored without encryption. " + pemAdvice(content, "-nodes"));
             }
         } catch (KeyStoreException impossible) {
             throw new IllegalStateException("the key store is not loaded", impossible);
@@ -93,7 +93,7 @@ final class Stores {
                 throw settings.wrongLocation(
                         entry + " cannot be decrypted: its cipher is not supported, or its password differs from the"
                                 + " store's (" + unreadable.getMessage() + "). "
-                                + pemConversionAdvice(content, "-nodes"),
+                                + pemAdvice(content, "-nodes"),
                         unreadable);
             }
             throw settings.wrongLocation(
@@ -151,7 +151,7 @@ final class Stores {
             throw content.settings()
                     .wrongLocation(content.file() + " has no certificate that is marked as trusted. Java ignores the"
                             + " certificates that openssl pkcs12 -export -nokeys writes. "
-                            + pemConversionAdvice(content, "-nokeys"));
+                            + pemAdvice(content, "-nokeys"));
         }
         List<Certificate> trusted = new ArrayList<>();
         List<Certificate> selfSigned = new ArrayList<>();
@@ -210,11 +210,11 @@ final class Stores {
         boolean unsupported = messages.indexOf("PBE") >= 0 || messages.indexOf("Algorithm ") >= 0;
         if (messages.indexOf("Password is not ASCII") >= 0) {
             return "the password of " + content.file() + " has non-ASCII characters, which this Java runtime does not"
-                    + " support for PKCS12. " + pemConversionAdvice(content, "-nodes");
+                    + " support for PKCS12. " + pemAdvice(content, "-nodes");
         }
         if (unsupported && content.type() == StoreType.PKCS12) {
             return content.file() + " is encrypted with an algorithm that this Java runtime does not support ("
-                    + failure.getMessage() + "). " + pemConversionAdvice(content, "-nodes");
+                    + failure.getMessage() + "). " + pemAdvice(content, "-nodes");
         }
         if (failure.getCause() instanceof UnrecoverableKeyException) {
             return "the password does not open " + content.file() + ". Correct "
@@ -223,7 +223,7 @@ final class Stores {
         return content.file() + " is not a valid " + content.type() + " store (" + failure.getMessage() + ").";
     }
 
-    private static String pemConversionAdvice(StoreContent content, String option) {
+    private static String pemAdvice(StoreContent content, String option) {
         return "Convert it: openssl pkcs12 " + option + " -in " + content.file() + " -out converted.pem";
     }
 

@@ -33,8 +33,8 @@ public final class BlockDecoder {
         JuteReader in = new JuteReader(bytes);
         while (bytes.hasRemaining()) {
             byte kind = in.readByte();
-            boolean isHeader = kind == BlockEncoder.HEADER;
-            require(hasHeader ? !isHeader : isHeader, "the header is missing or repeated");
+            // The first entry must be the header, and no other may be.
+            require(hasHeader != (kind == BlockEncoder.HEADER), "the header is missing or repeated");
             switch (kind) {
                 case BlockEncoder.HEADER -> readHeader(in);
                 case BlockEncoder.ACL -> acls.add(List.copyOf(in.readAcls()));
@@ -54,11 +54,11 @@ public final class BlockDecoder {
     }
 
     private void readParent(JuteReader in) {
-        int sharedPrefixLength = in.readInt();
+        int prefixLength = in.readInt();
         require(
-                sharedPrefixLength >= 0 && sharedPrefixLength <= parent.length(),
+                prefixLength >= 0 && prefixLength <= parent.length(),
                 "a path is longer than the one that it refers to");
-        parent = parent.substring(0, sharedPrefixLength).concat(in.readRequiredString());
+        parent = parent.substring(0, prefixLength).concat(in.readRequiredString());
         require(parent.isEmpty() || (parent.startsWith("/") && !parent.endsWith("/")), "a path is invalid");
     }
 
