@@ -31,17 +31,24 @@ public record MisplacedData(String storage, boolean isEncoded) {
         }
         List<String> moves = new ArrayList<>();
         boolean isData = false;
+        boolean hasSnapshot = false;
+        boolean hasLog = false;
         for (Path root : Directories.of(config)) {
             for (Path folder : search.foldersWithData(root, DEPTH_MAX)) {
                 boolean ofMapdb = hasData(folder, MAPDB_NAME);
                 moves.add("in " + folder.toAbsolutePath() + " to " + search.place(root, ofMapdb));
-                // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot.
-                isData |= ofMapdb || hasData(folder, name -> name.startsWith("snapshot."));
+                // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot. A snapshot alone
+                // at the top is usually an operator's file, such as snapshot.20270104.
+                boolean snapshot = hasData(folder, name -> name.startsWith("snapshot."));
+                isData |=
+                        ofMapdb || (snapshot && (!folder.equals(root) || Files.exists(folder.resolve("currentEpoch"))));
+                hasSnapshot |= snapshot;
+                hasLog |= hasData(folder, name -> name.startsWith("log."));
             }
         }
         String remedy = "the data is in the wrong directory. Move the files " + String.join(", and ", moves)
                 + ", or correct dataDir and dataLogDir. To start without these files, move them out of the data directories";
-        return isData ? Optional.of(remedy) : Optional.empty();
+        return (isData || (hasSnapshot && hasLog)) ? Optional.of(remedy) : Optional.empty();
     }
 
     private List<Path> foldersWithData(Path folder, int depth) throws IOException {

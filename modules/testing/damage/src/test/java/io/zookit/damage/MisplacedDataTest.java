@@ -70,6 +70,34 @@ class MisplacedDataTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"snapshot.20270104", "snapshot.db", "log.1"})
+    void aStrayFileDoesNotStopAnEmptyServer(String name) throws IOException {
+        try (Server server = new Server(directory, Layout.TABLE)) {
+            Files.createFile(Files.createDirectories(server.dataDir).resolve(name));
+
+            new Znodes().write(server.start(), 5);
+
+            assertEquals(5, Znodes.countOn(server));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"snapshot.5, currentEpoch", "version-2/version-2/snapshot.5, notes.txt"})
+    void aSnapshotWithoutALogIsMisplacedBesideAnEpochOrInAStorageFolder(String snapshot, String other)
+            throws IOException {
+        try (Server server = new Server(directory, Layout.FILES)) {
+            Path file = server.dataDir.resolve(snapshot);
+            Files.createFile(Files.createDirectories(file.getParent()).resolve(other));
+            Files.createFile(file);
+
+            String error =
+                    assertThrows(DataDirectoryException.class, server::start).getMessage();
+
+            assertTrue(error.contains("wrong directory"), error);
+        }
+    }
+
     /** Like an operator, leaves only the files of the server that are outside the storage. */
     private static void moveFiles(Path from, Path to) throws IOException {
         List<Path> files;
