@@ -47,14 +47,18 @@ final class MemberProbe {
         return Observation.of(server, identified(server, report), null);
     }
 
-    /** Replaces the observation of a member that runs but cannot be probed or withholds its details, if another member relays its status. */
-    Observation relayed(Observation seen) {
+    /**
+     * Replaces the observation of a member that runs but cannot be probed or withholds its details, if another member relays its status.
+     *
+     * @param inMember whether the caller is a member. The others would withhold the same details from a tool, and audit its denied query
+     */
+    Observation relayed(Observation seen, boolean inMember) {
         Long id = seen.id();
         Endpoint address = seen.address();
         // Only Zookit reports an epoch.
         boolean withholds = seen.report().text(Field.EPOCH) != null
                 && seen.report().config().isEmpty();
-        if (id == null || address == null || !(seen.mayServeOthers() || withholds)) {
+        if (id == null || address == null || !(seen.mayServeOthers() || (inMember && withholds))) {
             return seen;
         }
         // Of the reasons for a failed probe, only a revoked certificate still matters once the status is known.

@@ -127,7 +127,7 @@ public final class StatusCollector {
         // Probe lagging members again. Under load, a member that was probed before its leader only appears to lag.
         refresh(all, lagsBehindLeader(all), self, local);
         all.replaceAll(seen -> seen.withWrite(written.getOrDefault(seen.address(), WriteCheck.Result.NOT_CHECKED)));
-        return assess(tasks.map(all, probe::relayed, seen -> seen), self);
+        return assess(tasks.map(all, seen -> probe.relayed(seen, local != null), seen -> seen), self);
     }
 
     private static Predicate<Observation> lagsBehindLeader(List<Observation> all) {

@@ -566,6 +566,32 @@ class StatusCollectorTest {
     }
 
     @Test
+    void onlyAMemberRequestsWithheldDetailsThroughTheOthers() throws InterruptedException {
+        healthy();
+        zookit("zk3:2181", restricted(3, "follower"));
+        Set<Long> requested = ConcurrentHashMap.newKeySet();
+        MembershipLookup lookup = new MembershipLookup() {
+            @Override
+            public Optional<Identity> identify(Endpoint server) {
+                return Optional.empty();
+            }
+
+            @Override
+            public Optional<MemberStatus> relayed(long serverId) {
+                requested.add(serverId);
+                return Optional.empty();
+            }
+        };
+        StatusCollector relaying = new StatusCollector(network, lookup, Thread::new, () -> 7);
+
+        relaying.collect(Endpoint.parseAll("zk1"));
+        assertEquals(Set.of(), requested);
+
+        relaying.collect(Endpoint.of("zk1"), serving(1, "follower")::build);
+        assertEquals(Set.of(3L), requested);
+    }
+
+    @Test
     void settingsThatDifferAreAProblemEvenIfTheirNamesAreWithheld() throws InterruptedException {
         healthy();
         MemberStatus.Builder details = serving(3, "follower").set(Field.DIFFERING_SETTINGS, "skipACL (server 1)");
