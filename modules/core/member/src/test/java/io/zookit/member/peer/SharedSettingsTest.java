@@ -33,6 +33,22 @@ class SharedSettingsTest {
         assertEquals(agree ? null : "secret (server 2)", settings.differences());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[ip,x509] | [ip] | ; a TLS client port enables the scheme x509, so add it to plugin.auth on members without one",
+                "[x509] | [sasl,x509] | ; a JAAS file enables the scheme sasl, so add it to plugin.auth on members without one",
+                "[x509] | [my-sasl,x509] | ''"
+            })
+    void aSchemeThatAnotherKeyEnablesIsNamedWithThatCause(String own, String other, String cause) {
+        SharedSettings settings = new SharedSettings(Map.of("plugin.auth", List.of(own)), attributes);
+
+        attributes.reported(List.of(new MemberReport(2, true, true, Map.of("shared.plugin.auth", other))));
+
+        assertEquals("plugin.auth (server 2)" + cause, settings.differences());
+    }
+
     @Test
     void membersThatAreDownOrPublishNothingAreNotCompared() {
         SharedSettings settings = new SharedSettings(Map.of("skipACL", List.of("false")), attributes);
