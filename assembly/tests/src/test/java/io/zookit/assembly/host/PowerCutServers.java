@@ -29,6 +29,7 @@ final class PowerCutServers implements AutoCloseable {
             initLimit=30
             syncLimit=30
             preAllocSize=16
+            storage.mapdb.txnLogSizeLimitInKb=16
             snapCount=12
             history.retentionHours=0
             limits.freeSpaceFloorBytes=0
@@ -100,7 +101,8 @@ final class PowerCutServers implements AutoCloseable {
     void convert() throws Exception {
         String directories = ":" + dataDir(RECORDED) + "," + dataLogDir(RECORDED);
         String target = scenario.storage().equals("files") ? "mapdb" : "files";
-        Map<String, String> environment = Map.of("JVMFLAGS", "-Dzookeeper.preAllocSize=16");
+        Map<String, String> environment =
+                Map.of("JVMFLAGS", "-Dzookeeper.preAllocSize=16 -Dzookeeper.storage.mapdb.txnLogSizeLimitInKb=16");
         ToolRun.tool(home, environment, "convert", scenario.storage() + directories, target + directories)
                 .expect(0);
     }

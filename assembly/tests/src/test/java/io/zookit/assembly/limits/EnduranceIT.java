@@ -62,7 +62,11 @@ class EnduranceIT {
     private void check(Workload workload) throws Exception {
         try (SecureEnsemble ensemble = new SecureEnsemble(directory)) {
             // With the defaults, the history would grow for a day.
-            ensemble.with("history.maxBytes=16000000", "snapCount=20000", "preAllocSize=4096")
+            ensemble.with(
+                            "history.maxBytes=16000000",
+                            "snapCount=20000",
+                            "preAllocSize=4096",
+                            "txnLogSizeLimitInKb=4096")
                     .install();
             ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
             ensemble.startDaemons();

@@ -116,7 +116,10 @@ class BlockTransferTest {
     private Storage open(String name, String format) {
         Path data = directory.resolve(name);
         Storage storage = PluginUnderTest.create(
-                new MapdbStorageProvider(), Map.of("snapshotFormat", format, "preAllocSize", "64"), data, data);
+                new MapdbStorageProvider(),
+                Map.of("snapshotFormat", format, "preAllocSize", "64", "txnLogSizeLimitInKb", "64"),
+                data,
+                data);
         storage.open();
         return storage;
     }

@@ -46,10 +46,11 @@ public final class WrappedStorageFixture implements StorageFixture {
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalStateException("add io.zookit:zookit-storage-" + storage + " with scope test"));
-        disk = new SimulatedDiskFixture(calls -> wrap(
-                inner.create(context(inner, Map.of("preAllocSize", "64")), calls),
-                provider,
-                context(provider, settings)));
+        Map<String, String> smallFiles = storage.equals("mapdb")
+                ? Map.of("preAllocSize", "64", "txnLogSizeLimitInKb", "64")
+                : Map.of("preAllocSize", "64");
+        disk = new SimulatedDiskFixture(
+                calls -> wrap(inner.create(context(inner, smallFiles), calls), provider, context(provider, settings)));
     }
 
     private static PluginContext context(StorageProvider provider, Map<String, String> settings) {

@@ -37,6 +37,9 @@ enum SweptStorage {
                 .filter(found -> found.id().equals(id))
                 .findFirst()
                 .orElseThrow();
+        if (isMapdb()) {
+            settings.put("txnLogSizeLimitInKb", "4");
+        }
         settings.putAll(more);
     }
 

@@ -32,6 +32,9 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     private static final int GROWTH_KILOBYTES_MIN = 4;
     private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;
 
+    /** Operators lower {@code preAllocSize} to save space, which must not multiply the log files. */
+    private static final long DEFAULT_FILE_BYTES_MIN = 64L << 20;
+
     /** Called by the plugin loader. */
     public MapdbStorageProvider() {}
 
@@ -66,7 +69,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
         long fileBytes = 1024 * settings.number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
         LogOptions options = new LogOptions(
                 growthBytes,
-                fileBytes > 0 ? fileBytes : growthBytes,
+                fileBytes > 0 ? fileBytes : Math.max(growthBytes, DEFAULT_FILE_BYTES_MIN),
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
         SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());

@@ -366,6 +366,7 @@ final class MapdbStorageTest {
     }
 
     private static Storage create(Path data, Path log) {
-        return PluginUnderTest.create(new MapdbStorageProvider(), Map.of("preAllocSize", "64"), data, log);
+        return PluginUnderTest.create(
+                new MapdbStorageProvider(), Map.of("preAllocSize", "64", "txnLogSizeLimitInKb", "64"), data, log);
     }
 }

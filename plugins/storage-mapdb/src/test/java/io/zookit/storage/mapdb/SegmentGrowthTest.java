@@ -76,8 +76,9 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"version-2, 0, 5", "version-2, 16, 2", "data, 0, 5", "data, 16, 2"})
-    void aRollOrTheSizeLimitStartsASegment(String name, String limit, int expected, @TempDir Path root) {
+    @CsvSource({"version-2, 0, 1", "version-2, 8, 5", "version-2, 16, 2", "data, 0, 1", "data, 16, 2"})
+    void aRollOrTheSizeLimitStartsASegmentButPreAllocSizeDoesNot(
+            String name, String limit, int expected, @TempDir Path root) {
         Map<String, String> settings = Map.of("preAllocSize", "8", "txnLogSizeLimitInKb", limit);
         Path parent = root.resolve(name);
         try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), settings, parent, parent)) {

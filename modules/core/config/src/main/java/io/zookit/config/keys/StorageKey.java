@@ -51,7 +51,7 @@ public enum StorageKey implements DeclaredKey {
                     .orLeast()
                     .ofPlugin(),
             "The size above which a new log file is started; 0 or less disables the limit. The limit of mapdb is then"
-                    + " preAllocSize."),
+                    + " 65536, or preAllocSize if that is larger."),
     COMMIT_LOG_COUNT(
             prefixed("commitLogCount", COUNT, 500)
                     .ignored("up to 500 are kept in memory, and learners receive older ones from the log"),

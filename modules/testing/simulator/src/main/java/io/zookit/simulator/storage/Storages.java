@@ -45,6 +45,7 @@ public final class Storages {
                     blocks.put("txnLogSizeLimitInKb", Integer.toString(Integer.MAX_VALUE));
                     shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
                     given.put("snapshotFormat", "records");
+                    given.put("txnLogSizeLimitInKb", Integer.toString(logKilobytes));
                 }
                 shipped.put(provider.id(), new Shipped(onDisk, PluginUnderTest.settings(provider, given)));
             }

@@ -39,6 +39,7 @@ final class LogWriter implements AutoCloseable {
         Config config = Config.builder()
                 .set("plugin.storage", "mapdb")
                 .set("preAllocSize", 256)
+                .set("txnLogSizeLimitInKb", 256)
                 .set("forceSync", "no")
                 .dataDir(directory)
                 .build();
