@@ -29,7 +29,7 @@ final class MemberProbe {
         SrvrResponse srvr = new SrvrResponse(network.request(server, "srvr"));
         String version = srvr.version();
         if (!srvr.isValid()) {
-            throw new ProbeException(ProbeException.Kind.REJECTED, unexpected(srvr));
+            throw new ProbeException(ProbeException.Kind.REJECTED, rejectionReason(srvr));
         }
         // Only a Zookit server that is loading its data adds a second line.
         Optional<String> progress =
@@ -41,10 +41,10 @@ final class MemberProbe {
             return Observation.of(server, starting, MemberStatus.printable(progress.get()));
         }
         Optional<MemberStatus> extended = version == null || srvr.isZookit()
-                ? MemberStatus.parse(optional(server, MemberStatus.COMMAND))
+                ? MemberStatus.parse(tryCommand(server, MemberStatus.COMMAND))
                 : Optional.empty();
         MemberStatus report = extended.isPresent() ? markWithheld(extended.get()) : standard(server, srvr);
-        return Observation.of(server, identified(server, report), null);
+        return Observation.of(server, withIdentity(server, report), null);
     }
 
     /**
@@ -80,7 +80,7 @@ final class MemberProbe {
                         .build();
     }
 
-    private String unexpected(SrvrResponse response) {
+    private String rejectionReason(SrvrResponse response) {
         if (response.isRefused()) {
             return "srvr is not in 4lw.commands.whitelist";
         }
@@ -90,7 +90,7 @@ final class MemberProbe {
     }
 
     /** Sends a command that the server may lack, in which case it closes the connection and the result is empty. */
-    private String optional(Endpoint server, String command) throws ProbeException {
+    private String tryCommand(Endpoint server, String command) throws ProbeException {
         try {
             return network.request(server, command);
         } catch (ProbeException failure) {
@@ -116,12 +116,13 @@ final class MemberProbe {
                 .set(Field.ZNODES, srvr.znodes())
                 .set(Field.LOG_STALL_MILLIS, srvr.logStallMillis());
         if (serves) {
-            String conf = optional(server, "conf");
+            String conf = tryCommand(server, "conf");
             if (EnsembleConfig.parse(conf).isPresent()) {
                 report.set(Field.ID, SrvrResponse.find("serverId=([0-9]+)", conf))
                         .config(conf);
             }
-            String mismatches = SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", optional(server, "mntr"));
+            String mismatches =
+                    SrvrResponse.find("zk_digest_mismatches_count\\s+([0-9]+).*", tryCommand(server, "mntr"));
             if (mismatches != null) {
                 report.set(Field.DIGEST, mismatches.equals("0") ? "ok" : "mismatch");
             }
@@ -129,7 +130,8 @@ final class MemberProbe {
         return report.build();
     }
 
-    private MemberStatus identified(Endpoint server, MemberStatus report) {
+    /** Adds the membership and the server id, by a {@link MembershipLookup}, to the report of a serving member that lacks them. */
+    private MemberStatus withIdentity(Endpoint server, MemberStatus report) {
         boolean inEnsemble = MemberState.SERVING.text().equals(report.text(Field.STATE))
                 && !"standalone".equals(report.text(Field.ROLE));
         if (!inEnsemble || report.config().isPresent()) {
@@ -140,6 +142,7 @@ final class MemberProbe {
             return report;
         }
         MemberStatus.Builder completed = report.toBuilder().config(found.get().config());
+        // A report without an epoch comes from Apache ZooKeeper, whose config znode may be outdated.
         completed.set(Field.UNVERIFIED_LINES, report.text(Field.EPOCH) == null ? true : null);
         MemberStatus details = found.get().details();
         // Behind a load balancer, the session may have reached another member.

@@ -76,7 +76,7 @@ public final class StatusCollector {
 
     /** Like {@link #collect(List)}, and also tests a write through each serving member. */
     public EnsembleStatus collect(List<Endpoint> servers, WriteCheck writes) throws InterruptedException {
-        List<Observation> given = tasks.map(servers, this::observe, StatusCollector::late);
+        List<Observation> given = tasks.map(servers, this::observe, StatusCollector::timedOut);
         givenAddresses.update(given);
         EnsembleConfig members = adoptConfig(given);
         if (members != null) {
@@ -157,10 +157,10 @@ public final class StatusCollector {
             assignIds(members, all);
             Set<Endpoint> taken = new HashSet<>();
             all.forEach(seen -> Optional.ofNullable(seen.address()).ifPresent(taken::add));
-            all.addAll(tasks.map(
-                    missing(members, all),
-                    member -> discover(member, usualPort, taken),
-                    member -> late(book.find(member).orElse(null)).withId(member.id())));
+            all.addAll(
+                    tasks.map(missing(members, all), member -> discover(member, usualPort, taken), member -> timedOut(
+                                    book.find(member).orElse(null))
+                            .withId(member.id())));
         }
     }
 
@@ -174,7 +174,7 @@ public final class StatusCollector {
                 .toList();
         for (EnsembleConfig other : others) {
             List<Observation> found = tasks.map(
-                    missing(other, all), member -> discover(member, usualPort, Set.of()), member -> late(null));
+                    missing(other, all), member -> discover(member, usualPort, Set.of()), member -> timedOut(null));
             found.stream().filter(Observation::serves).forEach(all::add);
         }
     }
@@ -299,10 +299,10 @@ public final class StatusCollector {
                 return failed;
             }
             // Try the election port too: the client address may be wrong, or a firewall may block only the client port.
-            Observation second = isGuess
+            Observation fallback = isGuess
                     ? checkWithoutAddress(member)
                     : checkPort(member, member.electionAddress(), address, "client port: " + failure.getMessage());
-            return second.state() == MemberState.UNKNOWN ? second : failed;
+            return fallback.state() == MemberState.UNKNOWN ? fallback : failed;
         }
     }
 
@@ -311,10 +311,10 @@ public final class StatusCollector {
     }
 
     /** Determines whether a member that cannot be queried is running, by connecting to one of its ports. */
-    private Observation checkPort(ServerLine member, Endpoint port, @Nullable Endpoint client, String why) {
+    private Observation checkPort(ServerLine member, Endpoint port, @Nullable Endpoint client, String detail) {
         try {
             network.connect(port);
-            return Observation.failed(client, MemberState.UNKNOWN, why).withId(member.id());
+            return Observation.failed(client, MemberState.UNKNOWN, detail).withId(member.id());
         } catch (ProbeException failure) {
             return Observation.failed(client, failure).withId(member.id());
         }
@@ -328,7 +328,7 @@ public final class StatusCollector {
         }
     }
 
-    private static Observation late(@Nullable Endpoint address) {
+    private static Observation timedOut(@Nullable Endpoint address) {
         return Observation.failed(address, MemberState.UNREACHABLE, "the query timed out");
     }
 
@@ -346,12 +346,12 @@ public final class StatusCollector {
         List<Observation> fresh =
                 tasks.map(remote, seen -> observe(Objects.requireNonNull(seen.address())), seen -> seen);
         for (Observation before : stale) {
-            Observation now = local == null || remote.contains(before)
+            Observation after = local == null || remote.contains(before)
                     ? fresh.get(remote.indexOf(before))
                     : Observation.of(Objects.requireNonNull(before.address()), local.get(), null);
             // Ignore a response with a different id: a load balancer may have routed this query to another member.
-            if (now.id() == null || now.id().equals(before.id())) {
-                all.set(all.indexOf(before), now.withId(before.id()));
+            if (after.id() == null || after.id().equals(before.id())) {
+                all.set(all.indexOf(before), after.withId(before.id()));
             }
         }
     }
