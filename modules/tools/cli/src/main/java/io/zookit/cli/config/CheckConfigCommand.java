@@ -34,9 +34,14 @@ import picocli.CommandLine.Parameters;
                     + " needs, and applies the zookeeper.* properties and the heap size of SERVER_JVMFLAGS. It does not"
                     + " report ports that another process holds. While a server runs, it"
                     + " loads the data only if the machine or container has memory for two heaps."
-                    + " The last line names the checks that were skipped.",
-            "Exit codes: 0 the server would start, 1 it would start but not join its ensemble, refuse writes or lack the"
-                    + " settings of an unread environment file, 2 it would not start."
+                    + " The last line names the checks that were skipped."
+        },
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            "0:The server would start.",
+            "1:The server would start, but has a problem: it cannot join its ensemble, would refuse writes, or has an"
+                    + " environment file that was not read.",
+            "2:The server would not start."
         },
         mixinStandardHelpOptions = true)
 public final class CheckConfigCommand extends ToolCommand {
@@ -90,22 +95,22 @@ public final class CheckConfigCommand extends ToolCommand {
 
     @Override
     public Integer call() {
-        DataLocation place = readConfiguration();
+        DataLocation location = readConfiguration();
         ServerCheck check = configOnly
-                ? ServerCheck.ofConfiguration(place.config(), context())
-                : ServerCheck.onThisMachine(place, false, context());
+                ? ServerCheck.ofConfiguration(location.config(), context())
+                : ServerCheck.onThisMachine(location, false, context());
         List<Problem> problems = new ArrayList<>(check.problems());
         DataLimitCheck.Result size = DataLimitCheck.Result.SKIPPED;
         if (Problem.errorsOf(problems).isEmpty()) {
-            if (!configOnly || Files.isWritable(place.config().dataDir())) {
-                place = place.resolved();
+            if (!configOnly || Files.isWritable(location.config().dataDir())) {
+                location = location.resolved();
             }
-            addNotes(place.config(), problems);
-            size = configOnly ? size : checkMemory(place, problems);
+            addNotes(location.config(), problems);
+            size = configOnly ? size : checkMemory(location, problems);
         }
         // The entry config.file is present only if the file could be read.
-        if (BasicKey.CONFIG_FILE.isSet(place.config())) {
-            printRequestedDetails(place.config());
+        if (BasicKey.CONFIG_FILE.isSet(location.config())) {
+            printRequestedDetails(location.config());
         }
         return report(problems, check.joinProblems(), size);
     }
@@ -132,14 +137,14 @@ public final class CheckConfigCommand extends ToolCommand {
     }
 
     /** Compares the heap with the machine's memory, and the stored data with its limit. Returns the result of the latter. */
-    private DataLimitCheck.Result checkMemory(DataLocation place, List<Problem> problems) {
+    private DataLimitCheck.Result checkMemory(DataLocation location, List<Problem> problems) {
         if (verbose || effective) {
-            MemoryReport.print(place.config(), err());
+            MemoryReport.print(location.config(), err());
         }
         ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
         DataLimitCheck.Result size = skipDataSize
                 ? DataLimitCheck.Result.SKIPPED
-                : DataLimitCheck.run(place, ServerHeap.of(place.config()), context());
+                : DataLimitCheck.run(location, ServerHeap.of(location.config()), context());
         size.problem().ifPresent(problems::add);
         return size;
     }
