@@ -36,9 +36,9 @@ final class AdminPages {
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
     /** A command that succeeds if and only if the server is serving clients. */
-    private static final String SERVES = "ruok";
+    private static final String SERVING_CHECK = "ruok";
 
-    private static final Set<String> PROBES = Set.of(SERVES, "is_read_only", "isro");
+    private static final Set<String> PROBES = Set.of(SERVING_CHECK, "is_read_only", "isro");
 
     /** The commands that change state, besides the {@link StateCommands}. */
     private static final Set<String> MUTATING =
@@ -47,37 +47,41 @@ final class AdminPages {
     private static final Set<String> BULK = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
 
     private final WatchedServer server;
-    private final StateCommands commands;
+    private final StateCommands stateCommands;
     private final CrossSiteGuard guard;
     private final HealthPages health;
-    private final String list;
+    private final String commandsPath;
     private final BooleanSupplier isLocal;
 
     /**
      * Creates the request router.
      *
-     * @param commands the commands that export or replace all data
+     * @param stateCommands the commands that export or replace all data
      * @param guard rejects requests that pages of other sites trigger
      * @param path the URL path of the command list
      * @param isLocal returns whether the port is bound to loopback; called for each request
      */
     AdminPages(
-            WatchedServer server, StateCommands commands, CrossSiteGuard guard, String path, BooleanSupplier isLocal) {
+            WatchedServer server,
+            StateCommands stateCommands,
+            CrossSiteGuard guard,
+            String path,
+            BooleanSupplier isLocal) {
         this.server = server;
-        this.commands = commands;
+        this.stateCommands = stateCommands;
         this.guard = guard;
         this.health = new HealthPages(server);
-        this.list = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        this.commandsPath = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         this.isLocal = isLocal;
     }
 
     /** Responds to a client that may use only the health checks. */
     HttpAnswer answerProbe(HttpRequest request) {
-        boolean isProbe = request.path().startsWith(list + "/") && PROBES.contains(name(request));
+        boolean isProbe = isCommandPath(request.path()) && PROBES.contains(commandName(request));
         return health.answer(request)
                 .orElseGet(
                         () -> isProbe
-                                ? command(request)
+                                ? runCommand(request)
                                 : HttpAnswer.text(
                                         FORBIDDEN,
                                         "only health checks are served on this address; to serve all commands, set admin.serverAddress=0.0.0.0\n"));
@@ -90,27 +94,27 @@ final class AdminPages {
                     "cross-site requests are not allowed; if a proxy is used, add its host name to admin.hostNames\n");
         }
         Optional<PluginPages> pages = server.pages().stream()
-                .filter(each -> !each.path().equals(list))
+                .filter(each -> !each.path().equals(commandsPath))
                 .filter(each -> (request.path() + "/").startsWith(each.path() + "/"))
                 .findFirst();
         if (pages.isPresent()) {
-            return shown(pages.get(), request);
+            return pluginPage(pages.get(), request);
         }
         Optional<Command> command =
-                request.path().startsWith(list + "/") ? StateCommands.find(name(request)) : Optional.empty();
+                isCommandPath(request.path()) ? StateCommands.find(commandName(request)) : Optional.empty();
         if (command.isPresent()) {
-            return guard.mayChangeState(request) ? state(command.get(), request) : crossSiteChange();
+            return guard.mayChangeState(request) ? runStateCommand(command.get(), request) : rejectCrossSiteChange();
         }
-        if (request.path().startsWith(list + "/") && MUTATING.contains(fullName(name(request)))) {
+        if (isCommandPath(request.path()) && MUTATING.contains(primaryName(commandName(request)))) {
             if (!request.method().equals("GET")) {
                 return HttpAnswer.methodNotAllowed("GET");
             }
-            return guard.mayChangeState(request) ? command(request) : crossSiteChange();
+            return guard.mayChangeState(request) ? runCommand(request) : rejectCrossSiteChange();
         }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return HttpAnswer.methodNotAllowed("GET, HEAD");
         }
-        return health.answer(request).orElseGet(() -> command(request));
+        return health.answer(request).orElseGet(() -> runCommand(request));
     }
 
     /**
@@ -118,23 +122,24 @@ final class AdminPages {
      * same path.
      */
     boolean hasConsole() {
-        return !list.equals(CONSOLE)
+        return !commandsPath.equals(CONSOLE)
                 && server.pages().stream().anyMatch(pages -> pages.path().equals(CONSOLE));
     }
 
     /** Returns whether the response for a path can need much memory. */
     boolean isBulk(String path) {
-        return path.startsWith(list + "/") && BULK.contains(path.substring(list.length() + 1));
+        return isCommandPath(path) && BULK.contains(path.substring(commandsPath.length() + 1));
     }
 
-    private HttpAnswer crossSiteChange() {
+    private HttpAnswer rejectCrossSiteChange() {
         return HttpAnswer.text(
                 FORBIDDEN,
-                "this command changes state, and the request may come from another site. Use curl or a link at " + list
+                "this command changes state, and the request may come from another site. Use curl or a link at "
+                        + commandsPath
                         + "; in a browser, the host must be localhost, an IP address or listed in admin.hostNames\n");
     }
 
-    private static HttpAnswer shown(PluginPages pages, HttpRequest request) {
+    private static HttpAnswer pluginPage(PluginPages pages, HttpRequest request) {
         PageAnswer answer = pages.answer(new PageRequest(
                 request.method(),
                 request.path(),
@@ -146,38 +151,43 @@ final class AdminPages {
         return new HttpAnswer(answer.status(), answer.headers(), HttpBody.of(answer.body()));
     }
 
-    private String name(HttpRequest request) {
-        return request.path().substring(list.length() + 1);
+    private boolean isCommandPath(String path) {
+        return path.startsWith(commandsPath + "/");
     }
 
-    private HttpAnswer state(Command command, HttpRequest request) {
+    private String commandName(HttpRequest request) {
+        return request.path().substring(commandsPath.length() + 1);
+    }
+
+    private HttpAnswer runStateCommand(Command command, HttpRequest request) {
         try {
-            CommandAnswer serves = server.run(SERVES, Map.of());
+            CommandAnswer servingCheck = server.run(SERVING_CHECK, Map.of());
             Optional<StateAccess> state = server.state();
-            return serves.error() == null && state.isPresent()
-                    ? commands.answer(command, request, state.get())
-                    : HttpAnswer.json(OK, fields(command.name(), Map.of(), serves.error()));
+            return servingCheck.error() == null && state.isPresent()
+                    ? stateCommands.answer(command, request, state.get())
+                    : HttpAnswer.json(OK, fields(command.name(), Map.of(), servingCheck.error()));
         } catch (ServerBusyException busy) {
             return HttpAnswer.json(UNAVAILABLE, fields(command.name(), Map.of(), busy.getMessage()));
         }
     }
 
-    private HttpAnswer command(HttpRequest request) {
+    private HttpAnswer runCommand(HttpRequest request) {
         String path = request.path();
-        if (path.equals(list) || path.equals(list + "/")) {
-            return list();
+        if (path.equals(commandsPath) || path.equals(commandsPath + "/")) {
+            return commandList();
         }
         if (path.equals("/") && hasConsole()) {
             return HttpAnswer.text(
-                            FOUND, "the web console is at " + CONSOLE + ", and the list of commands at " + list + "\n")
+                            FOUND,
+                            "the web console is at " + CONSOLE + ", and the list of commands at " + commandsPath + "\n")
                     .with("Location", CONSOLE);
         }
-        if (!path.startsWith(list + "/")) {
-            return HttpAnswer.text(NOT_FOUND, "the list of commands is at " + list + "\n");
+        if (!isCommandPath(path)) {
+            return HttpAnswer.text(NOT_FOUND, "the list of commands is at " + commandsPath + "\n");
         }
-        String name = fullName(name(request));
+        String name = primaryName(commandName(request));
         try {
-            CommandAnswer answer = server.run(name(request), request.parameters());
+            CommandAnswer answer = server.run(commandName(request), request.parameters());
             return HttpAnswer.json(OK, fields(name, answer.facts(), answer.error()));
         } catch (ServerBusyException busy) {
             return HttpAnswer.json(UNAVAILABLE, fields(name, Map.of(), busy.getMessage()));
@@ -188,7 +198,7 @@ final class AdminPages {
      * Returns the primary name of a command, given its name or an alias. As in Apache ZooKeeper, a response contains
      * the primary name even if the request used an alias.
      */
-    private String fullName(String requested) {
+    private String primaryName(String requested) {
         return server.commands().stream()
                 .filter(command -> command.aliases().contains(requested))
                 .map(Command::name)
@@ -208,12 +218,12 @@ final class AdminPages {
         return fields;
     }
 
-    private HttpAnswer list() {
+    private HttpAnswer commandList() {
         StringBuilder page = new StringBuilder();
         Stream.concat(server.commands().stream(), StateCommands.names().stream())
                 .sorted(Comparator.comparing(Command::name))
                 .forEach(command -> page.append("<a href=\"")
-                        .append(escaped(list))
+                        .append(escaped(commandsPath))
                         .append('/')
                         .append(command.name())
                         .append("\">")

@@ -34,10 +34,10 @@ final class HistoryPages implements PluginPages {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final int WRONG_METHOD = 405;
+    private static final int METHOD_NOT_ALLOWED = 405;
     private static final int CONFLICT = 409;
     private static final int TOO_LARGE = 413;
-    private static final int FAILED = 500;
+    private static final int INTERNAL_ERROR = 500;
     private static final int UNAVAILABLE = 503;
 
     private final boolean enabled;
@@ -72,20 +72,20 @@ final class HistoryPages implements PluginPages {
         }
         String method = request.path().equals(UNDELETE) ? "POST" : "GET";
         if (!request.method().equals(method)) {
-            return json(WRONG_METHOD, Map.of("error", "Use " + method + "."), Map.of("Allow", method));
+            return json(METHOD_NOT_ALLOWED, Map.of("error", "Use " + method + "."), Map.of("Allow", method));
         }
         try {
-            return authorized(request);
+            return authorizeAndRun(request);
         } catch (HistoryException failure) {
             return error(status(failure.reason()), failure.getMessage());
         } catch (ServerBusyException busy) {
             return error(UNAVAILABLE, busy.getMessage());
         } catch (StorageException failure) {
-            return error(FAILED, failure.getMessage());
+            return error(INTERNAL_ERROR, failure.getMessage());
         }
     }
 
-    private PageAnswer authorized(PageRequest request) {
+    private PageAnswer authorizeAndRun(PageRequest request) {
         String authorization = request.headers().get("authorization");
         if (authorization == null) {
             return error(UNAUTHORIZED, "History requires credentials with all permissions on the root znode.");
@@ -144,8 +144,8 @@ final class HistoryPages implements PluginPages {
                 status == UNAUTHORIZED ? Map.of("WWW-Authenticate", StateCommands.CHALLENGE) : Map.of());
     }
 
-    private static PageAnswer json(int status, Object fields, Map<String, String> more) {
-        Map<String, String> headers = new HashMap<>(more);
+    private static PageAnswer json(int status, Object fields, Map<String, String> extraHeaders) {
+        Map<String, String> headers = new HashMap<>(extraHeaders);
         headers.put("Content-Type", "application/json");
         return new PageAnswer(status, headers, Json.text(fields).getBytes(StandardCharsets.UTF_8));
     }

@@ -51,31 +51,36 @@ final class StateCommands {
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
-    private static final int WRONG_METHOD = 405;
-    private static final int TOO_MANY = 429;
-    private static final int FAILED = 500;
+    private static final int METHOD_NOT_ALLOWED = 405;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int INTERNAL_ERROR = 500;
     private static final int DISABLED = 503;
 
-    private final RateLimit snapshots;
-    private final RateLimit restores;
-    private final boolean mayTake;
-    private final boolean mayRestore;
+    private final RateLimit snapshotLimit;
+    private final RateLimit restoreLimit;
+    private final boolean snapshotEnabled;
+    private final boolean restoreEnabled;
     private final boolean behindProxy;
 
     /**
      * Creates the commands.
      *
-     * @param snapshots limits the rate of snapshots
-     * @param restores limits the rate of restores
-     * @param mayTake whether snapshots are enabled
-     * @param mayRestore whether restores are enabled
+     * @param snapshotLimit limits the rate of snapshots
+     * @param restoreLimit limits the rate of restores
+     * @param snapshotEnabled whether snapshots are enabled
+     * @param restoreEnabled whether restores are enabled
      * @param behindProxy whether the client address is taken from {@code X-Forwarded-For}
      */
-    StateCommands(RateLimit snapshots, RateLimit restores, boolean mayTake, boolean mayRestore, boolean behindProxy) {
-        this.snapshots = snapshots;
-        this.restores = restores;
-        this.mayTake = mayTake;
-        this.mayRestore = mayRestore;
+    StateCommands(
+            RateLimit snapshotLimit,
+            RateLimit restoreLimit,
+            boolean snapshotEnabled,
+            boolean restoreEnabled,
+            boolean behindProxy) {
+        this.snapshotLimit = snapshotLimit;
+        this.restoreLimit = restoreLimit;
+        this.snapshotEnabled = snapshotEnabled;
+        this.restoreEnabled = restoreEnabled;
         this.behindProxy = behindProxy;
     }
 
@@ -99,10 +104,10 @@ final class StateCommands {
      * @param state provides access to all data of the server
      */
     HttpAnswer answer(Command command, HttpRequest request, StateAccess state) {
-        boolean takes = command.equals(SNAPSHOT);
-        String method = takes ? "GET" : "POST";
+        boolean isSnapshot = command.equals(SNAPSHOT);
+        String method = isSnapshot ? "GET" : "POST";
         if (!request.method().equals(method)) {
-            return failure(WRONG_METHOD, command, "method not allowed; use " + method)
+            return failure(METHOD_NOT_ALLOWED, command, "method not allowed; use " + method)
                     .with("Allow", method);
         }
         try {
@@ -111,9 +116,9 @@ final class StateCommands {
             }
             return unauthorized(command, request, state)
                     .or(() -> unavailable(command))
-                    .orElseGet(() -> takes ? snapshot(request, state) : restore(request, state));
+                    .orElseGet(() -> isSnapshot ? snapshot(request, state) : restore(request, state));
         } catch (ServerBusyException | StorageException failure) {
-            return failure(FAILED, command, String.valueOf(failure.getMessage()));
+            return failure(INTERNAL_ERROR, command, String.valueOf(failure.getMessage()));
         }
     }
 
@@ -135,15 +140,15 @@ final class StateCommands {
     }
 
     private Optional<HttpAnswer> unavailable(Command command) {
-        boolean takes = command.equals(SNAPSHOT);
-        if (takes ? !mayTake : !mayRestore) {
+        boolean isSnapshot = command.equals(SNAPSHOT);
+        if (isSnapshot ? !snapshotEnabled : !restoreEnabled) {
             return Optional.of(failure(DISABLED, command, "disabled by admin." + command.name() + ".enabled=false"));
         }
-        long waitMillis = (takes ? snapshots : restores).take();
+        long waitMillis = (isSnapshot ? snapshotLimit : restoreLimit).take();
         return waitMillis == 0
                 ? Optional.empty()
                 : Optional.of(failure(
-                        TOO_MANY,
+                        TOO_MANY_REQUESTS,
                         command,
                         "rate limit exceeded (admin.rateLimiterIntervalInMS); retry in " + waitMillis + " ms"));
     }
@@ -155,7 +160,7 @@ final class StateCommands {
 
     /** Returns whether snapshots may be downloaded. */
     boolean allowsSnapshots() {
-        return mayTake;
+        return snapshotEnabled;
     }
 
     private static HttpAnswer failure(int status, Command command, String reason) {
@@ -202,8 +207,8 @@ final class StateCommands {
         public void writeTo(OutputStream out) throws IOException {
             try {
                 snapshot.writeTo(out);
-            } catch (StorageException gone) {
-                throw new IOException("cannot read the complete snapshot", gone);
+            } catch (StorageException failure) {
+                throw new IOException("cannot read the complete snapshot", failure);
             }
         }
     }
@@ -212,8 +217,11 @@ final class StateCommands {
         try {
             long zxid = state.restore(sink -> read(request.body(), sink));
             return HttpAnswer.json(OK, AdminPages.fields(RESTORE.name(), Map.of("last_zxid", zxid), null));
-        } catch (UncheckedIOException broken) {
-            return failure(FAILED, RESTORE, "the snapshot is invalid, and nothing has changed: " + broken.getMessage());
+        } catch (UncheckedIOException failure) {
+            return failure(
+                    INTERNAL_ERROR,
+                    RESTORE,
+                    "the snapshot is invalid, and nothing has changed: " + failure.getMessage());
         }
     }
 
@@ -224,8 +232,8 @@ final class StateCommands {
                             SnapshotReader.UNNAMED,
                             sink)
                     .read();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken.getMessage(), broken);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
         }
     }
 }

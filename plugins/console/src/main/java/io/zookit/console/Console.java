@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Console implements ManagementPlugin, PluginPages {
     private final boolean enabled;
-    private final OwnPage page;
+    private final OwnPage originCheck;
     private final Users users;
-    private final boolean writes;
+    private final boolean allowsWrites;
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final ChartSamples samples;
@@ -29,15 +29,21 @@ final class Console implements ManagementPlugin, PluginPages {
 
     /**
      *
-     * @param page the origin check for requests
-     * @param writes whether logged-in users may change znodes
+     * @param originCheck the origin check for requests
+     * @param allowsWrites whether logged-in users may change znodes
      * @param threads creates the threads that sample metrics and expire idle visitors
      */
-    Console(boolean enabled, OwnPage page, Users users, boolean writes, ServerClock clock, ThreadFactory threads) {
+    Console(
+            boolean enabled,
+            OwnPage originCheck,
+            Users users,
+            boolean allowsWrites,
+            ServerClock clock,
+            ThreadFactory threads) {
         this.enabled = enabled;
-        this.page = page;
+        this.originCheck = originCheck;
         this.users = users;
-        this.writes = writes;
+        this.allowsWrites = allowsWrites;
         this.clock = clock;
         this.threads = threads;
         this.samples = new ChartSamples(clock);
@@ -63,13 +69,13 @@ final class Console implements ManagementPlugin, PluginPages {
 
     @Override
     public PageAnswer answer(PageRequest request) {
-        ConsolePages all = all();
-        return all == null ? ConsolePages.closed() : all.answer(request);
+        ConsolePages handler = getOrCreatePages();
+        return handler == null ? ConsolePages.closed() : handler.answer(request);
     }
 
-    private synchronized @Nullable ConsolePages all() {
+    private synchronized @Nullable ConsolePages getOrCreatePages() {
         if (pages == null && server != null) {
-            pages = new ConsolePages(server, page, users, writes, samples, clock, threads);
+            pages = new ConsolePages(server, originCheck, users, allowsWrites, samples, clock, threads);
         }
         return pages;
     }

@@ -29,7 +29,7 @@ final class QueryHandler {
     private final ServerTables tables;
     private final ChartSamples samples;
     private final ZnodeHistory history;
-    private final SessionCache kept;
+    private final SessionCache cache;
     private final BulkPermit bulk;
 
     QueryHandler(
@@ -37,13 +37,13 @@ final class QueryHandler {
             ServerTables tables,
             ChartSamples samples,
             ZnodeHistory history,
-            SessionCache kept,
+            SessionCache cache,
             BulkPermit bulk) {
         this.visitors = visitors;
         this.tables = tables;
         this.samples = samples;
         this.history = history;
-        this.kept = kept;
+        this.cache = cache;
         this.bulk = bulk;
     }
 
@@ -83,7 +83,7 @@ final class QueryHandler {
 
     private Map<String, Object> children(WebSession visitor, Map<String, String> parameters) {
         int from = number(parameters, "from", 0);
-        return kept.children()
+        return cache.children()
                 .page(
                         visitor,
                         path(parameters),
@@ -103,18 +103,18 @@ final class QueryHandler {
         return path;
     }
 
-    static int number(Map<String, String> parameters, String name, int usual) {
-        long number = longNumber(parameters, name, usual);
+    static int number(Map<String, String> parameters, String name, int defaultValue) {
+        long number = longNumber(parameters, name, defaultValue);
         if (number != (int) number) {
             throw new RefusedException(RefusedException.BAD_REQUEST, name + " is out of range");
         }
         return (int) number;
     }
 
-    private static long longNumber(Map<String, String> parameters, String name, long usual) {
+    private static long longNumber(Map<String, String> parameters, String name, long defaultValue) {
         try {
-            return Long.parseLong(parameters.getOrDefault(name, Long.toString(usual)));
-        } catch (NumberFormatException none) {
+            return Long.parseLong(parameters.getOrDefault(name, Long.toString(defaultValue)));
+        } catch (NumberFormatException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, name + " is not a number");
         }
     }
@@ -159,13 +159,13 @@ final class QueryHandler {
     /** Starts a search for a text, or continues the search with the given id. */
     private Map<String, Object> search(WebSession visitor, Map<String, String> parameters) {
         if (parameters.containsKey("id")) {
-            return kept.searches().resume(visitor, number(parameters, "id", 0));
+            return cache.searches().resume(visitor, number(parameters, "id", 0));
         }
         String text = parameters.getOrDefault("text", "").strip();
         if (text.isEmpty()) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "the search text is empty");
         }
-        return kept.searches()
+        return cache.searches()
                 .begin(
                         visitor,
                         new Search(
@@ -178,7 +178,7 @@ final class QueryHandler {
     /** Starts an export of a subtree, or continues the export with the given id. */
     private Map<String, Object> export(WebSession visitor, Map<String, String> parameters) {
         return parameters.containsKey("id")
-                ? kept.exports().resume(visitor, number(parameters, "id", 0))
-                : kept.exports().begin(visitor, new SubtreeExport(visitor.znodes(), path(parameters)));
+                ? cache.exports().resume(visitor, number(parameters, "id", 0))
+                : cache.exports().begin(visitor, new SubtreeExport(visitor.znodes(), path(parameters)));
     }
 }

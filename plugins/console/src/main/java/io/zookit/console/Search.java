@@ -22,8 +22,8 @@ final class Search implements Traversal {
     private static final long BYTES_PER_PAGE = 32L << 20;
 
     private final Znodes znodes;
-    private final SearchQuery wanted;
-    private final boolean values;
+    private final SearchQuery query;
+    private final boolean searchesData;
     // All guarded by this.
     private final PendingNames pending = new PendingNames(ResponseLimits.NAMES_BYTES);
     private long seen;
@@ -33,12 +33,12 @@ final class Search implements Traversal {
 
     /**
      * @param start the root of the subtree
-     * @param values whether to search the data too
+     * @param searchesData whether to search the data too
      */
-    Search(Znodes znodes, String start, SearchQuery wanted, boolean values) {
+    Search(Znodes znodes, String start, SearchQuery query, boolean searchesData) {
         this.znodes = znodes;
-        this.wanted = wanted;
-        this.values = values;
+        this.query = query;
+        this.searchesData = searchesData;
         pending.push(start);
     }
 
@@ -58,12 +58,12 @@ final class Search implements Traversal {
                 && seen < until
                 && found.size() < FOUND_PER_PAGE
                 && bytes < BYTES_PER_PAGE) {
-            List<String> paths = pending.take(values ? DATA_BATCH : NAME_BATCH);
+            List<String> paths = pending.take(searchesData ? DATA_BATCH : NAME_BATCH);
             bytes += chars(paths);
-            List<String> others = new ArrayList<>();
-            paths.forEach(path -> (wanted.isCalled(path) ? found : others).add(path));
-            if (values) {
-                bytes += searchData(others, found);
+            List<String> unmatched = new ArrayList<>();
+            paths.forEach(path -> (query.isCalled(path) ? found : unmatched).add(path));
+            if (searchesData) {
+                bytes += searchData(unmatched, found);
             }
             pushChildren(paths);
             seen += paths.size();
@@ -89,7 +89,7 @@ final class Search implements Traversal {
             byte[] data = isReadable(response, path) ? response.body().readBuffer() : null;
             if (data != null) {
                 bytes += data.length;
-                if (wanted.isIn(new String(data, StandardCharsets.UTF_8))) {
+                if (query.isIn(new String(data, StandardCharsets.UTF_8))) {
                     found.add(path);
                 }
             }

@@ -26,7 +26,7 @@ final class ServerTables {
     /** The maximum number of sessions listed for one watched znode. */
     private static final int SESSIONS_MAX = 20;
 
-    private static final List<String> OF_CONNECTION = List.of(
+    private static final List<String> CONNECTION_COLUMNS = List.of(
             "remote_socket_address",
             "established",
             "session_timeout",
@@ -59,11 +59,11 @@ final class ServerTables {
         Map<String, @Nullable Object> facts = run("connections").facts();
         Rows rows = new Rows(filter);
         for (String list : List.of("connections", "secure_connections")) {
-            for (Object each : list(facts.get(list))) {
+            for (Object each : asCollection(facts.get(list))) {
                 Map<?, ?> connection = (Map<?, ?>) each;
                 Map<String, @Nullable Object> row = new LinkedHashMap<>();
                 row.put("session", connection.get("session_id") instanceof Long id ? Zxid.text(id) : "");
-                OF_CONNECTION.forEach(name -> row.put(name, connection.get(name)));
+                CONNECTION_COLUMNS.forEach(name -> row.put(name, connection.get(name)));
                 rows.add(row.get("session") + " " + row.get("remote_socket_address"), row);
             }
         }
@@ -80,8 +80,9 @@ final class ServerTables {
         CommandAnswer result = run("watches_by_path");
         if (result.facts().get("path_to_session_ids") instanceof Map<?, ?> byPath) {
             byPath.forEach((path, ids) -> {
-                List<String> sessions =
-                        list(ids).stream().map(id -> Zxid.text((Long) id)).toList();
+                List<String> sessions = asCollection(ids).stream()
+                        .map(id -> Zxid.text((Long) id))
+                        .toList();
                 Map<String, @Nullable Object> row = new LinkedHashMap<>();
                 row.put("path", ResponseLimits.abbreviate(String.valueOf(path)));
                 row.put("watches", sessions.size());
@@ -105,7 +106,7 @@ final class ServerTables {
     private List<Map<String, @Nullable Object>> members(Map<String, @Nullable Object> status) {
         List<Map<String, @Nullable Object>> members = new ArrayList<>();
         Map<Long, Map<String, @Nullable Object>> followers = new TreeMap<>();
-        for (Object each : list(status.get("members"))) {
+        for (Object each : asCollection(status.get("members"))) {
             Map<String, @Nullable Object> member = new LinkedHashMap<>();
             ((Map<?, ?>) each).forEach((name, value) -> member.put(String.valueOf(name), value));
             members.add(member);
@@ -117,7 +118,7 @@ final class ServerTables {
         if (status.get("self") instanceof Number self
                 && status.get("leader") instanceof Number leader
                 && self.longValue() == leader.longValue()) {
-            addLag(followers);
+            addReplicationMetrics(followers);
         }
         return members;
     }
@@ -131,6 +132,8 @@ final class ServerTables {
         facts.put("self", status.get("self"));
         facts.put("zxid", null);
         for (Map<String, @Nullable Object> row : rows) {
+            // Rename the fields. The order matters, because the route uses "clients" and "address" for other
+            // values.
             row.put("votes", row.remove("voter"));
             row.put("connections", row.get("clients"));
             row.put("clients", row.get("address"));
@@ -145,7 +148,7 @@ final class ServerTables {
     }
 
     /** Adds each member's acknowledgment latency and send backlog, which only the leader measures. */
-    private void addLag(Map<Long, Map<String, @Nullable Object>> rows) {
+    private void addReplicationMetrics(Map<Long, Map<String, @Nullable Object>> rows) {
         Map<String, String> columns = Map.of(
                 "ack_latency 0.5", "median", "ack_latency 0.99", "slowest", "learner_handler_qp_size 0.5", "queued");
         for (Metric metric : server.metrics()) {
@@ -189,7 +192,7 @@ final class ServerTables {
                         .collect(Collectors.joining(", ", sample.name() + " {", "}"));
     }
 
-    private static Collection<?> list(@Nullable Object value) {
+    private static Collection<?> asCollection(@Nullable Object value) {
         return value instanceof Collection<?> list ? list : List.of();
     }
 

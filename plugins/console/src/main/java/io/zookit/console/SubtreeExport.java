@@ -27,7 +27,7 @@ final class SubtreeExport implements Traversal {
     private final String top;
     // All guarded by this.
     private final PendingNames pending = new PendingNames(ResponseLimits.NAMES_BYTES);
-    private int batch = 1;
+    private int batchSize = 1;
     private long exported;
     private long ephemerals;
     private boolean started;
@@ -67,7 +67,7 @@ final class SubtreeExport implements Traversal {
      * @return the number of znodes visited
      */
     private int exportBatch(StringBuilder text) {
-        List<String> paths = pending.take(batch);
+        List<String> paths = pending.take(batchSize);
         Iterator<Response> values = znodes.sendAll(OpCode.GET_DATA, paths).iterator();
         Iterator<Response> acls = znodes.sendAll(OpCode.GET_ACL, paths).iterator();
         int visited = 0;
@@ -81,11 +81,11 @@ final class SubtreeExport implements Traversal {
                 if (hasChildren) {
                     pushChildren(path);
                 }
-                batch = visited;
+                batchSize = visited;
                 return visited;
             }
         }
-        batch = Math.min(BATCH_MAX, 2 * batch);
+        batchSize = Math.min(BATCH_MAX, 2 * batchSize);
         return visited;
     }
 
@@ -105,7 +105,7 @@ final class SubtreeExport implements Traversal {
         List<Acl> entries =
                 znodes.check(acl, ZnodeRequest.read(OpCode.GET_ACL, path)).readAcls();
         text.append(SubtreeFormat.format(
-                new SubtreeFormat.Entry(place(path), data, entries, SequenceNumbers.counter(stat))));
+                new SubtreeFormat.Entry(relativePath(path), data, entries, SequenceNumbers.counter(stat))));
         exported++;
         return stat.numChildren() > 0;
     }
@@ -117,7 +117,7 @@ final class SubtreeExport implements Traversal {
         }
     }
 
-    private String place(String path) {
+    private String relativePath(String path) {
         if (path.equals(top)) {
             return "";
         }

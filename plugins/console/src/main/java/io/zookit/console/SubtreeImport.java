@@ -121,11 +121,11 @@ final class SubtreeImport {
         return new RefusedException(RefusedException.BAD_REQUEST, "line " + number + " " + problem);
     }
 
-    private String path(String place) {
-        if (place.isEmpty()) {
+    private String path(String relativePath) {
+        if (relativePath.isEmpty()) {
             return top;
         }
-        return top.equals(ZnodePath.ROOT) ? place : top + place;
+        return top.equals(ZnodePath.ROOT) ? relativePath : top + relativePath;
     }
 
     /** Runs a step, and returns its counts. */

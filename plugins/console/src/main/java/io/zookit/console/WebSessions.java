@@ -31,73 +31,73 @@ final class WebSessions implements AutoCloseable {
     private static final int GUESTS_MAX = 16;
     private static final int TOKEN_BYTES = 32;
     /** Host names that no other site can own. This prevents a site from gaining guest access by DNS rebinding. */
-    private static final Pattern OWN_NAME =
+    private static final Pattern LITERAL_HOST =
             Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
     private final WatchedServer server;
-    private final Users known;
-    private final boolean writes;
+    private final Users users;
+    private final boolean allowsWrites;
     private final ServerClock clock;
     private final LoginRateLimiter attempts;
     private final SecureRandom random = new SecureRandom();
-    private final SessionCache kept;
-    private final IdleSessionReaper absence;
+    private final SessionCache cache;
+    private final IdleSessionReaper reaper;
     // Both guarded by this.
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Place, WebSession> guests = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<GuestKey, WebSession> guests = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The properties that determine a guest's identity on the server. */
-    private record Place(InetAddress address, List<X509Certificate> certificates) {}
+    private record GuestKey(InetAddress address, List<X509Certificate> certificates) {}
 
     /** A user at one address. */
     private record Login(WebSession visitor, InetAddress address) {}
 
     /**
      *
-     * @param writes whether users may change znodes
-     * @param kept the caches of per-visitor state
+     * @param allowsWrites whether users may change znodes
+     * @param cache the caches of per-visitor state
      * @param threads creates the thread that expires idle visitors
      */
     WebSessions(
             WatchedServer server,
-            Users known,
-            boolean writes,
+            Users users,
+            boolean allowsWrites,
             ServerClock clock,
-            SessionCache kept,
+            SessionCache cache,
             ThreadFactory threads) {
         this.server = server;
-        this.known = known;
-        this.writes = writes;
+        this.users = users;
+        this.allowsWrites = allowsWrites;
         this.clock = clock;
         this.attempts = new LoginRateLimiter(clock);
-        this.kept = kept;
-        this.absence = new IdleSessionReaper(this::forgetAbsent, threads);
+        this.cache = cache;
+        this.reaper = new IdleSessionReaper(this::removeIdle, threads);
     }
 
     /** Whether anyone can log in. */
     boolean canLogIn() {
-        return !known.ids().isEmpty();
+        return !users.ids().isEmpty();
     }
 
     /** Returns the visitor that sent a request, or empty if a login is required. */
     Optional<WebSession> of(PageRequest request) {
         InetAddress address = request.client().remoteAddress().getAddress();
         String token = Cookies.token(request);
-        forgetAbsent();
-        WebSession left = null;
+        removeIdle();
+        WebSession removed = null;
         Optional<WebSession> visitor;
         synchronized (this) {
             visitor = user(token, address);
-            if (visitor.isEmpty() && isGuest(request) && known.required().admitGuest(request.client())) {
+            if (visitor.isEmpty() && isGuest(request) && users.required().admitGuest(request.client())) {
                 visitor = Optional.of(guest(request.client()));
-                left = guests.size() > GUESTS_MAX ? removeFirst(guests) : null;
+                removed = guests.size() > GUESTS_MAX ? removeFirst(guests) : null;
             }
         }
-        if (left != null) {
-            left.close();
+        if (removed != null) {
+            removed.close();
         }
         if (visitor.isPresent()) {
-            absence.watch();
+            reaper.watch();
         }
         return visitor;
     }
@@ -128,23 +128,29 @@ final class WebSessions implements AutoCloseable {
      *
      * @return the milliseconds until the next expiry, or {@link IdleSessionReaper#NO_VISITOR} if no visitors remain
      */
-    long forgetAbsent() {
+    long removeIdle() {
         long nowMillis = clock.monotonicMillis();
-        List<WebSession> left = new ArrayList<>();
-        long longest = IdleSessionReaper.NO_VISITOR;
+        List<WebSession> removed = new ArrayList<>();
+        long longestIdleMillis = IdleSessionReaper.NO_VISITOR;
         synchronized (this) {
-            logins.values().removeIf(login -> isAbsent(login.visitor(), nowMillis, left));
-            guests.values().removeIf(guest -> isAbsent(guest, nowMillis, left));
+            logins.values().removeIf(login -> collectIfIdle(login.visitor(), nowMillis, removed));
+            guests.values().removeIf(guest -> collectIfIdle(guest, nowMillis, removed));
             for (WebSession each : all()) {
-                longest = Math.max(longest, each.idleMillis(nowMillis));
+                longestIdleMillis = Math.max(longestIdleMillis, each.idleMillis(nowMillis));
             }
         }
-        left.forEach(WebSession::close);
-        return longest == IdleSessionReaper.NO_VISITOR ? IdleSessionReaper.NO_VISITOR : IDLE_MILLIS - longest;
+        removed.forEach(WebSession::close);
+        return longestIdleMillis == IdleSessionReaper.NO_VISITOR
+                ? IdleSessionReaper.NO_VISITOR
+                : IDLE_MILLIS - longestIdleMillis;
     }
 
-    private static boolean isAbsent(WebSession visitor, long nowMillis, List<WebSession> left) {
-        return visitor.idleMillis(nowMillis) >= IDLE_MILLIS && left.add(visitor);
+    private static boolean collectIfIdle(WebSession visitor, long nowMillis, List<WebSession> removed) {
+        boolean idle = visitor.idleMillis(nowMillis) >= IDLE_MILLIS;
+        if (idle) {
+            removed.add(visitor);
+        }
+        return idle;
     }
 
     private List<WebSession> all() {
@@ -155,15 +161,17 @@ final class WebSessions implements AutoCloseable {
 
     private static boolean isGuest(PageRequest request) {
         return request.client().remoteAddress().getAddress().isLoopbackAddress()
-                && OWN_NAME.matcher(request.headers().getOrDefault("host", "")).matches()
+                && LITERAL_HOST
+                        .matcher(request.headers().getOrDefault("host", ""))
+                        .matches()
                 // A request forwarded by a local proxy also arrives from loopback, but its client may be remote.
                 && !request.headers().containsKey("x-forwarded-for")
                 && !request.headers().containsKey("forwarded");
     }
 
     private WebSession guest(PeerFacts client) {
-        Place place = new Place(client.remoteAddress().getAddress(), client.certificates());
-        return guests.computeIfAbsent(place, unused -> new WebSession(server, client, null, false, kept))
+        GuestKey key = new GuestKey(client.remoteAddress().getAddress(), client.certificates());
+        return guests.computeIfAbsent(key, unused -> new WebSession(server, client, null, false, cache))
                 .markUsed(clock.monotonicMillis());
     }
 
@@ -187,26 +195,27 @@ final class WebSessions implements AutoCloseable {
             throw new RefusedException(
                     RefusedException.TOO_MANY, "too many failed logins from this address; try again in a minute");
         }
-        if (!known.have(credentials)) {
+        if (!users.have(credentials)) {
             attempts.failed(address);
             throw new RefusedException(RefusedException.UNKNOWN, "invalid user name or password");
         }
 
-        byte[] number = new byte[TOKEN_BYTES];
-        random.nextBytes(number);
-        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(number);
-        WebSession user = new WebSession(server, client, credentials, writes, kept).markUsed(clock.monotonicMillis());
-        Login left = null;
+        byte[] tokenBytes = new byte[TOKEN_BYTES];
+        random.nextBytes(tokenBytes);
+        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(tokenBytes);
+        WebSession user =
+                new WebSession(server, client, credentials, allowsWrites, cache).markUsed(clock.monotonicMillis());
+        Login removed = null;
         synchronized (this) {
             logins.put(token, new Login(user, address));
             if (logins.size() > USERS_MAX) {
-                left = removeFirst(logins);
+                removed = removeFirst(logins);
             }
         }
-        if (left != null) {
-            left.visitor().close();
+        if (removed != null) {
+            removed.visitor().close();
         }
-        absence.watch();
+        reaper.watch();
         return token;
     }
 
@@ -224,13 +233,13 @@ final class WebSessions implements AutoCloseable {
 
     @Override
     public void close() {
-        absence.close();
-        List<WebSession> left;
+        reaper.close();
+        List<WebSession> removed;
         synchronized (this) {
-            left = all();
+            removed = all();
             logins.clear();
             guests.clear();
         }
-        left.forEach(WebSession::close);
+        removed.forEach(WebSession::close);
     }
 }

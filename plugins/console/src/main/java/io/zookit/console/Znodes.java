@@ -35,14 +35,14 @@ final class Znodes implements AutoCloseable {
      * @param peer the client's address and certificates
      * @param credentials {@code user:password}, or {@code null} for an anonymous client
      * @param memory decides whether a call may hold a number of bytes
-     * @param rests called when an idle session ends; must not block
+     * @param onIdle called when an idle session ends; must not block
      */
-    Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, LongPredicate memory, Runnable rests) {
+    Znodes(WatchedServer server, PeerFacts peer, byte @Nullable [] credentials, LongPredicate memory, Runnable onIdle) {
         this.server = server;
         this.peer = peer;
         this.credentials = credentials == null ? new byte[0] : credentials;
         this.client =
-                new InProcessClient(server, peer, SCHEME, credentials, ResponseLimits.BUFFER_BYTES, memory, rests);
+                new InProcessClient(server, peer, SCHEME, credentials, ResponseLimits.BUFFER_BYTES, memory, onIdle);
     }
 
     ZnodeSession session() {
@@ -54,8 +54,8 @@ final class Znodes implements AutoCloseable {
     record Value(byte[] bytes, Stat stat) {}
 
     /** Returns whether a response reports that the znode is missing or that the client may not read it. */
-    static boolean isAbsent(Response answer) {
-        return answer.error() == ErrorCode.NO_NODE.code() || answer.error() == ErrorCode.NO_AUTH.code();
+    static boolean isAbsent(Response response) {
+        return response.error() == ErrorCode.NO_NODE.code() || response.error() == ErrorCode.NO_AUTH.code();
     }
 
     /** Returns whether a path is in the {@code /zookeeper} subtree, which the server maintains. */
@@ -72,8 +72,8 @@ final class Znodes implements AutoCloseable {
     /** Returns the stats of several znodes in the given order, with {@code null} for a deleted znode. */
     List<@Nullable Stat> stats(List<String> paths) {
         List<@Nullable Stat> stats = new ArrayList<>();
-        for (Response answer : sendAll(OpCode.EXISTS, paths)) {
-            stats.add(answer.error() == ErrorCode.OK.code() ? answer.body().readStat() : null);
+        for (Response response : sendAll(OpCode.EXISTS, paths)) {
+            stats.add(response.error() == ErrorCode.OK.code() ? response.body().readStat() : null);
         }
         return stats;
     }
@@ -145,11 +145,11 @@ final class Znodes implements AutoCloseable {
                 };
         String path = request.path();
         if (response.code() == ErrorCode.NO_AUTH) {
-            boolean ofParent = permissions == Permissions.CREATE || permissions == Permissions.DELETE;
+            boolean checksParentAcl = permissions == Permissions.CREATE || permissions == Permissions.DELETE;
             throw policyDenial(path, permissions)
                     .orElseGet(() -> new RefusedException(
                             RefusedException.FORBIDDEN,
-                            "the ACL of " + ResponseLimits.abbreviate(ofParent ? ZnodePath.parent(path) : path)
+                            "the ACL of " + ResponseLimits.abbreviate(checksParentAcl ? ZnodePath.parent(path) : path)
                                     + " does not allow this operation"));
         }
         boolean lacksParent = permissions == Permissions.CREATE && response.code() == ErrorCode.NO_NODE;

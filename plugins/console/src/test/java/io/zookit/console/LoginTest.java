@@ -104,7 +104,7 @@ class LoginTest {
                     threads.add(thread);
                     return thread;
                 });
-        assertEquals(IdleSessionReaper.NO_VISITOR, visitors.forgetAbsent());
+        assertEquals(IdleSessionReaper.NO_VISITOR, visitors.removeIdle());
         InetSocketAddress address = new InetSocketAddress(Browser.ELSEWHERE, 1);
         PageRequest login = new PageRequest(
                 "POST",
@@ -116,7 +116,7 @@ class LoginTest {
                 InputStream.nullInputStream());
         visitors.logIn(login, "ann:secret");
         clock.forward(Duration.ofMillis(WebSessions.IDLE_MILLIS - 1));
-        assertEquals(1, visitors.forgetAbsent());
+        assertEquals(1, visitors.removeIdle());
         clock.forward(Duration.ofMillis(1));
         later.countDown();
         threads.get(0).join();

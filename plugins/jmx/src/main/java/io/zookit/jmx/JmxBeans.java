@@ -77,7 +77,7 @@ final class JmxBeans implements MetricsExporter {
                 poll(server);
                 wait(registered.isEmpty() ? START_MILLIS : REFRESH_MILLIS);
             }
-        } catch (InterruptedException ending) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -183,7 +183,7 @@ final class JmxBeans implements MetricsExporter {
             poller.interrupt();
             try {
                 poller.join();
-            } catch (InterruptedException ending) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -39,10 +39,12 @@ final class ClientHandler implements ByteReceiver {
     private final OutputProgress output = new OutputProgress();
     private @Nullable Upstream upstream;
     private long closedMillis = -1;
-    private long inputMillis;
+    private long lastInputMillis;
     private int connectionBytes;
     private long bufferedBytes;
+    /** The part of {@link #bufferedBytes} that is output to a client that is still reading. */
     private long drainingBytes;
+    /** The memory that is kept so that the session can move: its watches and credentials. */
     private long retainedBytes;
 
     /** Whether the client has sent bytes since the last tick. */
@@ -70,7 +72,7 @@ final class ClientHandler implements ByteReceiver {
     public boolean received(ByteBuffer bytes) {
         hasInput = true;
         if (upstream == null && !closing && bytes.remaining() >= Integer.BYTES) {
-            begin(bytes);
+            selectUpstream(bytes);
         }
         if (upstream != null) {
             upstream.fromClient(bytes);
@@ -84,28 +86,28 @@ final class ClientHandler implements ByteReceiver {
         return !paused;
     }
 
-    private void begin(ByteBuffer bytes) {
+    private void selectUpstream(ByteBuffer bytes) {
         String name = StandardCharsets.ISO_8859_1
                 .decode(bytes.slice(bytes.position(), Integer.BYTES))
                 .toString();
         int length = bytes.getInt(bytes.position());
         if (name.matches("[a-z]{4}")) {
-            command(name);
+            handleCommand(name);
         } else if (length < 0 || length > FIRST_FRAME_BYTES_MAX) {
             close(CloseCause.PROTOCOL_ERROR, "it sent no connect request; it may use TLS on a plaintext port");
         } else if (bytes.remaining() >= Integer.BYTES + length) {
             byte[] payload = new byte[length];
             bytes.get(bytes.position() + Integer.BYTES, payload);
-            session(payload);
+            openSession(payload);
         }
     }
 
-    private void command(String name) {
+    private void handleCommand(String name) {
         // A command cannot carry the client's identity, so it would run with the rights of the gateway.
         if (name.equals("ruok")) {
             respond("imok");
         } else if (!gateway.options().mustForward(connection.peer())) {
-            proxy(true);
+            openProxy(true);
         } else if (name.equals("isro") && gateway.availableMembers() > 0) {
             // A read-only client reconnects only after this response.
             respond("rw");
@@ -119,14 +121,14 @@ final class ClientHandler implements ByteReceiver {
         close();
     }
 
-    private void session(byte[] connectRequest) {
+    private void openSession(byte[] connectRequest) {
         try {
             ConnectRequest request = ConnectRequest.read(JuteReader.of(connectRequest));
             // Members trust the identities in such a frame if it comes from this gateway.
             if (RelayConnect.isPrefix(request)) {
                 close(CloseCause.PROTOCOL_ERROR, "gateways cannot be chained");
             } else if (usesPlainMembers()) {
-                proxy(false);
+                openProxy(false);
             } else {
                 upstream = new RelayedSession(
                         gateway, this, forwardedClient(), gateway.options().sharesToken(connection.peer()), request);
@@ -158,7 +160,7 @@ final class ClientHandler implements ByteReceiver {
                 && gateway.members().serving(true) > 0;
     }
 
-    private void proxy(boolean command) {
+    private void openProxy(boolean command) {
         Optional<MemberTable.Member> member = gateway.members()
                 .choose(command ? 0 : gateway.nextNumber(), usesPlainMembers(), any -> true, gateway.nowMillis());
         if (member.isEmpty()) {
@@ -248,6 +250,7 @@ final class ClientHandler implements ByteReceiver {
         return upstream == null ? openedMillis + FIRST_FRAME_MILLIS : upstream.deadlineMillis();
     }
 
+    /** Reports the change in this connection's memory use to the gateway's budget. */
     void charge() {
         long buffered = released ? 0 : connection.pendingBytes();
         long draining = upstream == null || isStalled() || buffered <= LOW_MEMORY_WINDOW_BYTES ? 0 : buffered;
@@ -288,15 +291,15 @@ final class ClientHandler implements ByteReceiver {
     }
 
     void tick(long now) {
-        if (finish(now)) {
+        if (releaseIfDisconnected(now)) {
             return;
         }
         deadline.dueBy(now + SAMPLE_MILLIS);
-        inputMillis = hasInput ? now : inputMillis;
+        lastInputMillis = hasInput ? now : lastInputMillis;
         hasInput = false;
         if (upstream != null) {
-            boolean isHeld = paused || upstream.hasHeldRequests();
-            boolean hasRead = output.sample(connection.pendingBytes(), isSlow(), isHeld, now) && !isGone();
+            boolean requestsAreHeld = paused || upstream.hasHeldRequests();
+            boolean hasRead = output.sample(connection.pendingBytes(), isSlow(), requestsAreHeld, now) && !isGone();
             if (isStuck(upstream.sessionTimeoutMillis(), now)) {
                 // The member's close would not be noticed, because its link is not read.
                 close(GatewayMetrics.SLOW_CLIENT, "it has read none of its responses for a session timeout");
@@ -316,7 +319,7 @@ final class ClientHandler implements ByteReceiver {
     private boolean isStuck(int timeoutMillis, long now) {
         return output.isStalled()
                 && output.stuckMillis(now) > timeoutMillis
-                && (now - inputMillis > timeoutMillis || gateway.memory().isLow());
+                && (now - lastInputMillis > timeoutMillis || gateway.memory().isLow());
     }
 
     void sharedSilence(MemberTable.Member member, boolean silent) {
@@ -372,7 +375,7 @@ final class ClientHandler implements ByteReceiver {
         if (upstream != null) {
             upstream.clientClosed();
         }
-        if (!finish(closedMillis)) {
+        if (!releaseIfDisconnected(closedMillis)) {
             scheduleTick();
         }
     }
@@ -381,8 +384,8 @@ final class ClientHandler implements ByteReceiver {
      * Releases everything if the client has disconnected, and returns whether it did. Requests that are held back are
      * sent first, because some clients do not wait for the response to closeSession.
      */
-    private boolean finish(long now) {
-        if (closedMillis < 0
+    private boolean releaseIfDisconnected(long now) {
+        if (!isGone()
                 || (upstream != null && upstream.isRenewing())
                 || (upstream != null && upstream.hasHeldRequests() && now - closedMillis < LINGER_MILLIS)) {
             return false;

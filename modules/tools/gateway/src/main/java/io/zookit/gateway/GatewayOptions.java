@@ -55,14 +55,17 @@ record GatewayOptions(
                 .sortOptions(false)
                 .description("Keeps clients connected while members restart or fail.", "See docs/operate/gateway.md.");
         Stream.of(
-                        valued("--servers", "HOST:PORT,...", String.class, "Client addresses of members.")
+                        optionWithValue("--servers", "HOST:PORT,...", String.class, "Client addresses of members.")
                                 .required(true),
-                        valued("--port", "PORT", int.class, "Plaintext port (2181; none with secureClientPort)."),
-                        valued("--address", "HOST", String.class, "Address to listen on (127.0.0.1)."),
-                        valued("--metrics-port", "PORT", int.class, "HTTP port for /metrics, /livez and /readyz."),
-                        valued("--config", "FILE", Path.class, "Properties file with TLS and metrics settings."),
-                        valued("--max-connections", "N", int.class, "Limit on client connections (10000)."),
-                        valued(
+                        optionWithValue(
+                                "--port", "PORT", int.class, "Plaintext port (2181; none with secureClientPort)."),
+                        optionWithValue("--address", "HOST", String.class, "Address to listen on (127.0.0.1)."),
+                        optionWithValue(
+                                "--metrics-port", "PORT", int.class, "HTTP port for /metrics, /livez and /readyz."),
+                        optionWithValue(
+                                "--config", "FILE", Path.class, "Properties file with TLS and metrics settings."),
+                        optionWithValue("--max-connections", "N", int.class, "Limit on client connections (10000)."),
+                        optionWithValue(
                                 "--silence-millis",
                                 "N",
                                 int.class,
@@ -70,12 +73,13 @@ record GatewayOptions(
                                         + ")."),
                         OptionSpec.builder("--share-certificate")
                                 .description("Give loopback clients without a certificate that of the gateway."),
-                        valued(
+                        optionWithValue(
                                 TokenFile.OPTION,
                                 "FILE",
                                 String.class,
                                 "File with a token, which is read again when it changes."),
-                        valued("--token-scheme", "SCHEME", String.class, "Authentication scheme of that token (jwt)."),
+                        optionWithValue(
+                                "--token-scheme", "SCHEME", String.class, "Authentication scheme of that token (jwt)."),
                         OptionSpec.builder("--share-token")
                                 .description("Authenticate loopback clients without a certificate with that token."),
                         OptionSpec.builder("--allow-plain-proxy")
@@ -89,7 +93,7 @@ record GatewayOptions(
         return spec;
     }
 
-    private static OptionSpec.Builder valued(String name, String label, Class<?> type, String description) {
+    private static OptionSpec.Builder optionWithValue(String name, String label, Class<?> type, String description) {
         return OptionSpec.builder(name).paramLabel(label).type(type).description(description);
     }
 
@@ -100,25 +104,25 @@ record GatewayOptions(
         GatewayFile file = parsed.hasMatchedOption("--config")
                 ? GatewayFile.read(parsed.matchedOptionValue("--config", Path.of("")))
                 : GatewayFile.NONE;
-        boolean certificate =
+        boolean hasCertificate =
                 file.has("zookeeper.ssl.keyStore.location") || file.has("zookeeper.ssl.client.keyStore.location");
-        boolean shared = parsed.hasMatchedOption("--share-certificate");
-        require(certificate || !shared, "--share-certificate needs zookeeper.ssl.keyStore.location.");
-        RelayOptions usual = RelayOptions.DEFAULT;
+        boolean sharesCertificate = parsed.hasMatchedOption("--share-certificate");
+        require(hasCertificate || !sharesCertificate, "--share-certificate needs zookeeper.ssl.keyStore.location.");
+        RelayOptions defaults = RelayOptions.DEFAULT;
         int silenceMillis =
-                number(parsed, "--silence-millis", usual.silenceMillis(), RelayOptions.SILENCE_MILLIS_MIN, 60_000);
+                number(parsed, "--silence-millis", defaults.silenceMillis(), RelayOptions.SILENCE_MILLIS_MIN, 60_000);
         return new GatewayOptions(
                 Endpoint.parseAll(servers),
                 parsed.matchedOptionValue("--address", "127.0.0.1"),
                 config(parsed, file),
                 file.memberTls(),
                 file.isTrue(NetworkKey.CLIENT_PORT_UNIFICATION.key()),
-                certificate && !shared,
+                hasCertificate && !sharesCertificate,
                 tokenFile(parsed),
                 parsed.hasMatchedOption("--allow-plain-proxy"),
                 !parsed.hasMatchedOption("--no-discovery"),
                 number(parsed, "--max-connections", 10_000, 1, 1_000_000),
-                new RelayOptions(silenceMillis / 4, silenceMillis, usual.retainedBytesMax()));
+                new RelayOptions(silenceMillis / 4, silenceMillis, defaults.retainedBytesMax()));
     }
 
     private static @Nullable TokenFile tokenFile(ParseResult parsed) {
@@ -164,8 +168,8 @@ record GatewayOptions(
         return config.build();
     }
 
-    private static int number(ParseResult parsed, String option, int otherwise, int min, int max) {
-        int value = parsed.matchedOptionValue(option, otherwise);
+    private static int number(ParseResult parsed, String option, int defaultValue, int min, int max) {
+        int value = parsed.matchedOptionValue(option, defaultValue);
         require(value >= min && value <= max, option + ": expected a number from " + min + " to " + max + ".");
         return value;
     }

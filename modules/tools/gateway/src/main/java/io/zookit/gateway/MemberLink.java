@@ -31,7 +31,7 @@ final class MemberLink implements ByteReceiver {
     private int heartbeatFactor;
 
     /** When the attempt was queued, and then when it started. */
-    private long sinceMillis;
+    private long phaseStartMillis;
 
     MemberLink(MemberTable.Member member, Gateway gateway, ClientHandler client, Upstream upstream) {
         this.member = member;
@@ -47,7 +47,7 @@ final class MemberLink implements ByteReceiver {
         if (gateway.options().memberTls() == null) {
             start();
         } else {
-            sinceMillis = gateway.nowMillis();
+            phaseStartMillis = gateway.nowMillis();
             handshake = member.handshakes().add(expiryMillis, giveUpMillis, this::start, gateway.transport());
         }
     }
@@ -60,7 +60,7 @@ final class MemberLink implements ByteReceiver {
     /** Returns the time from which the attempt's timeout counts. A queued attempt times out only if the member completes no other one. */
     long timeoutStartMillis() {
         HandshakeQueue queue = member.handshakes();
-        long millis = started ? sinceMillis : Math.max(sinceMillis, queue.completedMillis());
+        long millis = started ? phaseStartMillis : Math.max(phaseStartMillis, queue.completedMillis());
         // A member without a leader still sends heartbeats.
         return handshake == null || member.isSuspected(gateway.nowMillis())
                 ? millis
@@ -69,13 +69,13 @@ final class MemberLink implements ByteReceiver {
 
     private void start() {
         started = true;
-        sinceMillis = gateway.nowMillis();
+        phaseStartMillis = gateway.nowMillis();
         SecureSockets tls = gateway.options().memberTls();
         MemberMonitor.Report target = member.report();
         if (tls == null || handshake == null) {
             open(target, null);
         } else {
-            handshake.started(sinceMillis);
+            handshake.started(phaseStartMillis);
             int cacheKey = sessionCacheKey(handshake.slot());
             // Creating an engine reads the key files.
             gateway.tlsExecutor().execute(() -> openSecure(target, tls, cacheKey));

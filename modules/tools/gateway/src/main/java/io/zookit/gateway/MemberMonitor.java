@@ -81,8 +81,8 @@ final class MemberMonitor {
     }
 
     void query() throws InterruptedException {
-        List<Endpoint> given = servers.resolve(network::resolve, inUse);
-        EnsembleStatus status = collector.collect(given);
+        List<Endpoint> configured = servers.resolve(network::resolve, inUse);
+        EnsembleStatus status = collector.collect(configured);
         inUse = status.members().stream()
                 .map(EnsembleStatus.Member::address)
                 .filter(Objects::nonNull)
@@ -95,8 +95,8 @@ final class MemberMonitor {
                     config != null && member.id() != null && !config.servers().containsKey(member.id());
             if (endpoint != null
                     && !removed
-                    && !isSpareAddress(member, endpoint, status)
-                    && (options.discovery() || given.contains(endpoint))) {
+                    && !isUnusedAddress(member, endpoint, status)
+                    && (options.discovery() || configured.contains(endpoint))) {
                 usable.add(member);
             }
         }
@@ -111,7 +111,7 @@ final class MemberMonitor {
     }
 
     /** Returns whether only other addresses of the same name lead to a server, as with a name's unused IPv6 address. */
-    private boolean isSpareAddress(EnsembleStatus.Member member, Endpoint address, EnsembleStatus status) {
+    private boolean isUnusedAddress(EnsembleStatus.Member member, Endpoint address, EnsembleStatus status) {
         return !isIdentified(member)
                 && status.members().stream()
                         .filter(MemberMonitor::isIdentified)

@@ -28,7 +28,9 @@ final class MemberTable {
         private final HandshakeQueue handshakes = new HandshakeQueue();
         private final MemberHeartbeats heartbeats = new MemberHeartbeats();
         private MemberMonitor.Report report;
+        /** The number of consecutive reports of serving with gateway support, since the last failure. */
         private int goodReports;
+
         private long avoidUntilMillis = Long.MIN_VALUE;
         private long suspectedUntilMillis = Long.MIN_VALUE;
         private int connections;
@@ -90,11 +92,11 @@ final class MemberTable {
         members.forEach(member -> known.put(member.report.name(), member));
         Map<String, Member> current = new TreeMap<>();
         for (MemberMonitor.Report report : reports) {
-            Member before = known.get(report.name());
-            if (before == null || !before.report.text().equals(report.text())) {
+            Member previous = known.get(report.name());
+            if (previous == null || !previous.report.text().equals(report.text())) {
                 LOG.info("Member {} is {}", report.endpoint(), report.text());
             }
-            Member member = before == null ? new Member(report) : before;
+            Member member = previous == null ? new Member(report) : previous;
             member.report = report;
             member.goodReports = report.serving() && !report.plain() ? member.goodReports + 1 : 0;
             current.put(report.name(), member);
@@ -115,7 +117,7 @@ final class MemberTable {
     }
 
     /** Returns the best member of one kind. Members that did not serve remain candidates, because a report may be outdated. */
-    Optional<Member> choose(int number, boolean plain, Predicate<Member> eligible, long now) {
+    Optional<Member> choose(int connectionNumber, boolean plain, Predicate<Member> eligible, long now) {
         return members.stream()
                 .filter(member -> member.report.plain() == plain
                         && eligible.test(member)
@@ -124,34 +126,39 @@ final class MemberTable {
                         .thenComparing(member -> !member.report.serving())
                         .thenComparing(member -> member.isSuspected(now))
                         .thenComparing(member -> member.report.diskFull())
-                        .thenComparing(member -> member != home(number))
+                        .thenComparing(member -> member != home(connectionNumber))
                         .thenComparingInt(Member::connections)
                         // Spread the sessions of many small gateways.
-                        .thenComparingInt(member ->
-                                Math.floorMod(members.indexOf(member) + number / members.size(), members.size())));
+                        .thenComparingInt(member -> Math.floorMod(
+                                members.indexOf(member) + connectionNumber / members.size(), members.size())));
     }
 
     /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
-    boolean shouldLeave(int number, Member current, Predicate<Member> eligible, long now) {
+    boolean shouldLeave(int connectionNumber, Member current, Predicate<Member> eligible, long now) {
+        if (serving(false) == 0) {
+            return false;
+        }
+        if (!members.contains(current)) {
+            return true;
+        }
+        Member home = home(connectionNumber);
         // A member without gateway support may be the leader, under which a move disconnects the client.
-        return serving(false) > 0
-                && (!members.contains(current)
-                        || (serving(true) == 0
-                                && current != home(number)
-                                && home(number).goodReports >= 2
-                                && eligible.test(home(number))
-                                && !home(number).report.diskFull()
-                                && !home(number).isSuspected(now)));
+        return serving(true) == 0
+                && current != home
+                && home.goodReports >= 2
+                && eligible.test(home)
+                && !home.report.diskFull()
+                && !home.isSuspected(now);
     }
 
     /** Returns the member for a session that {@link #shouldLeave}, or empty if the move would have to wait for other handshakes. */
-    Optional<Member> destination(int number, Member current, Predicate<Member> eligible, long now) {
+    Optional<Member> destination(int connectionNumber, Member current, Predicate<Member> eligible, long now) {
         boolean removed = !members.contains(current);
-        return choose(number, false, eligible.and(member -> removed || member == home(number)), now)
+        return choose(connectionNumber, false, eligible.and(member -> removed || member == home(connectionNumber)), now)
                 .filter(member -> !member.handshakes.isFull());
     }
 
-    private Member home(int number) {
-        return members.get(Math.floorMod(number, members.size()));
+    private Member home(int connectionNumber) {
+        return members.get(Math.floorMod(connectionNumber, members.size()));
     }
 }

@@ -34,24 +34,24 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private final Gateway gateway;
     private final ClientHandler client;
     private final SessionRelay<Member> relay;
-    private final int number;
+    private final int connectionNumber;
     private final RelayOptions options;
     private final int requestedTimeoutMillis;
     private final int requestBytesMax;
-    private final FrameBudget.Share share;
+    private final FrameBudget.Share memoryShare;
     private final boolean sharesToken;
 
     /** The token that the relay has been given last. */
     private byte @Nullable [] token;
 
     /** The length of the request that waits for memory, or -1. */
-    private long unreadLength = -1;
+    private long blockedRequestLength = -1;
 
     /** The bytes of an incomplete request that the transport has delivered before. */
     private int partialBytes;
 
     /** Whether to move to another member after the client's next request. */
-    private boolean leaves;
+    private boolean rebalancePlanned;
 
     private @Nullable Member rebalanceTarget;
     private long nextRebalanceMillis;
@@ -61,10 +61,13 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     private long renewedMillis;
 
     /** The rest of a response that is passed on as it arrives. */
-    private long streamedBytes;
+    private long bytesLeftToStream;
 
+    /** The connection to the member that serves the session. */
     private @Nullable MemberLink link;
+    /** The connection on which the session is being opened or moved. {@link #promote} makes it the {@link #link}. */
     private @Nullable MemberLink candidate;
+
     private List<MemberLink> links = List.of();
 
     RelayedSession(
@@ -76,11 +79,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         int timeoutMillis = request.timeoutMillis();
         // A client that reconnects may have waited for its read timeout.
         this.renewedMillis = gateway.nowMillis() - (request.sessionId() == 0 ? 0 : readTimeoutMillis(timeoutMillis));
-        this.share = gateway.memory().newShare(client::resumeReading);
+        this.memoryShare = gateway.memory().newShare(client::resumeReading);
         this.gateway = gateway;
         this.client = client;
         this.sharesToken = sharesToken;
-        this.number = gateway.nextNumber();
+        this.connectionNumber = gateway.nextNumber();
         this.requestBytesMax = gateway.options().config().juteMaxBufferBytes();
         this.requestedTimeoutMillis = timeoutMillis;
         this.options = gateway.options().relay().forSessionTimeout(timeoutMillis);
@@ -96,7 +99,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         return links;
     }
 
-    private void links(@Nullable MemberLink newLink, @Nullable MemberLink newCandidate) {
+    private void setLinks(@Nullable MemberLink newLink, @Nullable MemberLink newCandidate) {
         link = newLink;
         candidate = newCandidate;
         if (newLink == null) {
@@ -111,21 +114,21 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         long now = gateway.nowMillis();
         int start = bytes.position();
 
-        unreadLength = -1;
+        blockedRequestLength = -1;
         byte[] current = sharesToken ? gateway.token() : null;
         if (current != null && current != token) {
             token = current;
             relay.useToken(current);
         }
         while (client.isOpen()
-                && admits(bytes)
+                && admitNextRequest(bytes)
                 && hasFrame(bytes, requestBytesMax(bytes), "a request exceeds the gateway's jute.maxbuffer")) {
             gateway.metrics().requested();
             byte[] frame = nextFrame(bytes);
-            Member named =
+            Member kerberosTarget =
                     KerberosRouting.target(frame, gateway.members().all()).orElse(null);
-            if (named != null && link != null && named != link.member()) {
-                relay.move(named, now);
+            if (kerberosTarget != null && link != null && kerberosTarget != link.member()) {
+                relay.move(kerberosTarget, now);
             }
             relay.clientFrame(frame, now);
             chargeRequests();
@@ -133,21 +136,23 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (!client.isOpen()) {
             return;
         }
-        if (bytes.position() == start && partialBytes > 0 && bytes.remaining() > partialBytes) {
+        boolean consumedRequest = bytes.position() > start;
+        boolean partialRequestGrew = bytes.position() == start && partialBytes > 0 && bytes.remaining() > partialBytes;
+        if (partialRequestGrew) {
             relay.clientActive(now);
-        } else if (bytes.position() > start && leaves) {
-            leaves = shouldLeave(now);
-            if (leaves) {
+        } else if (consumedRequest && rebalancePlanned) {
+            rebalancePlanned = shouldLeave(now);
+            if (rebalancePlanned) {
                 gateway.members()
-                        .destination(number, link().member(), this::canTakeSession, now)
-                        .ifPresent(target -> leave(target, now));
+                        .destination(connectionNumber, link().member(), this::canTakeSession, now)
+                        .ifPresent(target -> startRebalance(target, now));
             }
         }
         partialBytes = bytes.remaining();
     }
 
-    private void leave(Member target, long now) {
-        leaves = false;
+    private void startRebalance(Member target, long now) {
+        rebalancePlanned = false;
         nextRebalanceMillis = now + rebalanceDelayMillis;
         rebalanceDelayMillis = Math.min(REBALANCE_DELAY_MILLIS_MAX, 2 * rebalanceDelayMillis);
         rebalanceTarget = target;
@@ -163,18 +168,18 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     private void chargeRequests() {
         if (client.isOpen()) {
-            share.pending(relay.requestBytes());
+            memoryShare.pending(relay.requestBytes());
         }
     }
 
-    private boolean admits(ByteBuffer bytes) {
-        if (bytes.remaining() >= Integer.BYTES && !share.admitsRequest(length(bytes))) {
-            unreadLength = length(bytes);
+    private boolean admitNextRequest(ByteBuffer bytes) {
+        if (bytes.remaining() >= Integer.BYTES && !memoryShare.admitsRequest(frameLength(bytes))) {
+            blockedRequestLength = frameLength(bytes);
         }
-        return unreadLength < 0;
+        return blockedRequestLength < 0;
     }
 
-    private static long length(ByteBuffer frame) {
+    private static long frameLength(ByteBuffer frame) {
         return Integer.toUnsignedLong(frame.getInt(frame.position()));
     }
 
@@ -186,13 +191,13 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
         long unansweredBytes = relay.requestBytes();
         while (from.isOpen() && bytes.hasRemaining()) {
-            if (from == link && (streamedBytes > 0 || beginStreaming(bytes, now))) {
+            if (from == link && (bytesLeftToStream > 0 || beginStreaming(bytes, now))) {
                 stream(bytes, now);
             } else if (bytes.remaining() < RESPONSE_HEADER_BYTES
                     || !hasFrame(bytes, gateway.responseBytesMax(), "a response exceeds an eighth of the heap")) {
                 break;
             } else if (from == link) {
-                share.responseEnded();
+                memoryShare.responseEnded();
                 relay.memberFrame(nextFrame(bytes), now);
             } else {
                 relay.candidateFrame(nextFrame(bytes), now);
@@ -208,8 +213,8 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     /** Passes on the header of an incomplete response if there is no memory to collect it, and returns whether it did. */
     private boolean beginStreaming(ByteBuffer bytes, long now) {
         if (bytes.remaining() < RESPONSE_HEADER_BYTES
-                || bytes.remaining() >= Integer.BYTES + length(bytes)
-                || share.collectsResponse(length(bytes))) {
+                || bytes.remaining() >= Integer.BYTES + frameLength(bytes)
+                || memoryShare.collectsResponse(frameLength(bytes))) {
             return false;
         }
         byte[] header = new byte[RESPONSE_HEADER_BYTES];
@@ -217,17 +222,17 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (!relay.partialFrame(header, now)) {
             return false;
         }
-        streamedBytes = Integer.BYTES + length(bytes) - header.length;
+        bytesLeftToStream = Integer.BYTES + frameLength(bytes) - header.length;
         bytes.position(bytes.position() + header.length);
         return true;
     }
 
     private void stream(ByteBuffer bytes, long now) {
-        int count = (int) Math.min(streamedBytes, bytes.remaining());
+        int count = (int) Math.min(bytesLeftToStream, bytes.remaining());
         client.send(bytes.slice(bytes.position(), count));
         bytes.position(bytes.position() + count);
-        streamedBytes -= count;
-        if (streamedBytes == 0) {
+        bytesLeftToStream -= count;
+        if (bytesLeftToStream == 0) {
             relay.partialFrameEnded();
         }
         relay.memberReceiving(now);
@@ -237,7 +242,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (bytes.remaining() < Integer.BYTES) {
             return false;
         }
-        long length = length(bytes);
+        long length = frameLength(bytes);
         if (length > lengthMax) {
             client.close(CloseCause.PROTOCOL_ERROR, tooLong + " (" + length + " > " + lengthMax + " bytes)");
             return false;
@@ -296,7 +301,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void tick(long dueMillis, boolean clientHasRead) {
-        share.stalled(client.isStalled());
+        memoryShare.stalled(client.isStalled());
         if (clientHasRead) {
             relay.clientActive(gateway.nowMillis());
         }
@@ -308,19 +313,22 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         }
     }
 
-    /** The move waits for a request or ping, because it restarts the session timeout. */
+    /**
+     * Plans a move if the session should leave its member, and returns whether the plan is new. The move waits for a
+     * request or ping, because it restarts the session timeout.
+     */
     @Override
     public boolean rebalance() {
-        boolean planned = leaves;
-        leaves = shouldLeave(gateway.nowMillis());
-        return leaves && !planned;
+        boolean planned = rebalancePlanned;
+        rebalancePlanned = shouldLeave(gateway.nowMillis());
+        return rebalancePlanned && !planned;
     }
 
     private boolean shouldLeave(long now) {
         return now >= nextRebalanceMillis
                 && relay.isMovable()
                 && !client.isSlow()
-                && gateway.members().shouldLeave(number, link().member(), this::canTakeSession, now);
+                && gateway.members().shouldLeave(connectionNumber, link().member(), this::canTakeSession, now);
     }
 
     @Override
@@ -343,12 +351,12 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         // The member may be waiting for the client to read, and the client for its requests to be read.
         boolean mayDeadlock = client.isSlow() && !gateway.memory().isLow();
         return (link == null || link.pendingBytes() <= bytesMax || mayDeadlock)
-                && (!hasUnreadRequest() || share.admitsRequest(unreadLength));
+                && (!hasUnreadRequest() || memoryShare.admitsRequest(blockedRequestLength));
     }
 
     @Override
     public boolean hasUnreadRequest() {
-        return unreadLength >= 0;
+        return blockedRequestLength >= 0;
     }
 
     /** A renewal that had to queue would only delay the handshake of the client's own reconnect. */
@@ -368,7 +376,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
 
     @Override
     public void closed() {
-        share.release();
+        memoryShare.release();
     }
 
     @Override
@@ -422,10 +430,10 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             link().member().suspect(gateway.nowMillis());
         }
         // The other connections may have received one later heartbeat.
-        RelayOptions usual = gateway.options().relay();
+        RelayOptions defaults = gateway.options().relay();
         if (link().member()
                 .heartbeats()
-                .reportSilence(gateway.nowMillis() - usual.silenceMillis() + usual.heartbeatMillis())) {
+                .reportSilence(gateway.nowMillis() - defaults.silenceMillis() + defaults.heartbeatMillis())) {
             gateway.sharedSilence(link().member(), true);
         }
     }
@@ -435,15 +443,15 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         MemberLink old = link();
         LOG.debug(
                 "Session 0x{} leaves {}: {}", sessionId(), old.member().report().endpoint(), cause);
-        links(null, candidate);
-        share.responseEnded();
+        setLinks(null, candidate);
+        memoryShare.responseEnded();
         close(old, cause);
     }
 
     @Override
     public @Nullable Member connect(Predicate<Member> eligible) {
         Member member = gateway.members()
-                .choose(number, false, eligible.and(this::isStillSuitable), gateway.nowMillis())
+                .choose(connectionNumber, false, eligible.and(this::isStillSuitable), gateway.nowMillis())
                 .orElse(null);
         if (member == null
                 || (client.isGone()
@@ -451,7 +459,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             return null;
         }
         MemberLink next = new MemberLink(member, gateway, client, this);
-        links(link, next);
+        setLinks(link, next);
         boolean isMove = relay.sessionId() != 0 && !relay.isRenewing();
         next.connect(
                 renewedMillis + relay.timeoutMillis(),
@@ -475,11 +483,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void cancel(MoveCause cause) {
         MemberLink failed = Objects.requireNonNull(candidate);
-        links(link, null);
+        setLinks(link, null);
         // A member that has no room for this session may have room for others.
-        boolean concernsOnlyThis = cause == MoveCause.REFUSED && failed.member() == rebalanceTarget;
+        boolean refusedOnlyThisSession = cause == MoveCause.REFUSED && failed.member() == rebalanceTarget;
         rebalanceTarget = null;
-        close(failed, concernsOnlyThis ? MoveCause.REQUESTED : cause);
+        close(failed, refusedOnlyThisSession ? MoveCause.REQUESTED : cause);
     }
 
     private void close(MemberLink ended, MoveCause cause) {
@@ -494,7 +502,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public void promote() {
         rebalanceTarget = null;
-        links(candidate, null);
+        setLinks(candidate, null);
         link().member().heartbeats().granted(requestedTimeoutMillis, relay.timeoutMillis());
     }
 

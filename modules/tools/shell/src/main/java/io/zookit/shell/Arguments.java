@@ -54,7 +54,7 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
                     throw CommandException.failed("Missing argument for option: " + option);
                 }
                 values.put(option, words.get(i));
-            } else if (isCluster(command, option)) {
+            } else if (isCombinedFlags(command, option)) {
                 option.chars().forEach(letter -> flags.add(Character.toString(letter)));
             } else if (!option.isEmpty() && !isData(command, operands)) {
                 throw CommandException.failed("Unrecognized option: " + word + "\n" + command.usage());
@@ -66,7 +66,7 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
     }
 
     /** Returns whether several flags are combined after one dash, such as {@code -sw}. */
-    private static boolean isCluster(Command command, String option) {
+    private static boolean isCombinedFlags(Command command, String option) {
         return option.length() > 1
                 && option.chars().allMatch(letter -> command.flags().contains(Character.toString(letter)));
     }
@@ -119,8 +119,8 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
     }
 
     /** Returns the value of an option as an int, or the default. */
-    int number(String option, int otherwise) {
-        long number = longNumber(option, otherwise);
+    int number(String option, int defaultValue) {
+        long number = longNumber(option, defaultValue);
         if (number != (int) number) {
             throw CommandException.failed("-" + option + " needs a smaller number than " + number);
         }
@@ -128,10 +128,10 @@ record Arguments(List<String> operands, Set<String> flags, Map<String, String> v
     }
 
     /** Returns the value of an option as a long, or the default. */
-    long longNumber(String option, long otherwise) {
+    long longNumber(String option, long defaultValue) {
         String value = values.get(option);
         try {
-            return value == null ? otherwise : Long.parseLong(value);
+            return value == null ? defaultValue : Long.parseLong(value);
         } catch (NumberFormatException notANumber) {
             throw CommandException.failed("-" + option + " needs a whole number, not " + value);
         }

@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
 final class ClusterSubtree implements Subtree {
 
     private final Client client;
-    private final boolean own;
+    private final boolean ownsClient;
     /** The options for connecting to the same servers without a chroot. */
     private final ClientOptions rootOptions;
 
     private final String top;
 
     /** The stat of the entry that {@link #entries} returned last.  */
-    private @Nullable Stat compared;
+    private @Nullable Stat lastStat;
 
     private @Nullable Client rootClient;
 
-    private ClusterSubtree(Client client, boolean own, ClientOptions rootOptions, String top) {
+    private ClusterSubtree(Client client, boolean ownsClient, ClientOptions rootOptions, String top) {
         this.client = client;
-        this.own = own;
+        this.ownsClient = ownsClient;
         this.rootOptions = rootOptions;
 
         this.top = top;
@@ -111,7 +111,7 @@ final class ClusterSubtree implements Subtree {
 
     /** Returns the stat of the entry that {@link #entries} returned last. */
     Stat lastStat() {
-        return Objects.requireNonNull(compared);
+        return Objects.requireNonNull(lastStat);
     }
 
     /** Returns an entry of another subtree at its path in this one. */
@@ -138,7 +138,7 @@ final class ClusterSubtree implements Subtree {
         if (rootClient != null) {
             rootClient.close();
         }
-        if (own) {
+        if (ownsClient) {
             client.close();
         }
     }
@@ -157,10 +157,10 @@ final class ClusterSubtree implements Subtree {
         public boolean hasNext() {
             while (next == null && walk.hasNext()) {
                 SubtreeWalk.Node node = walk.next().readable();
-                boolean servers = !top.startsWith(ZnodePath.ZOOKEEPER)
+                boolean isSystemZnode = !top.startsWith(ZnodePath.ZOOKEEPER)
                         && (node.path().equals(ZnodePath.ZOOKEEPER)
                                 || node.path().startsWith(ZnodePath.ZOOKEEPER + "/"));
-                if (!servers && node.stat() != null && !TextFormats.isEphemeral(node.stat())) {
+                if (!isSystemZnode && node.stat() != null && !TextFormats.isEphemeral(node.stat())) {
                     String relativePath = top.equals(ZnodePath.ROOT)
                             ? node.path()
                             : node.path().substring(top.length());
@@ -181,7 +181,7 @@ final class ClusterSubtree implements Subtree {
                 throw new NoSuchElementException();
             }
             Entry entry = next;
-            compared = nextStat;
+            lastStat = nextStat;
             next = null;
             return entry;
         }

@@ -100,6 +100,10 @@ final class ErrorMessages {
         return invalid(path, "invalid character", firstForbidden(path));
     }
 
+    /**
+     * Returns the index of the first forbidden character. The appended "x" keeps a prefix from ending in "/" or
+     * ".".
+     */
     private static int firstForbidden(String path) {
         int i = 1;
         while (ZnodePath.problem(path.substring(0, i + 1) + "x") == null) {

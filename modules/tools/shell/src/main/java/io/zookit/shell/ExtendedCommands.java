@@ -27,7 +27,7 @@ final class ExtendedCommands {
         };
     }
 
-    /** Executes one of {@link Shell#MORE}. */
+    /** Executes one of {@link Shell#EXTENDED_COMMANDS}. */
     static void run(Shell shell, String name, List<String> words) {
         ExtendedCommand command = make(name);
         // An argument that starts with @ is a pattern or a name, not a file of arguments.

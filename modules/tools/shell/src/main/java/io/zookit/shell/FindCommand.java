@@ -36,8 +36,8 @@ final class FindCommand extends ExtendedCommand {
                 shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
-            boolean named = name == null || matches(name, node.name());
-            if (named && matchesStat(node.stat())) {
+            boolean nameMatches = name == null || matches(name, node.name());
+            if (nameMatches && matchesStat(node.stat())) {
                 shell.out().println(json ? Json.text(node.path()) : node.path());
             }
             printError(shell, node);

@@ -59,25 +59,25 @@ final class LineSyntax {
     }
 
     private static Word quoted(String line, int start) {
-        int close = line.indexOf(line.charAt(start), start + 1);
-        if (close < 0) {
+        int closingQuote = line.indexOf(line.charAt(start), start + 1);
+        if (closingQuote < 0) {
             return new Word(line.substring(start + 1), start, line.length(), "Missing closing quote");
         }
-        if (line.charAt(start) == '"' && isEscaped(line, close)) {
+        if (line.charAt(start) == '"' && isEscaped(line, closingQuote)) {
             Word escaped = withEscapes(line, start);
             // Apply escapes unless the backslash is just the last character of the word, as in "C:\dir\".
-            if (escaped.problem().isEmpty() || wordEnd(line, close) > close + 1) {
+            if (escaped.problem().isEmpty() || wordEnd(line, closingQuote) > closingQuote + 1) {
                 return escaped;
             }
         }
-        return closed(line, start, close, line.substring(start + 1, close));
+        return finishQuoted(line, start, closingQuote, line.substring(start + 1, closingQuote));
     }
 
     private static Word withEscapes(String line, int start) {
         StringBuilder text = new StringBuilder();
         for (int at = start + 1; at < line.length(); at++) {
             if (line.charAt(at) == '"') {
-                return closed(line, start, at, text.toString());
+                return finishQuoted(line, start, at, text.toString());
             }
             if (line.startsWith("\\\"", at) || line.startsWith("\\\\", at)) {
                 at++;
@@ -87,9 +87,9 @@ final class LineSyntax {
         return new Word(text.toString(), start, line.length(), "Missing closing quote");
     }
 
-    private static Word closed(String line, int start, int close, String text) {
-        int end = wordEnd(line, close);
-        String rest = line.substring(close + 1, end);
+    private static Word finishQuoted(String line, int start, int closingQuote, String text) {
+        int end = wordEnd(line, closingQuote);
+        String rest = line.substring(closingQuote + 1, end);
         boolean path = text.startsWith("/") || rest.startsWith("/");
         boolean valid = rest.isEmpty() || (path && rest.chars().noneMatch(LineSyntax::isQuote));
         return new Word(text + rest, start, end, valid ? "" : "Text after the closing quote");

@@ -67,9 +67,9 @@ public final class Main {
         Settings settings = settings(System.getenv(), Boolean.getBoolean(PROMPT_PROPERTY));
         // Without a locale, as in most containers, the default charset is ASCII. Print UTF-8 instead, which is the
         // encoding of text in znodes.
-        boolean plain = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
-        PrintStream out = plain ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
-        PrintStream err = plain ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
+        boolean defaultIsAscii = Charset.defaultCharset().equals(StandardCharsets.US_ASCII);
+        PrintStream out = defaultIsAscii ? new PrintStream(System.out, true, StandardCharsets.UTF_8) : System.out;
+        PrintStream err = defaultIsAscii ? new PrintStream(System.err, true, StandardCharsets.UTF_8) : System.err;
         System.exit(run(
                 List.of(args),
                 TlsOption.apply(
@@ -124,15 +124,15 @@ public final class Main {
             PrintStream err)
             throws IOException {
 
-        Deque<String> words = new ArrayDeque<>(arguments);
+        Deque<String> remaining = new ArrayDeque<>(arguments);
         ClientOptions options;
         try {
-            options = options(words, properties, err::println);
-        } catch (CommandException wrong) {
-            err.println(wrong.getMessage());
-            return wrong.exitCode();
+            options = parseOptions(remaining, properties, err::println);
+        } catch (CommandException invalid) {
+            err.println(invalid.getMessage());
+            return invalid.exitCode();
         }
-        List<String> command = List.copyOf(words);
+        List<String> command = List.copyOf(remaining);
         if (!command.isEmpty() && isHelp(command.get(0))) {
             out.print(HELP);
             out.flush();
@@ -144,9 +144,9 @@ public final class Main {
                 sockets.certificateWarning(Instant.now()).ifPresent(err::println);
                 shell.connectWith(sockets::connect);
             }
-            boolean pure = isPure(command);
-            shell.printEvents(!pure);
-            if (!pure) {
+            boolean resultOnly = printsOnlyResult(command);
+            shell.printEvents(!resultOnly);
+            if (!resultOnly) {
                 out.println("Connecting to " + options.servers());
             }
             shell.connect(options.servers());
@@ -158,7 +158,7 @@ public final class Main {
             out.println("Welcome to ZooKeeper!");
             InputEncoding encoding = InputEncoding.of(properties, settings.terminal());
             if (!settings.terminal()) {
-                return lines(shell, in, encoding, () -> {});
+                return executeLines(shell, in, encoding, () -> {});
             }
             shell.currentPath(ZnodePath.ROOT);
             return hasLineEditing()
@@ -174,13 +174,13 @@ public final class Main {
      * Returns whether standard output should contain only the result, without connection messages. That is the case for
      * commands and options that Apache ZooKeeper's CLI does not have.
      */
-    private static boolean isPure(List<String> command) {
+    private static boolean printsOnlyResult(List<String> command) {
         int end = command.indexOf(Arguments.END_OF_OPTIONS);
         List<String> options = end < 0 ? command : command.subList(0, end);
         return !command.isEmpty()
                 && (options.contains("--json")
                         || options.contains("-o")
-                        || Shell.MORE.contains(command.get(0))
+                        || Shell.EXTENDED_COMMANDS.contains(command.get(0))
                         || SessionCommands.OWN.contains(command.get(0)));
     }
 
@@ -189,7 +189,7 @@ public final class Main {
         try {
             Class.forName("org.jline.reader.LineReader", false, Main.class.getClassLoader());
             return true;
-        } catch (ClassNotFoundException leftOut) {
+        } catch (ClassNotFoundException absent) {
             return false;
         }
     }
@@ -206,7 +206,7 @@ public final class Main {
                 throw new UncheckedIOException(unreadable);
             }
         });
-        return lines(shell, in, encoding, () -> print(out, shell.prompt().toString()));
+        return executeLines(shell, in, encoding, () -> print(out, shell.prompt().toString()));
     }
 
     private static void print(PrintStream out, String text) {
@@ -214,11 +214,12 @@ public final class Main {
         out.flush();
     }
 
-    /** @param before runs before each line is read */
-    private static int lines(Shell shell, InputStream in, InputEncoding encoding, Runnable before) throws IOException {
+    /** @param beforeLine runs before each line is read */
+    private static int executeLines(Shell shell, InputStream in, InputEncoding encoding, Runnable beforeLine)
+            throws IOException {
         int exitCode = EXIT_DONE;
         while (!shell.isFinished()) {
-            before.run();
+            beforeLine.run();
             String line = readLine(in, encoding);
             if (line == null) {
                 return exitCode;
@@ -247,34 +248,35 @@ public final class Main {
     }
 
     /** Removes and parses the options that precede the command. */
-    private static ClientOptions options(
-            Deque<String> words, Map<String, String> properties, Consumer<String> warnings) {
+    private static ClientOptions parseOptions(
+            Deque<String> remaining, Map<String, String> properties, Consumer<String> warnings) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
-        Map<String, String> files = new HashMap<>();
+        Map<String, String> fileOptions = new HashMap<>();
         String servers = properties.getOrDefault(ToolTarget.VARIABLE, "");
-        boolean named = !servers.isBlank();
-        while (!words.isEmpty() && words.peek().startsWith("-") && !isHelp(words.peek())) {
-            String option = words.pop();
+        boolean serversSpecified = !servers.isBlank();
+        while (!remaining.isEmpty() && remaining.peek().startsWith("-") && !isHelp(remaining.peek())) {
+            String option = remaining.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
                 break;
             }
             String[] nameAndValue = option.split("=", 2);
             if (nameAndValue[0].equals("--server") || option.equals("-server")) {
-                servers = nameAndValue.length > 1 ? nameAndValue[1] : value(option, words);
-                named = true;
+                servers = nameAndValue.length > 1 ? nameAndValue[1] : takeValue(option, remaining);
+                serversSpecified = true;
                 continue;
             }
             if (nameAndValue[0].equals(TokenFile.OPTION)
                     || Stream.of(TlsOption.values())
                             .anyMatch(each -> each.option().equals(nameAndValue[0]))) {
-                files.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, words));
+                fileOptions.put(
+                        nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : takeValue(option, remaining));
                 continue;
             }
             options = switch (option) {
-                case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(value(option, words))));
+                case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(takeValue(option, remaining))));
                 case "-r" -> options.withReadOnly(true);
                 case "-client-configuration" ->
-                    options.withProperties(ClientConfiguration.read(value(option, words), properties));
+                    options.withProperties(ClientConfiguration.read(takeValue(option, remaining), properties));
                 // Ignore this option, because commands always wait for the connection.
                 case "-waitforconnection" -> options;
                 default ->
@@ -284,8 +286,11 @@ public final class Main {
             };
         }
         Map<String, String> all = TlsOption.apply(
-                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option()));
-        return named ? options.withServers(servers).withProperties(all) : withLocalServer(options, all, warnings);
+                TokenFile.apply(options.properties(), fileOptions.get(TokenFile.OPTION)),
+                each -> fileOptions.get(each.option()));
+        return serversSpecified
+                ? options.withServers(servers).withProperties(all)
+                : withLocalServer(options, all, warnings);
     }
 
     private static ClientOptions withLocalServer(
@@ -304,11 +309,11 @@ public final class Main {
         return word.equals("--help") || word.equals("-h");
     }
 
-    private static String value(String option, Deque<String> words) {
-        if (words.isEmpty()) {
+    private static String takeValue(String option, Deque<String> remaining) {
+        if (remaining.isEmpty()) {
             throw CommandException.failed("Error: no argument found for option " + option);
         }
-        return words.pop();
+        return remaining.pop();
     }
 
     private static long millis(String text) {

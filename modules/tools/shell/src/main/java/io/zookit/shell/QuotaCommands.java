@@ -52,29 +52,29 @@ final class QuotaCommands {
         if (!exists(shell, path)) {
             throw CommandException.failed(path + " does not exist.");
         }
-        String quota = quota(path);
+        String quota = quotaPath(path);
         checkNoNestedQuota(shell, path);
         String limits = ZnodePath.child(quota, QuotaValues.LIMITS);
-        QuotaValues before = numbers(shell, limits);
-        QuotaValues wanted =
-                with(before == null ? QuotaValues.of(QuotaValues.NONE, QuotaValues.NONE) : before, arguments);
-        if (before == null) {
+        QuotaValues existing = readValues(shell, limits);
+        QuotaValues updated = withOptions(
+                existing == null ? QuotaValues.of(QuotaValues.NONE, QuotaValues.NONE) : existing, arguments);
+        if (existing == null) {
             for (int end = quota.indexOf('/', ZnodePath.QUOTA.length() + 1);
                     end > 0;
                     end = quota.indexOf('/', end + 1)) {
                 create(shell, quota.substring(0, end), null);
             }
             create(shell, quota, null);
-            create(shell, limits, wanted);
+            create(shell, limits, updated);
             create(shell, ZnodePath.child(quota, QuotaValues.USED), QuotaValues.of(0, 0));
         } else {
-            Client.await(shell.client().set(limits, bytes(wanted), Client.ANY_VERSION));
+            Client.await(shell.client().set(limits, bytes(updated), Client.ANY_VERSION));
         }
-        warnIfLess(shell, wanted, numbers(shell, ZnodePath.child(quota, QuotaValues.USED)));
+        warnIfBelowUsage(shell, updated, readValues(shell, ZnodePath.child(quota, QuotaValues.USED)));
     }
 
     /** Returns the path under which a znode's quota is stored. The root cannot have a quota. */
-    private static String quota(String path) {
+    private static String quotaPath(String path) {
         String quota = ZnodePath.QUOTA + path;
         String problem = ErrorMessages.problem(quota);
         if (problem != null) {
@@ -83,64 +83,64 @@ final class QuotaCommands {
         return quota;
     }
 
-    private static boolean isTooSmall(Arguments arguments, String option, long least) {
-        return arguments.longNumber(option, least) < least;
+    private static boolean isTooSmall(Arguments arguments, String option, long minimum) {
+        return arguments.longNumber(option, minimum) < minimum;
     }
 
     /** Applies the limits given as options. Both hard limits are always written, as by Apache ZooKeeper's CLI. */
-    private static QuotaValues with(QuotaValues numbers, Arguments arguments) {
-        return numbers.withLimits(
-                arguments.longNumber("n", numbers.count()),
-                arguments.longNumber("b", numbers.bytes()),
-                arguments.longNumber("N", numbers.countHardLimit()),
-                arguments.longNumber("B", numbers.byteHardLimit()));
+    private static QuotaValues withOptions(QuotaValues values, Arguments arguments) {
+        return values.withLimits(
+                arguments.longNumber("n", values.count()),
+                arguments.longNumber("b", values.bytes()),
+                arguments.longNumber("N", values.countHardLimit()),
+                arguments.longNumber("B", values.byteHardLimit()));
     }
 
     /** Rejects nested quotas: no ancestor or descendant may have one, because a znode counts toward only one quota. */
     private static void checkNoNestedQuota(Shell shell, String path) {
-        Deque<String> open = new ArrayDeque<>(List.of(path));
-        while (!open.isEmpty()) {
-            String at = open.pop();
-            for (String name : names(shell, ZnodePath.QUOTA + at)) {
+        Deque<String> pending = new ArrayDeque<>(List.of(path));
+        while (!pending.isEmpty()) {
+            String current = pending.pop();
+            for (String name : children(shell, ZnodePath.QUOTA + current)) {
                 if (!name.equals(QuotaValues.LIMITS)) {
-                    open.push(ZnodePath.child(at, name));
-                } else if (!at.equals(path)) {
-                    throw CommandException.failed(path + " has a child " + at + " which has a quota");
+                    pending.push(ZnodePath.child(current, name));
+                } else if (!current.equals(path)) {
+                    throw CommandException.failed(path + " has a child " + current + " which has a quota");
                 }
             }
         }
         for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
             String parent = path.substring(0, end);
-            if (names(shell, ZnodePath.QUOTA + parent).contains(QuotaValues.LIMITS)) {
+            if (children(shell, ZnodePath.QUOTA + parent).contains(QuotaValues.LIMITS)) {
                 throw CommandException.failed(path + " has a parent " + parent + " which has a quota");
             }
         }
     }
 
-    private static void warnIfLess(Shell shell, QuotaValues wanted, @Nullable QuotaValues used) {
+    private static void warnIfBelowUsage(Shell shell, QuotaValues updated, @Nullable QuotaValues used) {
         if (used == null) {
             return;
         }
-        if (isLess(wanted.count(), used.count()) || isLess(wanted.countHardLimit(), used.count())) {
+        if (isExceeded(updated.count(), used.count()) || isExceeded(updated.countHardLimit(), used.count())) {
             shell.out()
                     .println("[Warning]: the count quota you create is less than the existing count:" + used.count());
         }
-        if (isLess(wanted.bytes(), used.bytes()) || isLess(wanted.byteHardLimit(), used.bytes())) {
+        if (isExceeded(updated.bytes(), used.bytes()) || isExceeded(updated.byteHardLimit(), used.bytes())) {
             shell.out()
                     .println("[Warning]: the bytes quota you create is less than the existing bytes:" + used.bytes());
         }
     }
 
-    private static boolean isLess(long limit, long used) {
+    private static boolean isExceeded(long limit, long used) {
         return limit > QuotaValues.NONE && limit < used;
     }
 
     private static void list(Shell shell, Arguments arguments) {
         String path = arguments.path();
-        String quota = quota(path);
+        String quota = quotaPath(path);
         shell.err().println("absolute path is " + ZnodePath.child(quota, QuotaValues.LIMITS));
-        QuotaValues limits = numbers(shell, ZnodePath.child(quota, QuotaValues.LIMITS));
-        QuotaValues used = numbers(shell, ZnodePath.child(quota, QuotaValues.USED));
+        QuotaValues limits = readValues(shell, ZnodePath.child(quota, QuotaValues.LIMITS));
+        QuotaValues used = readValues(shell, ZnodePath.child(quota, QuotaValues.USED));
         if (limits == null || used == null) {
             shell.err().println("quota for " + path + " does not exist.");
             return;
@@ -150,31 +150,31 @@ final class QuotaCommands {
     }
 
     private static void delete(Shell shell, Arguments arguments) {
-        String quota = quota(arguments.path());
+        String quota = quotaPath(arguments.path());
         String limits = ZnodePath.child(quota, QuotaValues.LIMITS);
-        QuotaValues before = numbers(shell, limits);
-        if (before == null) {
+        QuotaValues existing = readValues(shell, limits);
+        if (existing == null) {
             shell.out().println("Quota does not exist for " + arguments.path());
         } else if (arguments.flags().isEmpty()) {
             remove(shell, limits);
             remove(shell, ZnodePath.child(quota, QuotaValues.USED));
-            for (String at = quota;
-                    !at.equals(ZnodePath.QUOTA) && names(shell, at).isEmpty();
-                    at = ZnodePath.parent(at)) {
-                remove(shell, at);
+            for (String current = quota;
+                    !current.equals(ZnodePath.QUOTA) && children(shell, current).isEmpty();
+                    current = ZnodePath.parent(current)) {
+                remove(shell, current);
             }
         } else {
-            QuotaValues rest = before.withLimits(
-                    arguments.has("n") ? QuotaValues.NONE : before.count(),
-                    arguments.has("b") ? QuotaValues.NONE : before.bytes(),
-                    arguments.has("N") ? QuotaValues.NONE : before.countHardLimit(),
-                    arguments.has("B") ? QuotaValues.NONE : before.byteHardLimit());
+            QuotaValues rest = existing.withLimits(
+                    arguments.has("n") ? QuotaValues.NONE : existing.count(),
+                    arguments.has("b") ? QuotaValues.NONE : existing.bytes(),
+                    arguments.has("N") ? QuotaValues.NONE : existing.countHardLimit(),
+                    arguments.has("B") ? QuotaValues.NONE : existing.byteHardLimit());
             Client.await(shell.client().set(limits, bytes(rest), Client.ANY_VERSION));
         }
     }
 
-    private static byte[] bytes(QuotaValues numbers) {
-        return numbers.text().getBytes(StandardCharsets.UTF_8);
+    private static byte[] bytes(QuotaValues values) {
+        return values.text().getBytes(StandardCharsets.UTF_8);
     }
 
     private static boolean exists(Shell shell, String path) {
@@ -188,7 +188,7 @@ final class QuotaCommands {
     }
 
     /** Returns the children of a znode, or an empty list if it does not exist. */
-    private static List<String> names(Shell shell, String path) {
+    private static List<String> children(Shell shell, String path) {
         try {
             return Client.await(shell.client().children(path, null)).names();
         } catch (ClientException failure) {
@@ -197,7 +197,7 @@ final class QuotaCommands {
         }
     }
 
-    private static @Nullable QuotaValues numbers(Shell shell, String path) {
+    private static @Nullable QuotaValues readValues(Shell shell, String path) {
         byte[] data;
         try {
             data = Client.await(shell.client().get(path, null)).bytes();
@@ -208,8 +208,8 @@ final class QuotaCommands {
         return QuotaValues.parse(data == null ? "" : new String(data, StandardCharsets.UTF_8));
     }
 
-    private static void create(Shell shell, String path, @Nullable QuotaValues numbers) {
-        byte[] data = numbers == null ? null : bytes(numbers);
+    private static void create(Shell shell, String path, @Nullable QuotaValues values) {
+        byte[] data = values == null ? null : bytes(values);
         try {
             Client.await(shell.client().create(path, data, CreateMode.PERSISTENT, inheritedAcl(shell), 0));
         } catch (ClientException failure) {

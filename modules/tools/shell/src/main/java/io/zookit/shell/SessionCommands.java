@@ -59,7 +59,7 @@ final class SessionCommands {
             Command known = shell.commands().get(name);
             if (known != null) {
                 shell.out().println(known.usage());
-            } else if (Shell.MORE.contains(name)) {
+            } else if (Shell.EXTENDED_COMMANDS.contains(name)) {
                 ExtendedCommands.run(shell, name, List.of("--help"));
             } else {
                 throw CommandException.failed("Unknown command: " + name);
@@ -68,7 +68,7 @@ final class SessionCommands {
         }
         shell.printUsage();
         shell.err().println("Zookit extensions (for details, run help COMMAND or COMMAND --help):");
-        Shell.MORE.forEach(name -> shell.err().println("\t" + name));
+        Shell.EXTENDED_COMMANDS.forEach(name -> shell.err().println("\t" + name));
         OWN.stream().sorted().forEach(name -> shell.err().println("\t" + shell.usage(name)));
         shell.err()
                 .println(

@@ -28,13 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** The state of a running shell: its client, history, current znode and streams. Dispatches commands. */
 final class Shell implements AutoCloseable {
     /** The names of the {@link ExtendedCommands}, listed here so that they are available without loading picocli. */
-    static final List<String> MORE = List.of("cp", "diff", "du", "edit", "find", "grep", "mirror", "tree", "watch");
+    static final List<String> EXTENDED_COMMANDS =
+            List.of("cp", "diff", "du", "edit", "find", "grep", "mirror", "tree", "watch");
 
     /** The commands whose path defaults to the current znode. */
     private static final List<String> DEFAULT_PATH_COMMANDS = List.of("ls", "get", "stat", "getAcl");
 
     /** The commands that may have changed znodes when they are interrupted. */
-    private static final Set<String> WRITING = Set.of(
+    private static final Set<String> WRITE_COMMANDS = Set.of(
             "create",
             "set",
             "delete",
@@ -133,7 +134,7 @@ final class Shell implements AutoCloseable {
         try {
             if (command != null) {
                 command.action().run(this, arguments(command, rest));
-            } else if (MORE.contains(name)) {
+            } else if (EXTENDED_COMMANDS.contains(name)) {
                 ExtendedCommands.run(this, name, rest);
             } else if (settings.terminal()) {
                 throw new CommandException(
@@ -144,9 +145,9 @@ final class Shell implements AutoCloseable {
             }
         } catch (ClientException failure) {
             throw CommandException.failed(describe(name, failure));
-        } catch (IllegalArgumentException wrong) {
+        } catch (IllegalArgumentException invalid) {
             // An argument that the client rejects must not end the shell and its session.
-            throw CommandException.failed(String.valueOf(wrong.getMessage()));
+            throw CommandException.failed(String.valueOf(invalid.getMessage()));
         } catch (UncheckedIOException unreadable) {
             throw CommandException.failed("Cannot read the input: " + unreadable.getCause());
         } finally {
@@ -157,12 +158,12 @@ final class Shell implements AutoCloseable {
     private String describe(String command, ClientException failure) {
         if (failure.code() == ErrorCode.CONNECTION_LOSS
                 && Thread.currentThread().isInterrupted()) {
-            return INTERRUPTED + (WRITING.contains(command) ? "\n" + ErrorMessages.MAY_HAVE_HAPPENED : "");
+            return INTERRUPTED + (WRITE_COMMANDS.contains(command) ? "\n" + ErrorMessages.MAY_HAVE_HAPPENED : "");
         }
-        return ErrorMessages.of(failure) + (failure.code() == ErrorCode.NO_NODE ? missingChroot() : "");
+        return ErrorMessages.of(failure) + (failure.code() == ErrorCode.NO_NODE ? chrootHint() : "");
     }
 
-    private String missingChroot() {
+    private String chrootHint() {
         Client current = client;
         if (current == null || current.chroot().isEmpty()) {
             return "";
@@ -187,12 +188,12 @@ final class Shell implements AutoCloseable {
         if (!command.isForPath() || arguments.operands().isEmpty()) {
             return arguments;
         }
-        boolean numbered = command.name().equals("create") && arguments.has("s");
-        return arguments.withPath(numbered ? beginning(arguments.path()) : path(arguments.path()));
+        boolean sequential = command.name().equals("create") && arguments.has("s");
+        return arguments.withPath(sequential ? sequentialPrefix(arguments.path()) : path(arguments.path()));
     }
 
     /** Resolves the path prefix of a sequential znode, which may end with a slash. */
-    private String beginning(String typed) {
+    private String sequentialPrefix(String typed) {
         String example = path(typed + "1");
         return example.substring(0, example.length() - 1);
     }
@@ -263,7 +264,7 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    private void changed(SessionState next) {
+    private void onStateChange(SessionState next) {
         state = next;
         if (closing && next == SessionState.CLOSED) {
             // Do not print the event for closing the session, because scripts read the result of their last command
@@ -299,8 +300,8 @@ final class Shell implements AutoCloseable {
     }
 
     /** Prints a connection failure immediately, instead of only when a waiting command times out. */
-    private void warn(String trouble) {
-        warnings.accept(trouble + "\nThe client keeps retrying.");
+    private void warn(String problem) {
+        warnings.accept(problem + "\nThe client keeps retrying.");
     }
 
     /** Returns the prompt, which shows the servers, the session state and the current znode. */
@@ -334,15 +335,15 @@ final class Shell implements AutoCloseable {
      *
      * @throws IllegalArgumentException if the connect string is invalid; the current session is then kept
      */
-    void connect(String where) {
-        Client.checkServers(where);
+    void connect(String connectString) {
+        Client.checkServers(connectString);
         disconnect();
-        servers = where;
+        servers = connectString;
         state = SessionState.CONNECTING;
-        client = open(where);
+        client = open(connectString);
         // The credentials were meant for the servers on the command line, so the connect command does not send them
         // to others.
-        if (where.equals(options.servers())) {
+        if (connectString.equals(options.servers())) {
             authenticate(client);
         }
     }
@@ -353,10 +354,11 @@ final class Shell implements AutoCloseable {
     }
 
     /** Opens a client. Like ZooKeeper's shell, this one continues without a login if the user has no Kerberos ticket. */
-    private Client open(String where) {
+    private Client open(String connectString) {
         try {
-            return connector.apply(
-                    options(where).withStateListener(this::changed).withTroubleListener(this::warn));
+            return connector.apply(options(connectString)
+                    .withStateListener(this::onStateChange)
+                    .withTroubleListener(this::warn));
         } catch (IllegalArgumentException failure) {
             if (!(failure.getCause() instanceof CredentialNotFoundException)) {
                 throw failure;
@@ -366,7 +368,7 @@ final class Shell implements AutoCloseable {
             Map<String, String> properties = new HashMap<>(options.properties());
             properties.put("zookeeper.sasl.client", "false");
             options = options.withProperties(properties);
-            return open(where);
+            return open(connectString);
         }
     }
 
@@ -391,12 +393,12 @@ final class Shell implements AutoCloseable {
     }
 
     /** Returns the client options for a connect string. Only the servers on the command line get the token. */
-    ClientOptions options(String where) {
+    ClientOptions options(String connectString) {
         Map<String, String> properties = new HashMap<>(options.properties());
-        if (!withoutChroot(where).equals(withoutChroot(options.servers()))) {
+        if (!withoutChroot(connectString).equals(withoutChroot(options.servers()))) {
             properties.remove(ClientOptions.TOKEN_FILE);
         }
-        return options.withServers(where).withProperties(properties);
+        return options.withServers(connectString).withProperties(properties);
     }
 
     static String withoutChroot(String servers) {

@@ -43,7 +43,7 @@ final class WordCompleter implements Completer {
 
     private List<String> commands() {
         List<String> names = new ArrayList<>(shell.commands().keySet());
-        names.addAll(Shell.MORE);
+        names.addAll(Shell.EXTENDED_COMMANDS);
         return names;
     }
 
@@ -55,7 +55,7 @@ final class WordCompleter implements Completer {
             command.valued().forEach(option -> options.add("-" + option));
             return options;
         }
-        if (!Shell.MORE.contains(name)) {
+        if (!Shell.EXTENDED_COMMANDS.contains(name)) {
             return List.of();
         }
         return new CommandLine(ExtendedCommands.make(name))

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands that modify znodes. */
 final class WriteCommands {
-    private static final int DELETES_AT_ONCE = 1000;
+    private static final int DEFAULT_DELETE_BATCH_SIZE = 1000;
     /** Deleting more znodes than this needs confirmation. */
     private static final int DELETES_WITHOUT_CONFIRMATION = 20;
     /** The option that reads raw data from a file, or from standard input for {@code -}. */
@@ -95,18 +95,18 @@ final class WriteCommands {
     private static CreateMode mode(Arguments arguments) {
         boolean sequential = arguments.has("s");
         boolean ephemeral = arguments.has("e");
-        boolean limited = arguments.values().containsKey("t");
+        boolean hasTtl = arguments.values().containsKey("t");
         if (arguments.has("c")) {
-            if (sequential || ephemeral || limited) {
+            if (sequential || ephemeral || hasTtl) {
                 throw CommandException.failed(
                         "-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.");
             }
             return CreateMode.CONTAINER;
         }
-        if (limited && ephemeral) {
+        if (hasTtl && ephemeral) {
             throw CommandException.failed("TTLs cannot be used with Ephemeral znodes");
         }
-        if (limited) {
+        if (hasTtl) {
             return sequential ? CreateMode.PERSISTENT_SEQUENTIAL_WITH_TTL : CreateMode.PERSISTENT_WITH_TTL;
         }
         if (ephemeral) {
@@ -142,8 +142,8 @@ final class WriteCommands {
     private static byte[] data(String text, boolean base64) {
         try {
             return base64 ? Base64.getDecoder().decode(text) : text.getBytes(StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException wrong) {
-            throw CommandException.failed("The data is not valid Base64: " + wrong.getMessage());
+        } catch (IllegalArgumentException invalid) {
+            throw CommandException.failed("The data is not valid Base64: " + invalid.getMessage());
         }
     }
 
@@ -160,7 +160,7 @@ final class WriteCommands {
 
     private static void deleteAll(Shell shell, Arguments arguments) {
         arguments.requireAtMost(1);
-        int atOnce = Math.max(1, arguments.number("b", DELETES_AT_ONCE));
+        int batchSize = Math.max(1, arguments.number("b", DEFAULT_DELETE_BATCH_SIZE));
         PathStack childrenFirst = new PathStack();
         SubtreeWalk walk = SubtreeWalk.over(shell.client(), arguments.path(), SubtreeWalk.Content.NONE);
         while (walk.hasNext()) {
@@ -173,7 +173,7 @@ final class WriteCommands {
         boolean batched = arguments.number("b", -1) >= 0 || childrenFirst.size() == 1;
         if (batched || !deleteAtomically(shell.client(), arguments.path(), childrenFirst.size())) {
             try {
-                SubtreeDeletion.ofListed(arguments.path(), childrenFirst, atOnce)
+                SubtreeDeletion.ofListed(arguments.path(), childrenFirst, batchSize)
                         .run(new ClientZnodeSession(shell.client()));
             } catch (SubtreeException rejected) {
                 throw CommandException.failed(ErrorMessages.of(rejected.code(), rejected.path()));

@@ -32,8 +32,11 @@ import java.util.concurrent.TimeoutException;
  * The real environment: queries servers over the network, runs commands with {@code sh}, and prompts on the terminal.
  */
 final class LiveEnvironment implements Environment {
-    private static final int ANSWER_MILLIS = 5_000;
+    private static final int RESPONSE_TIMEOUT_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 250;
+
+    /** The exit code of {@code timeout(1)}. */
+    private static final int EXIT_TIMED_OUT = 124;
     /** The znode that holds the membership since ZooKeeper 3.5. */
     private static final String CONFIGURATION = "/zookeeper/config";
 
@@ -45,47 +48,47 @@ final class LiveEnvironment implements Environment {
     private final Map<Purpose, String> commands;
     private final long timeoutMillis;
     private final PrintStream output;
-    private final Optional<BufferedReader> answers;
+    private final Optional<BufferedReader> operatorInput;
     /** The members that have rejected {@code srvr}. Each is reported once. */
-    private final Set<Endpoint> refusing = new HashSet<>();
+    private final Set<Endpoint> srvrRefused = new HashSet<>();
     /** The members that have rejected a TLS connection. Each is reported once. */
-    private final Set<Endpoint> rejecting = new HashSet<>();
+    private final Set<Endpoint> tlsRejected = new HashSet<>();
 
     /** The members whose membership could not be read. Each is reported once. */
-    private final Set<Endpoint> reticent = new HashSet<>();
+    private final Set<Endpoint> membershipUnreadable = new HashSet<>();
 
     /**
      * @param connection the credentials and TLS settings for all members
      * @param commands the shell command for each purpose; {@code ZK_HOST} and {@code ZK_PORT} identify the member
      * @param timeoutMillis the timeout of a command
-     * @param answers the operator's input, or empty to run without prompts
+     * @param operatorInput the operator's input, or empty to run without prompts
      */
     LiveEnvironment(
             ConnectionSettings connection,
             Map<Purpose, String> commands,
             long timeoutMillis,
             PrintStream output,
-            Optional<BufferedReader> answers) {
+            Optional<BufferedReader> operatorInput) {
         this.connection = connection;
-        this.network = new SocketNetwork(connection.secureSockets(), ANSWER_MILLIS);
+        this.network = new SocketNetwork(connection.secureSockets(), RESPONSE_TIMEOUT_MILLIS);
         this.commands = Map.copyOf(commands);
         this.timeoutMillis = timeoutMillis;
         this.output = output;
-        this.answers = answers;
+        this.operatorInput = operatorInput;
     }
 
     @Override
     public Optional<SrvrResponse> status(Endpoint address) {
         try {
             SrvrResponse srvr = new SrvrResponse(network.request(address, "srvr"));
-            if (srvr.isRefused() && refusing.add(address)) {
+            if (srvr.isRefused() && srvrRefused.add(address)) {
                 print("note: " + address
                         + " does not allow the srvr command, so it appears not to be serving. Add srvr to"
                         + " 4lw.commands.whitelist on that server.");
             }
             return Optional.of(srvr).filter(SrvrResponse::isServing);
         } catch (ProbeException failure) {
-            if (network.isSecure() && failure.kind() == ProbeException.Kind.REJECTED && rejecting.add(address)) {
+            if (network.isSecure() && failure.kind() == ProbeException.Kind.REJECTED && tlsRejected.add(address)) {
                 print("note: " + address + " rejected the query (" + failure.getMessage()
                         + "). If this persists, check the TLS settings in CLIENT_JVMFLAGS.");
             }
@@ -95,7 +98,7 @@ final class LiveEnvironment implements Environment {
 
     @Override
     public boolean mayNotAnswer(Endpoint address) {
-        return refusing.contains(address);
+        return srvrRefused.contains(address);
     }
 
     @Override
@@ -110,15 +113,15 @@ final class LiveEnvironment implements Environment {
 
     @Override
     public Optional<MemberIdentity> members(Endpoint address) {
-        ClientOptions options =
-                ClientOptions.of(address.toString()).withSessionTimeout(Duration.ofMillis(2L * ANSWER_MILLIS));
+        ClientOptions options = ClientOptions.of(address.toString())
+                .withSessionTimeout(Duration.ofMillis(2L * RESPONSE_TIMEOUT_MILLIS));
         try (Client client = connection.open(options)) {
-            Data configuration = client.get(CONFIGURATION, null).get(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+            Data configuration = client.get(CONFIGURATION, null).get(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
             byte[] bytes = configuration.bytes();
             return MemberIdentity.of(
                     client.sessionId(), bytes == null ? "" : new String(bytes, StandardCharsets.UTF_8));
         } catch (ExecutionException | TimeoutException refused) {
-            if (reticent.add(address)) {
+            if (membershipUnreadable.add(address)) {
                 print("note: " + address + " does not let clients read the membership (" + CONFIGURATION
                         + "). Unlisted members, groups and weights are not taken into account.");
             }
@@ -177,7 +180,7 @@ final class LiveEnvironment implements Environment {
                 process.descendants().forEach(ProcessHandle::destroy);
                 process.destroy();
                 print("The command timed out: " + command);
-                return 124;
+                return EXIT_TIMED_OUT;
             }
             return process.exitValue();
         } catch (IOException e) {
@@ -195,20 +198,20 @@ final class LiveEnvironment implements Environment {
     }
 
     @Override
-    public String choose(String question, List<String> words) {
-        if (answers.isEmpty()) {
-            return words.get(0);
+    public String choose(String question, List<String> choices) {
+        if (operatorInput.isEmpty()) {
+            return choices.get(0);
         }
         while (true) {
             print(question);
-            output.print(String.join(" / ", words) + "? ");
+            output.print(String.join(" / ", choices) + "? ");
             output.flush();
             try {
-                String answer = answers.get().readLine();
+                String answer = operatorInput.get().readLine();
                 if (answer == null) {
-                    return words.get(0);
+                    return choices.get(0);
                 }
-                if (words.contains(answer.strip())) {
+                if (choices.contains(answer.strip())) {
                     return answer.strip();
                 }
             } catch (IOException e) {

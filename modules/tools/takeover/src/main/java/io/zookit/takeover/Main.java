@@ -44,7 +44,7 @@ public final class Main {
     private Main() {}
 
     /** Runs the command and exits with 0 on success, 1 if the migration is incomplete, or 2 for invalid arguments. */
-    public static void main(String[] words) {
+    public static void main(String[] args) {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         Map<String, String> properties = new HashMap<>();
         System.getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
@@ -53,13 +53,13 @@ public final class Main {
         }
         properties.putAll(TokenFile.apply(Map.of(), System.getenv(TokenFile.VARIABLE)));
         System.exit(execute(
-                words, TlsOption.apply(properties, option -> System.getenv(option.variable())), System.out, input));
+                args, TlsOption.apply(properties, option -> System.getenv(option.variable())), System.out, input));
     }
 
-    static int execute(String[] words, Map<String, String> properties, PrintStream output, BufferedReader input) {
+    static int execute(String[] args, Map<String, String> properties, PrintStream output, BufferedReader input) {
         CommandLine line = new CommandLine(specification());
         try {
-            ParseResult parsed = line.parseArgs(words);
+            ParseResult parsed = line.parseArgs(args);
             if (parsed.isUsageHelpRequested()) {
                 line.usage(output);
                 return EXIT_NORMAL;
@@ -69,19 +69,20 @@ public final class Main {
                     TlsOption.apply(properties, option -> parsed.matchedOptionValue(option.option(), "")),
                     output,
                     input);
-        } catch (ParameterException | IllegalArgumentException notUnderstood) {
-            output.println(notUnderstood.getMessage());
+        } catch (ParameterException | IllegalArgumentException invalid) {
+            output.println(invalid.getMessage());
             output.println("See zkTool.sh takeover --help.");
             return EXIT_INVALID;
         }
     }
 
-    private static int run(ParseResult parsed, Map<String, String> given, PrintStream output, BufferedReader input) {
+    private static int run(
+            ParseResult parsed, Map<String, String> initialProperties, PrintStream output, BufferedReader input) {
         String servers = parsed.matchedOptionValue(
-                "--server", parsed.matchedPositionalValue(0, given.getOrDefault(ToolTarget.VARIABLE, "")));
-        Map<String, String> properties = given;
+                "--server", parsed.matchedPositionalValue(0, initialProperties.getOrDefault(ToolTarget.VARIABLE, "")));
+        Map<String, String> properties = initialProperties;
         if (servers.isBlank()) {
-            ToolTarget local = ToolTarget.ofScripts(given, output::println);
+            ToolTarget local = ToolTarget.ofScripts(initialProperties, output::println);
             servers = local.allServers();
             properties = local.properties();
         }
@@ -95,7 +96,7 @@ public final class Main {
                 commands.put(purpose, parsed.matchedOptionValue(option, ""));
             }
         });
-        int exchangeCommands = commands.size();
+        int migrationCommandCount = commands.size();
         Action check = parsed.hasMatchedOption(CHECK_OPTION) ? Action.CHECK : Action.DERIVED_CHECK;
         Optional<String> checkCommand = check == Action.CHECK
                 ? Optional.of(parsed.matchedOptionValue(CHECK_OPTION, ""))
@@ -112,28 +113,23 @@ public final class Main {
                 connection, commands, timeoutMillis, output, interactive ? Optional.of(input) : Optional.empty());
         Takeover takeover = new Takeover(addresses, environment, timeoutMillis);
         ServerKind target = parsed.hasMatchedOption("--back") ? ServerKind.APACHE : ServerKind.ZOOKIT;
-        boolean canExchange = exchangeCommands == COMMANDS.size();
-        if (!takeover.plan(target) && !(canExchange && takeover.startMissing() && takeover.plan(target))) {
+        boolean hasAllCommands = migrationCommandCount == COMMANDS.size();
+        boolean canStart = takeover.plan(target);
+        if (!canStart && hasAllCommands && takeover.startMissing()) {
+            canStart = takeover.plan(target);
+        }
+        if (!canStart) {
             return EXIT_NOT_DONE;
         }
-        if (target == ServerKind.ZOOKIT && checkCommand.isEmpty()) {
-            environment.print("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
-                    + " with a command that runs zkTool.sh check-config on each member.");
-        } else if (target == ServerKind.ZOOKIT) {
-            if (check == Action.DERIVED_CHECK) {
-                environment.print("Check derived from --start-zookit (" + CHECK_OPTION + " overrides it): "
-                        + checkCommand.orElseThrow());
-            }
-            if (!takeover.checkConfigurations(check)) {
-                return EXIT_NOT_DONE;
-            }
+        if (target == ServerKind.ZOOKIT && !checkMembers(takeover, environment, check, checkCommand)) {
+            return EXIT_NOT_DONE;
         }
-        if (exchangeCommands == 0) {
+        if (migrationCommandCount == 0) {
             environment.print(
                     "Nothing was changed. To migrate, pass the commands that stop and start your servers; see --help.");
             return EXIT_NORMAL;
         }
-        if (!canExchange) {
+        if (!hasAllCommands) {
             throw new IllegalArgumentException("a migration requires all of "
                     + String.join(", ", COMMANDS.keySet().stream().sorted().toList())
                     + ", so that a failed step can be rolled back");
@@ -142,6 +138,21 @@ public final class Main {
             return EXIT_NOT_DONE;
         }
         return takeover.run(target) ? EXIT_NORMAL : EXIT_NOT_DONE;
+    }
+
+    /** Checks the members' configurations, or warns if there is no command for that. Returns whether to continue. */
+    private static boolean checkMembers(
+            Takeover takeover, Environment environment, Action check, Optional<String> checkCommand) {
+        if (checkCommand.isEmpty()) {
+            environment.print("Warning: the members' configurations were not checked. Add " + CHECK_OPTION
+                    + " with a command that runs zkTool.sh check-config on each member.");
+            return true;
+        }
+        if (check == Action.DERIVED_CHECK) {
+            environment.print("Check derived from --start-zookit (" + CHECK_OPTION + " overrides it): "
+                    + checkCommand.orElseThrow());
+        }
+        return takeover.checkConfigurations(check);
     }
 
     /** Builds the options without annotations, so that the module need not be open to reflection. */
@@ -172,22 +183,22 @@ public final class Main {
                 .hidden(true)
                 .type(String.class)
                 .build());
-        command.addOption(text(
+        command.addOption(stringOption(
                         "--server",
                         "The client address of every member, including observers. Default: " + ToolTarget.VARIABLE
                                 + ", or else the local zoo.cfg.")
                 .toBuilder()
                 .paramLabel("SERVERS")
                 .build());
-        command.addOption(text(
+        command.addOption(stringOption(
                 CHECK_OPTION,
                 "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is stopped."
                         + " By default it is derived from --start-zookit, if that is a single call of zkServer.sh start or"
                         + " systemctl start zookit."));
-        command.addOption(text("--stop-apache", "Stops Apache ZooKeeper on a member."));
-        command.addOption(text("--start-zookit", "Starts Zookit on a member, with the existing data."));
-        command.addOption(text("--stop-zookit", "Stops Zookit on a member, for a rollback."));
-        command.addOption(text("--start-apache", "Starts Apache ZooKeeper on a member, for a rollback."));
+        command.addOption(stringOption("--stop-apache", "Stops Apache ZooKeeper on a member."));
+        command.addOption(stringOption("--start-zookit", "Starts Zookit on a member, with the existing data."));
+        command.addOption(stringOption("--stop-zookit", "Stops Zookit on a member, for a rollback."));
+        command.addOption(stringOption("--start-apache", "Starts Apache ZooKeeper on a member, for a rollback."));
         command.addOption(OptionSpec.builder("--auth")
                 .arity("1")
                 .type(List.class)
@@ -196,11 +207,11 @@ public final class Main {
                 .description("Credentials for reading the membership; repeatable. Default: the environment variable "
                         + ConnectionSettings.AUTH_VARIABLE + ".")
                 .build());
-        command.addOption(text(TokenFile.OPTION, TokenFile.DESCRIPTION).toBuilder()
+        command.addOption(stringOption(TokenFile.OPTION, TokenFile.DESCRIPTION).toBuilder()
                 .paramLabel("FILE")
                 .build());
         for (TlsOption each : TlsOption.values()) {
-            command.addOption(text(each.option(), each.description()).toBuilder()
+            command.addOption(stringOption(each.option(), each.description()).toBuilder()
                     .paramLabel("FILE")
                     .build());
         }
@@ -231,7 +242,7 @@ public final class Main {
         return command;
     }
 
-    private static OptionSpec text(String name, String description) {
+    private static OptionSpec stringOption(String name, String description) {
         return OptionSpec.builder(name)
                 .arity("1")
                 .type(String.class)

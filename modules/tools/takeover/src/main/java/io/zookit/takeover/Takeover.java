@@ -19,10 +19,10 @@ import java.util.function.Predicate;
  * between stopping and starting a member leaves that member down, and the next run offers to start the member.
  */
 final class Takeover {
-    private static final String AGAIN = "again";
+    private static final String RETRY = "again";
     private static final String BACK = "back";
-    private static final String ON = "on";
-    private static final String END = "end";
+    private static final String CONTINUE = "on";
+    private static final String EXIT = "end";
     private static final String ZOOKIT = "zookit";
     private static final String APACHE = "apache";
     private static final String STANDALONE = " has started as a standalone server. Check which zoo.cfg it reads";
@@ -61,25 +61,26 @@ final class Takeover {
      * @return whether the migration can start now
      */
     boolean plan(ServerKind target) {
-        Ensemble now = queryEnsemble();
-        environment.print("The ensemble:\n" + now.table());
+        Ensemble current = queryEnsemble();
+        environment.print("The ensemble:\n" + current.table());
         Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
         for (Endpoint address : addresses) {
-            memberships.put(address, now.report(address).isPresent() ? environment.members(address) : Optional.empty());
+            memberships.put(
+                    address, current.report(address).isPresent() ? environment.members(address) : Optional.empty());
         }
         // An unlisted member would be left out of both the quorum calculation and the migration.
         Optional<String> reason = MemberIdentity.flaw(memberships)
-                .or(now::reasonToWait)
-                .or(() -> reasonToConvert(now.toBecome(target), target))
-                .or(() -> now.toBecome(target).stream()
+                .or(current::reasonToWait)
+                .or(() -> reasonToConvert(current.toBecome(target), target))
+                .or(() -> current.toBecome(target).stream()
                         .flatMap(address ->
-                                reasonToKeep(address, memberships.getOrDefault(address, Optional.empty())).stream())
+                                reasonNotToStop(address, memberships.getOrDefault(address, Optional.empty())).stream())
                         .findFirst());
         if (reason.isPresent()) {
             environment.print("Cannot migrate now: " + reason.get() + ".");
             return false;
         }
-        List<Endpoint> next = now.toBecome(target);
+        List<Endpoint> next = current.toBecome(target);
         if (next.isEmpty()) {
             environment.print("All members run " + target + ".");
             return true;
@@ -88,8 +89,8 @@ final class Takeover {
                 + String.join(", ", next.stream().map(Endpoint::toString).toList()) + ".\n"
                 + (memberships.values().stream().anyMatch(Takeover::hasGroups)
                         ? "During each step the others have a quorum" + BY_GROUPS + "."
-                        : "The quorum is " + now.quorum() + " of " + now.voters() + " voters, and " + (now.voters() - 1)
-                                + " keep serving during each step.")
+                        : "The quorum is " + current.quorum() + " of " + current.voters() + " voters, and "
+                                + (current.voters() - 1) + " keep serving during each step.")
                 + " Migrating the leader causes a leader election.");
         return true;
     }
@@ -155,7 +156,7 @@ final class Takeover {
      * Returns why the membership does not allow a member to be stopped even if all others are serving, or empty if no
      * such reason is known.
      */
-    private static Optional<String> reasonToKeep(Endpoint address, Optional<MemberIdentity> membership) {
+    private static Optional<String> reasonNotToStop(Endpoint address, Optional<MemberIdentity> membership) {
         return membership
                 .filter(members -> !members.canSpareSelf())
                 .map(members -> "without " + address + " the others have no quorum" + BY_GROUPS
@@ -187,8 +188,8 @@ final class Takeover {
                     address
                             + " is not serving, possibly because an earlier migration was interrupted.\nend: exit; zookit: start"
                             + " Zookit on that member; apache: start Apache ZooKeeper on that member",
-                    List.of(END, ZOOKIT, APACHE));
-            if (answer.equals(END)
+                    List.of(EXIT, ZOOKIT, APACHE));
+            if (answer.equals(EXIT)
                     || !restore(address, answer.equals(ZOOKIT) ? ServerKind.ZOOKIT : ServerKind.APACHE)) {
                 return false;
             }
@@ -202,10 +203,10 @@ final class Takeover {
      * host of a missing member needs no confirmation.
      */
     private boolean mayReplaceStandalone(Endpoint address) {
-        Ensemble now = queryEnsemble();
+        Ensemble current = queryEnsemble();
         List<Endpoint> members = addresses.stream()
                 .filter(other ->
-                        now.report(other).filter(SrvrResponse::isMember).isPresent())
+                        current.report(other).filter(SrvrResponse::isMember).isPresent())
                 .toList();
         if (members.isEmpty()) {
             return false;
@@ -217,7 +218,7 @@ final class Takeover {
                 .toList();
         return MemberIdentity.isHostOfMissingMember(address.host(), identities)
                 || environment
-                        .choose("end: exit; back: stop it, and start the member's previous server", List.of(END, BACK))
+                        .choose("end: exit; back: stop it, and start the member's previous server", List.of(EXIT, BACK))
                         .equals(BACK);
     }
 
@@ -230,19 +231,19 @@ final class Takeover {
         while (true) {
             Endpoint next = null;
             try {
-                Ensemble now = awaitAll();
-                List<Endpoint> left = now.toBecome(target);
-                if (left.isEmpty()) {
+                Ensemble current = awaitAll();
+                List<Endpoint> remaining = current.toBecome(target);
+                if (remaining.isEmpty()) {
                     environment.print("All members run " + target + ".");
                     return true;
                 }
-                next = left.get(0);
-                exchange(next, target, now);
-                if (!clientsAreBack(now.connections())) {
-                    String answer =
-                            environment.choose("end: exit; on: continue; " + back(target), List.of(END, ON, BACK));
-                    if (!answer.equals(ON)) {
-                        return answer.equals(BACK) && hasTurnedRoundTwice(target);
+                next = remaining.get(0);
+                replaceMember(next, target, current);
+                if (!awaitClients(current.connections())) {
+                    String answer = environment.choose(
+                            "end: exit; on: continue; " + backPrompt(target), List.of(EXIT, CONTINUE, BACK));
+                    if (!answer.equals(CONTINUE)) {
+                        return answer.equals(BACK) && rollBack(target);
                     }
                 }
             } catch (StepException failure) {
@@ -250,10 +251,10 @@ final class Takeover {
                 if (next != null && !restore(next, target.other())) {
                     return false;
                 }
-                String answer =
-                        environment.choose("end: exit; again: retry; " + back(target), List.of(END, AGAIN, BACK));
-                if (!answer.equals(AGAIN)) {
-                    return answer.equals(BACK) && hasTurnedRoundTwice(target);
+                String answer = environment.choose(
+                        "end: exit; again: retry; " + backPrompt(target), List.of(EXIT, RETRY, BACK));
+                if (!answer.equals(RETRY)) {
+                    return answer.equals(BACK) && rollBack(target);
                 }
             }
         }
@@ -263,21 +264,22 @@ final class Takeover {
      * Rolls all members back. Returns true only if the operator then resumes the migration and all members end up as
      * the target kind.
      */
-    private boolean hasTurnedRoundTwice(ServerKind target) {
+    private boolean rollBack(ServerKind target) {
         if (run(target.other())) {
             return false;
         }
-        Ensemble now = queryEnsemble();
-        return now.reasonToWait().isEmpty() && now.toBecome(target).isEmpty();
+        Ensemble current = queryEnsemble();
+        return current.reasonToWait().isEmpty() && current.toBecome(target).isEmpty();
     }
 
-    private static String back(ServerKind target) {
+    private static String backPrompt(ServerKind target) {
         return "back: migrate all members to " + target.other() + " again";
     }
 
-    private void exchange(Endpoint address, ServerKind target, Ensemble before) throws StepException {
+    private void replaceMember(Endpoint address, ServerKind target, Ensemble before) throws StepException {
         Optional<MemberIdentity> membership = environment.members(address);
-        Optional<String> reason = reasonToKeep(address, membership).or(() -> reasonToConvert(List.of(address), target));
+        Optional<String> reason =
+                reasonNotToStop(address, membership).or(() -> reasonToConvert(List.of(address), target));
         if (reason.isPresent()) {
             throw new StepException(reason.get());
         }
@@ -289,7 +291,7 @@ final class Takeover {
                         before.voters(),
                         hasGroups(membership) ? "have a quorum" + BY_GROUPS : "the quorum is " + before.quorum()));
         stop(address, target.other());
-        command(Action.START, target, address);
+        runCommand(Action.START, target, address);
         if (startsStandalone(address, target)) {
             throw new StepException(address + STANDALONE);
         }
@@ -297,22 +299,22 @@ final class Takeover {
             requireSameVoters(address, membership);
         }
         long newest = queryEnsemble().newestZxid();
-        await(address + " has synchronized", now -> now.has(address, newest));
+        await(address + " has synchronized", current -> current.has(address, newest));
         environment.print(address + " now runs " + target + ".");
     }
 
     /** Waits until a started server is serving, and returns whether it is standalone. */
     private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
-        Ensemble started = await(address + " serves as " + kind, now -> now.report(address)
+        Ensemble started = await(address + " serves as " + kind, current -> current.report(address)
                 .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
                 .isPresent());
         return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
     }
 
     private void stop(Endpoint address, ServerKind kind) throws StepException {
-        command(Action.STOP, kind, address);
+        runCommand(Action.STOP, kind, address);
         // Do not wait for a leader: if another member has failed, the quorum needs this one.
-        await(address + " has stopped", now -> now.report(address).isEmpty());
+        await(address + " has stopped", current -> current.report(address).isEmpty());
     }
 
     /**
@@ -334,21 +336,21 @@ final class Takeover {
      * Waits until 90% of the earlier number of client connections is reached again. Clients reconnect to other members,
      * but some clients may have exited.
      */
-    private boolean clientsAreBack(int before) {
+    private boolean awaitClients(int before) {
         try {
-            Ensemble now = await(
+            Ensemble current = await(
                     "the clients have reconnected (" + before + " connections before)",
                     each -> each.connections() * 10L >= before * 9L);
-            environment.print(
-                    "The ensemble has " + now.connections() + " client connections (" + before + " before this step).");
+            environment.print("The ensemble has " + current.connections() + " client connections (" + before
+                    + " before this step).");
             return true;
-        } catch (StepException late) {
-            environment.print("Check your clients: " + late.getMessage() + ".");
+        } catch (StepException timeout) {
+            environment.print("Check your clients: " + timeout.getMessage() + ".");
             return false;
         }
     }
 
-    private void command(Action action, ServerKind kind, Endpoint address) throws StepException {
+    private void runCommand(Action action, ServerKind kind, Endpoint address) throws StepException {
         int code = environment.run(action, kind, address);
         if (code != 0) {
             throw new StepException("the command to " + (action == Action.STOP ? "stop" : "start") + " " + kind + " at "
@@ -357,24 +359,25 @@ final class Takeover {
     }
 
     private Ensemble awaitAll() throws StepException {
-        Ensemble now =
+        Ensemble current =
                 await("all members are serving", each -> each.reasonToWait().isEmpty());
-        long newest = now.newestZxid();
+        long newest = current.newestZxid();
         return await(
                 "all members have the same data",
                 each -> each.reasonToWait().isEmpty()
                         && addresses.stream().allMatch(address -> each.has(address, newest)));
     }
 
-    private Ensemble await(String what, Predicate<Ensemble> holds) throws StepException {
+    private Ensemble await(String description, Predicate<Ensemble> condition) throws StepException {
         long end = environment.nowMillis() + timeoutMillis;
         while (true) {
-            Ensemble now = queryEnsemble();
-            if (holds.test(now)) {
-                return now;
+            Ensemble current = queryEnsemble();
+            if (condition.test(current)) {
+                return current;
             }
             if (environment.nowMillis() >= end) {
-                throw new StepException("timed out waiting until " + what + "; current status:\n" + now.table());
+                throw new StepException(
+                        "timed out waiting until " + description + "; current status:\n" + current.table());
             }
             environment.pause();
         }
@@ -382,8 +385,8 @@ final class Takeover {
 
     /** Starts a server of the given kind again, unless one is still serving. */
     private boolean restore(Endpoint address, ServerKind kind) {
-        Optional<SrvrResponse> now = environment.status(address);
-        if (now.filter(report -> ServerKind.of(report) == kind).isPresent()) {
+        Optional<SrvrResponse> current = environment.status(address);
+        if (current.filter(report -> ServerKind.of(report) == kind).isPresent()) {
             return true;
         }
         try {
@@ -395,7 +398,7 @@ final class Takeover {
             }
             // Wait for the stop, because two servers running on the same data would corrupt it.
             await(address + " has stopped", each -> each.report(address).isEmpty());
-            command(Action.START, kind, address);
+            runCommand(Action.START, kind, address);
             if (startsStandalone(address, kind)) {
                 environment.print(address + STANDALONE + ".");
                 stop(address, kind);

@@ -37,7 +37,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         implements AuthScheme, Lifecycle {
     static final String DEFAULT_GROUPS_CLAIM = "groups";
 
-    private static final String GROUP = "@";
+    private static final String GROUP_PREFIX = "@";
     private static final String SERVICE_ACCOUNTS = "system:serviceaccounts";
     private static final int TOKEN_BYTES_MAX = 64 << 10;
 
@@ -131,8 +131,8 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         if (claims.getExpirationTime() == null) {
             return Result.denied("the token has no expiry");
         }
-        long endMillis = claims.getExpirationTime().toInstant().toEpochMilli() + rules.skewMillis();
-        if (clock.wallMillis() >= endMillis) {
+        long expiryMillis = claims.getExpirationTime().toInstant().toEpochMilli() + rules.skewMillis();
+        if (clock.wallMillis() >= expiryMillis) {
             ignored.expired(peer, claims.getExpirationTime().toInstant());
             return new Result(NO_IDENTITY, null);
         }
@@ -143,7 +143,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         if (keys.find(keyId).isEmpty()) {
             ignored.unknownKey(peer, keyId);
             return new Result(
-                    NO_IDENTITY, () -> !keys.cache().withId(keyId).isEmpty() && clock.wallMillis() < endMillis);
+                    NO_IDENTITY, () -> !keys.cache().withId(keyId).isEmpty() && clock.wallMillis() < expiryMillis);
         }
         KeyCache.Entry signer = signer(token, keyId);
         if (signer == null) {
@@ -153,7 +153,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         }
         return signer == null
                 ? Result.denied("the token has no valid signature with the algorithm of its key")
-                : identities(claims, signer, endMillis, peer);
+                : identities(claims, signer, expiryMillis, peer);
     }
 
     /** Normalizes the header {@code typ}, which ignores case and may omit the prefix (RFC 7515, section 4.1.9). */
@@ -170,7 +170,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         return null;
     }
 
-    private Result identities(JWTClaimsSet claims, KeyCache.Entry signer, long endMillis, PeerFacts peer) {
+    private Result identities(JWTClaimsSet claims, KeyCache.Entry signer, long expiryMillis, PeerFacts peer) {
         if (claims.getNotBeforeTime() != null
                 && claims.getNotBeforeTime().toInstant().toEpochMilli() > clock.wallMillis() + rules.skewMillis()) {
             throw new AuthUnavailableException("the token is not valid yet; compare the clocks");
@@ -183,13 +183,13 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         Set<String> ids = new LinkedHashSet<>(List.of(user));
         groups(claims, peer).stream()
                 .filter(String.class::isInstance)
-                .map(group -> GROUP + group)
+                .map(group -> GROUP_PREFIX + group)
                 .filter(this::valid)
                 .forEach(ids::add);
         return new Result(
                 new AuthStep.Identities(
-                        List.copyOf(ids), () -> clock.wallMillis() < endMillis && !signer.isWithdrawn()),
-                () -> keys.cache().isPublishedAgain(signer) && clock.wallMillis() < endMillis);
+                        List.copyOf(ids), () -> clock.wallMillis() < expiryMillis && !signer.isWithdrawn()),
+                () -> keys.cache().isPublishedAgain(signer) && clock.wallMillis() < expiryMillis);
     }
 
     /**
@@ -198,8 +198,8 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
     private List<Object> groups(JWTClaimsSet claims, PeerFacts peer) {
         Object claim = ClaimPath.find(claims.getClaims(), rules.groupsClaim());
         List<Object> groups = new ArrayList<>(claim instanceof List<?> list ? list : Collections.singletonList(claim));
-        boolean expected = claim != null || !rules.groupsClaim().equals(DEFAULT_GROUPS_CLAIM);
-        if (expected && !groups.isEmpty() && groups.stream().noneMatch(String.class::isInstance)) {
+        boolean expectsGroups = claim != null || !rules.groupsClaim().equals(DEFAULT_GROUPS_CLAIM);
+        if (expectsGroups && !groups.isEmpty() && groups.stream().noneMatch(String.class::isInstance)) {
             ignored.noGroups(peer, rules.groupsClaim());
         }
         if (claims.getClaim("kubernetes.io") instanceof Map<?, ?> account
@@ -211,7 +211,7 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
 
     @Override
     public boolean valid(String id) {
-        return !id.isBlank() && !id.equals(GROUP) && id.chars().noneMatch(Character::isISOControl);
+        return !id.isBlank() && !id.equals(GROUP_PREFIX) && id.chars().noneMatch(Character::isISOControl);
     }
 
     @Override
@@ -226,6 +226,6 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
 
     @Override
     public boolean isAttribute(String identity) {
-        return identity.startsWith(GROUP);
+        return identity.startsWith(GROUP_PREFIX);
     }
 }

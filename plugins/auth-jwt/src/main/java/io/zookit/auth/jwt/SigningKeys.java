@@ -38,11 +38,11 @@ final class SigningKeys implements Lifecycle {
     private final long refreshMillis;
     private final PluginContext context;
     private final KeyCache cache;
-    private final ReentrantLock reading = new ReentrantLock();
+    private final ReentrantLock refreshLock = new ReentrantLock();
     private final AtomicLong failures = new AtomicLong();
 
     /** The hashes of unknown key ids, each with whether a later read has confirmed that the key does not exist. */
-    private final Map<Integer, Boolean> unknown = new ConcurrentHashMap<>();
+    private final Map<Integer, Boolean> confirmedAbsent = new ConcurrentHashMap<>();
 
     private volatile long nextReadMillis = Long.MIN_VALUE;
     private volatile long lastSuccessMillis = Long.MIN_VALUE;
@@ -51,7 +51,7 @@ final class SigningKeys implements Lifecycle {
     private @Nullable Thread refresher;
 
     // Guarded by the lock.
-    private String logged = "";
+    private String lastLogMessage = "";
     private long nextWarningMillis = Long.MIN_VALUE;
 
     SigningKeys(JwksSource source, long refreshSeconds, PluginContext context) {
@@ -110,12 +110,13 @@ final class SigningKeys implements Lifecycle {
      */
     List<KeyCache.Entry> find(String id) {
         if (cache.withId(id).isEmpty()) {
-            if (unknown.size() >= UNKNOWN_IDS_MAX) {
-                unknown.clear();
+            if (confirmedAbsent.size() >= UNKNOWN_IDS_MAX) {
+                confirmedAbsent.clear();
             }
-            unknown.putIfAbsent(id.hashCode(), false);
+            confirmedAbsent.putIfAbsent(id.hashCode(), false);
             refreshUnlessRecent();
-            if (!unknown.getOrDefault(id.hashCode(), false) && cache.withId(id).isEmpty()) {
+            if (!confirmedAbsent.getOrDefault(id.hashCode(), false)
+                    && cache.withId(id).isEmpty()) {
                 throw new AuthUnavailableException("the token's key is unknown, and " + source + " cannot be read now");
             }
         }
@@ -138,7 +139,7 @@ final class SigningKeys implements Lifecycle {
             return;
         }
         try {
-            Set<Integer> requested = new HashSet<>(unknown.keySet());
+            Set<Integer> requested = new HashSet<>(confirmedAbsent.keySet());
             cache.ids().forEach(id -> requested.add(id.hashCode()));
             KeySet set = source.read();
             lastSuccessMillis = context.clock().monotonicMillis();
@@ -146,32 +147,32 @@ final class SigningKeys implements Lifecycle {
             if (cache.size() > 0) {
                 hasHadKeys = true;
             }
-            requested.forEach(id -> unknown.put(id, true));
+            requested.forEach(id -> confirmedAbsent.put(id, true));
             log(set);
         } catch (IOException | ParseException | GeneralSecurityException | RuntimeException e) {
             failures.incrementAndGet();
             warn("Cannot read the token signing keys from " + source + ": " + e + ". Keeping " + cache.size()
                     + " known keys");
         } finally {
-            reading.unlock();
+            refreshLock.unlock();
         }
     }
 
     /** Synchronized, so that a thread that finds a read in progress also sees when it began. */
     @SuppressWarnings("LockNotBeforeTry") // The caller unlocks.
     private synchronized boolean tryBeginRead(long nowMillis) {
-        boolean begins = reading.tryLock();
-        if (begins) {
+        boolean acquired = refreshLock.tryLock();
+        if (acquired) {
             readStartMillis = nowMillis;
         }
-        return begins;
+        return acquired;
     }
 
     /** Waits only during the first second of a read, so that a slow issuer cannot occupy all authentication threads. */
     private void awaitRead(long nowMillis) {
         try {
-            if (reading.tryLock(readStartMillis + PAUSE_MILLIS - nowMillis, TimeUnit.MILLISECONDS)) {
-                reading.unlock();
+            if (refreshLock.tryLock(readStartMillis + PAUSE_MILLIS - nowMillis, TimeUnit.MILLISECONDS)) {
+                refreshLock.unlock();
             }
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
@@ -184,16 +185,16 @@ final class SigningKeys implements Lifecycle {
         if (set.keys().isEmpty()) {
             warn("The key set " + source + " has no usable signing key" + ignored
                     + ". Check auth.jwt.jwks and auth.jwt.algorithms");
-        } else if (!inUse.equals(logged)) {
-            logged = inUse;
+        } else if (!inUse.equals(lastLogMessage)) {
+            lastLogMessage = inUse;
             LOG.info("{}", Escapes.mask(inUse, LOGGED_CHARACTERS_MAX));
         }
     }
 
     private void warn(String message) {
         long nowMillis = context.clock().monotonicMillis();
-        if (!message.equals(logged) || nowMillis >= nextWarningMillis) {
-            logged = message;
+        if (!message.equals(lastLogMessage) || nowMillis >= nextWarningMillis) {
+            lastLogMessage = message;
             nextWarningMillis = nowMillis + WARNING_INTERVAL_MILLIS;
             LOG.warn("{}", Escapes.mask(message, LOGGED_CHARACTERS_MAX));
         }

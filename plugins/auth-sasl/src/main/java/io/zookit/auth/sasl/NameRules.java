@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * {@code RULE:[count:form](filter)s/from/to/g}. The first matching rule applies.
  */
 final class NameRules {
-    private static final Pattern FORM = Pattern.compile("RULE:\\[(\\d):([^\\]]*)\\]");
+    private static final Pattern FORMAT = Pattern.compile("RULE:\\[(\\d):([^\\]]*)\\]");
     private static final Pattern FILTER = Pattern.compile("\\(([^)]*)\\)");
-    private static final Pattern CHANGE = Pattern.compile("s/([^/]*)/([^/]*)/(g?)");
+    private static final Pattern SUBSTITUTION = Pattern.compile("s/([^/]*)/([^/]*)/(g?)");
     private static final Pattern COMPONENT = Pattern.compile("\\$(\\d)");
     private static final String DEFAULT = "DEFAULT";
 
@@ -47,58 +47,59 @@ final class NameRules {
                 rest = rest.substring(DEFAULT.length()).strip();
                 continue;
             }
-            Matcher form = begin(FORM, rest);
-            if (form == null) {
+            Matcher format = matchPrefix(FORMAT, rest);
+            if (format == null) {
                 throw new IllegalArgumentException("invalid rule at \"" + rest + "\"");
             }
-            rest = rest.substring(form.end());
-            Matcher filter = begin(FILTER, rest);
+            rest = rest.substring(format.end());
+            Matcher filter = matchPrefix(FILTER, rest);
             rest = filter == null ? rest : rest.substring(filter.end());
-            Matcher change = begin(CHANGE, rest);
-            rest = change == null ? rest : rest.substring(change.end());
-            rules.add(rule(form, filter, change));
+            Matcher substitution = matchPrefix(SUBSTITUTION, rest);
+            rest = substitution == null ? rest : rest.substring(substitution.end());
+            rules.add(rule(format, filter, substitution));
             rest = rest.strip();
         }
         return new NameRules(List.copyOf(rules));
     }
 
-    private static @Nullable Matcher begin(Pattern pattern, String text) {
+    private static @Nullable Matcher matchPrefix(Pattern pattern, String text) {
         Matcher matcher = pattern.matcher(text);
         return matcher.lookingAt() ? matcher : null;
     }
 
-    private static Rule rule(Matcher form, @Nullable Matcher filter, @Nullable Matcher change) {
-        int count = Integer.parseInt(form.group(1));
-        String shape = form.group(2);
-        if (COMPONENT.matcher(shape).results().anyMatch(part -> Integer.parseInt(part.group(1)) > count)) {
-            throw new IllegalArgumentException("\"" + shape + "\" refers to more than " + count + " components");
+    private static Rule rule(Matcher format, @Nullable Matcher filter, @Nullable Matcher substitution) {
+        int count = Integer.parseInt(format.group(1));
+        String template = format.group(2);
+        if (COMPONENT.matcher(template).results().anyMatch(part -> Integer.parseInt(part.group(1)) > count)) {
+            throw new IllegalArgumentException("\"" + template + "\" refers to more than " + count + " components");
         }
         try {
-            Pattern fits = filter == null ? null : Pattern.compile(filter.group(1));
-            Pattern from = change == null ? null : Pattern.compile(change.group(1));
-            if (from != null && change != null) {
-                tryChange(from, change.group(2));
+            Pattern filterPattern = filter == null ? null : Pattern.compile(filter.group(1));
+            Pattern from = substitution == null ? null : Pattern.compile(substitution.group(1));
+            if (from != null && substitution != null) {
+                validateReplacement(from, substitution.group(2));
             }
             return name -> {
                 if (name.components().size() != count) {
                     return Optional.empty();
                 }
                 String user = COMPONENT
-                        .matcher(shape)
+                        .matcher(template)
                         .replaceAll(part -> Matcher.quoteReplacement(component(name, part.group(1))));
-                if (fits != null && !fits.matcher(user).matches()) {
+                if (filterPattern != null && !filterPattern.matcher(user).matches()) {
                     return Optional.empty();
                 }
-                if (from != null && change != null) {
+                if (from != null && substitution != null) {
                     Matcher found = from.matcher(user);
-                    user = change.group(3).isEmpty()
-                            ? found.replaceFirst(change.group(2))
-                            : found.replaceAll(change.group(2));
+                    boolean firstMatchOnly = substitution.group(3).isEmpty();
+                    user = firstMatchOnly
+                            ? found.replaceFirst(substitution.group(2))
+                            : found.replaceAll(substitution.group(2));
                 }
                 return Optional.of(user);
             };
-        } catch (PatternSyntaxException wrong) {
-            throw new IllegalArgumentException("invalid regular expression: " + wrong.getDescription(), wrong);
+        } catch (PatternSyntaxException invalid) {
+            throw new IllegalArgumentException("invalid regular expression: " + invalid.getDescription(), invalid);
         }
     }
 
@@ -106,14 +107,14 @@ final class NameRules {
      * Validates the replacement string of a rule at parse time. A reference to a missing capturing group would
      * otherwise fail only when a client logs in.
      */
-    private static void tryChange(Pattern from, String to) {
+    private static void validateReplacement(Pattern from, String to) {
         try {
             // Prefix an empty alternative, so that the pattern matches the empty string and the replacement is
             // evaluated. The capturing groups stay the same.
             var unused = Pattern.compile("|" + from.pattern()).matcher("").replaceFirst(to);
-        } catch (IllegalArgumentException | IndexOutOfBoundsException wrong) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             throw new IllegalArgumentException(
-                    "\"" + to + "\" is not a valid replacement: " + wrong.getMessage(), wrong);
+                    "\"" + to + "\" is not a valid replacement: " + invalid.getMessage(), invalid);
         }
     }
 

@@ -34,18 +34,18 @@ final class SaslScheme implements AuthScheme, Lifecycle {
     private static final String SERVER_NAME = "zk-sasl-md5";
 
     private final SaslSettings settings;
-    private final Settings written;
+    private final Settings rawSettings;
     private final ServerClock clock;
     private volatile @Nullable SaslAcceptor acceptor;
 
     /**
      * Creates the scheme.
      *
-     * @param written the raw settings, used to report configuration errors
+     * @param rawSettings the raw settings, used to report configuration errors
      */
-    SaslScheme(SaslSettings settings, Settings written, ServerClock clock) {
+    SaslScheme(SaslSettings settings, Settings rawSettings, ServerClock clock) {
         this.settings = settings;
-        this.written = written;
+        this.rawSettings = rawSettings;
         this.clock = clock;
     }
 
@@ -66,17 +66,19 @@ final class SaslScheme implements AuthScheme, Lifecycle {
                                 : settings.file());
                 return;
             }
-            Map<String, String> more = settings.superPassword().isEmpty()
+            Map<String, String> extraUsers = settings.superPassword().isEmpty()
                     ? Map.of()
                     : Map.of(Identities.SUPERUSER, settings.superPassword());
-            SaslAcceptor opened = SaslAcceptor.openAllowingWildcard(section.get(), more, PROTOCOL, SERVER_NAME, clock);
+            SaslAcceptor opened =
+                    SaslAcceptor.openAllowingWildcard(section.get(), extraUsers, PROTOCOL, SERVER_NAME, clock);
             if (settings.fipsMode()) {
                 opened = opened.inFipsMode();
             }
             acceptor = opened;
             LOG.info("SASL client authentication is enabled: {}", opened.text());
         } catch (LoginException refused) {
-            SettingException failure = written.invalid(SaslSettings.FILE.name(), String.valueOf(refused.getMessage()));
+            SettingException failure =
+                    rawSettings.invalid(SaslSettings.FILE.name(), String.valueOf(refused.getMessage()));
             failure.initCause(refused);
             throw failure;
         }
@@ -94,9 +96,9 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
     @Override
     public AuthExchange begin(PeerFacts peer) {
-        SaslAcceptor here = acceptor;
+        SaslAcceptor current = acceptor;
         // A ZooKeeper client that receives no token continues without SASL.
-        return here == null ? token -> new AuthStep.Identities(List.of()) : new Login(here);
+        return current == null ? token -> new AuthStep.Identities(List.of()) : new Login(current);
     }
 
     @Override
@@ -106,10 +108,10 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
     @Override
     public boolean matches(String identity, String expression) {
-        boolean means = identity.equals(expression)
+        boolean applies = identity.equals(expression)
                 || identity.equals(Identities.SUPERUSER)
                 || expression.equals(settings.anyUser());
-        return means && valid(expression);
+        return applies && valid(expression);
     }
 
     @Override
@@ -119,24 +121,24 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
     /** The SASL exchange of one client. */
     private final class Login implements AuthExchange {
-        private final SaslAcceptor here;
+        private final SaslAcceptor loginAcceptor;
         private @Nullable SaslExchange exchange;
-        private byte @Nullable [] last;
+        private byte @Nullable [] finalToken;
 
-        Login(SaslAcceptor here) {
-            this.here = here;
+        Login(SaslAcceptor loginAcceptor) {
+            this.loginAcceptor = loginAcceptor;
         }
 
         @Override
         public AuthStep step(byte[] token) {
             try {
-                SaslExchange running = exchange == null ? here.begin(token) : exchange;
+                SaslExchange running = exchange == null ? loginAcceptor.begin(token) : exchange;
                 exchange = running;
-                byte[] answer = running.step(token);
+                byte[] response = running.step(token);
                 if (!running.isComplete()) {
-                    return new AuthStep.Continue(answer == null ? new byte[0] : answer);
+                    return new AuthStep.Continue(response == null ? new byte[0] : response);
                 }
-                last = answer;
+                finalToken = response;
                 String name = running.name();
                 return new AuthStep.Identities(
                         running.isKerberos() ? settings.identities().ofPrincipal(name) : name);
@@ -156,7 +158,7 @@ final class SaslScheme implements AuthScheme, Lifecycle {
 
         @Override
         public byte @Nullable [] finalToken() {
-            return last;
+            return finalToken;
         }
     }
 }

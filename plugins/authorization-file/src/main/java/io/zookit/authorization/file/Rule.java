@@ -12,6 +12,7 @@ import javax.security.auth.x500.X500Principal;
 /** One line of a policy file. */
 record Rule(String path, int permissions, Id identity) {
     private static final String VALUE = "(\"[^\"]+\"|[^\\s\"]+)";
+    /** The groups are the path, the permissions, the scheme and the id. */
     private static final Pattern LINE =
             Pattern.compile(VALUE + "\\s+([cdrwa]+|-)\\s+([a-z0-9-]+):" + VALUE + "(?:\\s+#.*)?");
     /** Anything else may be meant as a wildcard, a prefix, a separator or a comment. */
@@ -20,7 +21,7 @@ record Rule(String path, int permissions, Id identity) {
     private static final Pattern PLAIN_ID = Pattern.compile("[\\p{L}\\p{N}/._@=+:-]*[\\p{L}\\p{N}=]");
 
     /** A mistake even in quotes: a wildcard, an invisible character, or a space at either end. */
-    private static final Pattern MISTAKE = Pattern.compile("[*\\p{C}\\p{Z}&&[^ ]]|^ | $");
+    private static final Pattern FORBIDDEN_TEXT = Pattern.compile("[*\\p{C}\\p{Z}&&[^ ]]|^ | $");
 
     private static final Pattern DIGEST = Pattern.compile("[^:]*:(?:[A-Za-z0-9+/]{22,}={1,2}|[A-Za-z0-9+/]{64})");
     private static final Pattern IPV4 = Pattern.compile("(?:(?:25[0-5]|(?:2[0-4]|1\\d|[1-9])?\\d)(?:\\.(?!$)|$)){4}");
@@ -67,7 +68,7 @@ record Rule(String path, int permissions, Id identity) {
         boolean quoted = field.startsWith("\"");
         String value = quoted ? field.substring(1, field.length() - 1) : field;
         require(
-                !MISTAKE.matcher(value).find(),
+                !FORBIDDEN_TEXT.matcher(value).find(),
                 "the " + name + " contains a wildcard or an invisible character. " + advice);
         require(
                 quoted || plain.matcher(value).matches(),

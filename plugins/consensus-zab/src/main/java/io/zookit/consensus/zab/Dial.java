@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * fails when every address has failed or the timeout expires.
  */
 final class Dial {
-    private static final int PACE_MILLIS = 1000;
+    private static final int ATTEMPT_INTERVAL_MILLIS = 1000;
 
     /** The maximum number of attempts per dial. */
     private static final int ATTEMPTS_MAX = 32;
@@ -31,7 +31,7 @@ final class Dial {
      */
     private record Outcome(
             @Nullable Socket socket, @Nullable IOException failure, int target) {
-        static final Outcome NEWS = new Outcome(null, null, -1);
+        static final Outcome WAKE_UP = new Outcome(null, null, -1);
     }
 
     private final PeerSockets sockets;
@@ -42,7 +42,7 @@ final class Dial {
     private final List<Target> targets;
     private final int timeoutMillis;
     private final LinkedBlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>(ATTEMPTS_MAX);
-    private boolean over;
+    private boolean finished;
 
     /**
      * Creates a dial.
@@ -72,8 +72,8 @@ final class Dial {
      * Starts a new attempt immediately. Called when another link has connected, which shows that the network works.
      * Thread-safe.
      */
-    void again() {
-        outcomes.offer(Outcome.NEWS);
+    void retryNow() {
+        outcomes.offer(Outcome.WAKE_UP);
     }
 
     List<Target> targets() {
@@ -82,8 +82,8 @@ final class Dial {
 
     /** Cancels the dial; {@link #open} fails shortly afterwards. Thread-safe. */
     synchronized void close() {
-        over = true;
-        outcomes.offer(Outcome.NEWS);
+        finished = true;
+        outcomes.offer(Outcome.WAKE_UP);
     }
 
     /**
@@ -104,21 +104,22 @@ final class Dial {
     }
 
     private Socket race() throws IOException, InterruptedException {
-        long endMillis = clock.monotonicMillis() + timeoutMillis;
+        long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
         BitSet failed = new BitSet();
         IOException failure = new IOException("no address is known");
         int attempts = 0;
         while (failed.cardinality() < targets.size()) {
-            long leftMillis = endMillis - clock.monotonicMillis();
-            if (leftMillis <= 0 || isOver()) {
+            long remainingMillis = deadlineMillis - clock.monotonicMillis();
+            if (remainingMillis <= 0 || isFinished()) {
                 throw new IOException(
-                        isOver() ? "the connection attempt was canceled" : "the connection attempt timed out");
+                        isFinished() ? "the connection attempt was canceled" : "the connection attempt timed out");
             }
             if (attempts < ATTEMPTS_MAX) {
-                attempt(target((int) ((timeoutMillis - leftMillis) / PACE_MILLIS), failed), (int) leftMillis);
+                int elapsedIntervals = (int) ((timeoutMillis - remainingMillis) / ATTEMPT_INTERVAL_MILLIS);
+                startAttempt(selectTarget(elapsedIntervals, failed), (int) remainingMillis);
                 attempts++;
             }
-            Outcome outcome = outcomes.poll(Math.min(PACE_MILLIS, leftMillis), TimeUnit.MILLISECONDS);
+            Outcome outcome = outcomes.poll(Math.min(ATTEMPT_INTERVAL_MILLIS, remainingMillis), TimeUnit.MILLISECONDS);
             if (outcome != null && outcome.socket() != null) {
                 return outcome.socket();
             } else if (outcome != null && outcome.failure() != null) {
@@ -131,9 +132,9 @@ final class Dial {
 
     /**
      * Selects an address in round-robin order, skipping those that have failed. Only time advances the order, so that an
-     * {@linkplain #again early attempt} cannot overtake a preferred address that works.
+     * {@linkplain #retryNow early attempt} cannot overtake a preferred address that works.
      */
-    private int target(int interval, BitSet failed) {
+    private int selectTarget(int interval, BitSet failed) {
         int target = interval % targets.size();
         while (failed.get(target)) {
             target = (target + 1) % targets.size();
@@ -141,38 +142,38 @@ final class Dial {
         return target;
     }
 
-    private void attempt(int target, int leftMillis) {
+    private void startAttempt(int target, int remainingMillis) {
         try {
-            threads.startLoose(role, () -> report(outcome(target, leftMillis)));
+            threads.startLoose(role, () -> report(connect(target, remainingMillis)));
         } catch (OutOfMemoryError noThread) {
             report(new Outcome(null, new IOException(noThread.getMessage(), noThread), target));
         }
     }
 
-    private Outcome outcome(int target, int leftMillis) {
+    private Outcome connect(int target, int remainingMillis) {
         try {
             Target peer = targets.get(target);
             InetSocketAddress address = new InetSocketAddress(resolver.resolve(peer.host()), peer.port());
-            return new Outcome(sockets.dial(address, leftMillis), null, target);
+            return new Outcome(sockets.dial(address, remainingMillis), null, target);
         } catch (IOException e) {
             return new Outcome(null, e, target);
         }
     }
 
-    private synchronized boolean isOver() {
-        return over;
+    private synchronized boolean isFinished() {
+        return finished;
     }
 
     /** Reports the result of an attempt, and closes its socket if it is no longer needed. */
     private synchronized void report(Outcome outcome) {
-        boolean taken = !over && outcomes.offer(outcome);
-        if (!taken && outcome.socket() != null) {
+        boolean queued = !finished && outcomes.offer(outcome);
+        if (!queued && outcome.socket() != null) {
             Sockets.close(outcome.socket());
         }
     }
 
     private synchronized void end() {
-        over = true;
+        finished = true;
         for (Outcome late = outcomes.poll(); late != null; late = outcomes.poll()) {
             if (late.socket() != null) {
                 Sockets.close(late.socket());

@@ -37,7 +37,7 @@ final class ElectionLinks implements MemberLinks.Votes {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionLinks.class);
 
     /** The maximum number of pending handshakes. It applies separately to incoming and outgoing connections. */
-    private static final int STRANGERS_MAX = 64;
+    private static final int HANDSHAKES_MAX = 64;
 
     private final EnsembleSettings settings;
     private final PeerAddresses peerAddresses;
@@ -52,13 +52,13 @@ final class ElectionLinks implements MemberLinks.Votes {
     private final Map<Long, ElectionLink> links = new HashMap<>();
     private final Map<Long, Dial> dialing = new HashMap<>();
 
-    private final PendingHandshakes strangers = new PendingHandshakes(STRANGERS_MAX);
-    private final PendingHandshakes dialed = new PendingHandshakes(STRANGERS_MAX);
+    private final PendingHandshakes incomingHandshakes = new PendingHandshakes(HANDSHAKES_MAX);
+    private final PendingHandshakes outgoingHandshakes = new PendingHandshakes(HANDSHAKES_MAX);
 
     /** Servers whose host name could not be resolved at the last attempt. */
     private final Set<Long> unresolved = ConcurrentHashMap.newKeySet();
 
-    private long anonymousIds = -1;
+    private long nextAnonymousId = -1;
     private volatile boolean closed;
 
     ElectionLinks(
@@ -101,9 +101,9 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     /** Closes the link to a server. The next one needs a new handshake. */
     void drop(long serverId) {
-        ElectionLink older = links.remove(serverId);
-        if (older != null) {
-            older.close();
+        ElectionLink previous = links.remove(serverId);
+        if (previous != null) {
+            previous.close();
             member.dispatch(node -> node.electionLinkDown(serverId));
         }
     }
@@ -165,11 +165,11 @@ final class ElectionLinks implements MemberLinks.Votes {
             return;
         } catch (IOException e) {
             LOG.debug("Election connection attempt to server {} failed: {}", serverId, e.getMessage());
-            failed(serverId, e);
+            reportDialFailure(serverId, e);
             return;
         }
         unresolved.remove(serverId);
-        if (!dialed.add(socket)) {
+        if (!outgoingHandshakes.add(socket)) {
             return;
         }
         try {
@@ -178,20 +178,20 @@ final class ElectionLinks implements MemberLinks.Votes {
             stream.output().write(greeting());
             authenticator.authenticateSelf(stream, serverId);
             if (serverId < settings.serverId()) {
-                established(serverId, stream);
+                registerLink(serverId, stream);
                 return;
             }
             // The peer has the higher id, so close this connection. The peer then connects back.
             stream.finish(settings.connectTimeoutMillis());
         } catch (IOException e) {
             LOG.debug("Cannot send the election handshake to server {}: {}", serverId, e.getMessage());
-            failed(serverId, e);
+            reportDialFailure(serverId, e);
         }
-        dialed.remove(socket);
+        outgoingHandshakes.remove(socket);
         Sockets.close(socket);
     }
 
-    private void failed(long serverId, IOException failure) {
+    private void reportDialFailure(long serverId, IOException failure) {
         if (!closed) {
             failures.failed(serverId, peerAddresses.election(serverId), failure);
         }
@@ -213,30 +213,30 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     /** Handles an incoming connection. Called on the listener thread. */
     void accepted(Socket socket) {
-        if (strangers.add(socket)) {
-            threads.start("election-greeting", () -> listen(socket));
+        if (incomingHandshakes.add(socket)) {
+            threads.start("election-greeting", () -> acceptHandshake(socket));
         }
     }
 
-    private void listen(Socket socket) {
+    private void acceptHandshake(Socket socket) {
         try {
             PeerStream stream = authenticator.accepted(socket);
             stream.readTimeoutMillis(settings.silenceMillis());
-            ElectionGreeting greeting = read(stream.intake());
+            ElectionGreeting greeting = readGreeting(stream.intake());
             stream.readTimeoutMillis(0);
             authenticator.authenticatePeer(stream);
-            loop.submit(() -> greeted(greeting, stream));
+            loop.submit(() -> onGreeting(greeting, stream));
             return;
         } catch (WireFormatException e) {
             LOG.warn("Rejected an election connection from {}: {}", socket.getRemoteSocketAddress(), e.getMessage());
         } catch (IOException e) {
             LOG.debug("Election connection from {} failed: {}", socket.getRemoteSocketAddress(), e.getMessage());
         }
-        strangers.remove(socket);
+        incomingHandshakes.remove(socket);
         Sockets.close(socket);
     }
 
-    private static ElectionGreeting read(PeerInputBuffer intake) throws IOException {
+    private static ElectionGreeting readGreeting(PeerInputBuffer intake) throws IOException {
         while (true) {
             ByteBuffer bytes = intake.unread().duplicate();
             ElectionGreeting greeting = ElectionGreeting.read(new JuteReader(bytes));
@@ -250,15 +250,16 @@ final class ElectionLinks implements MemberLinks.Votes {
 
     // ---- event loop
 
-    private void greeted(ElectionGreeting greeting, PeerStream stream) {
+    private void onGreeting(ElectionGreeting greeting, PeerStream stream) {
         long serverId = greeting.serverId();
         if (serverId == Long.MAX_VALUE) {
-            established(anonymousIds--, stream);
+            // An observer without an id of its own sends this value. Its link gets a unique negative id.
+            registerLink(nextAnonymousId--, stream);
         } else if (serverId > settings.serverId()) {
-            established(serverId, stream);
+            registerLink(serverId, stream);
             lookUp(serverId);
         } else {
-            strangers.remove(stream.socket());
+            incomingHandshakes.remove(stream.socket());
             stream.close();
             if (serverId == settings.serverId()) {
                 LOG.warn(
@@ -280,34 +281,35 @@ final class ElectionLinks implements MemberLinks.Votes {
         drop(serverId);
         List<Target> known = peerAddresses.election(serverId);
         Set<Target> targets = new LinkedHashSet<>(known);
-        targets.addAll(claimed(greeting));
+        targets.addAll(advertisedTargets(greeting));
         Dial current = dialing.get(serverId);
         if (current == null) {
             dial(serverId, List.copyOf(targets));
         } else if (current.targets().equals(known) && !known.containsAll(targets)) {
+            // The running attempt lacks the advertised addresses, so replace it.
             current.close();
             dial(serverId, List.copyOf(targets));
         } else {
-            current.again();
+            current.retryNow();
         }
     }
 
-    private static List<Target> claimed(ElectionGreeting greeting) {
+    private static List<Target> advertisedTargets(ElectionGreeting greeting) {
         List<Target> targets = new ArrayList<>();
         for (String address : greeting.addresses()) {
             Endpoint.parse(address)
-                    .filter(claimed -> !claimed.isWildcard() && address.endsWith(":" + claimed.port()))
-                    .ifPresent(claimed -> targets.add(new Target(claimed.host(), claimed.port())));
+                    .filter(endpoint -> !endpoint.isWildcard() && address.endsWith(":" + endpoint.port()))
+                    .ifPresent(endpoint -> targets.add(new Target(endpoint.host(), endpoint.port())));
         }
         return targets;
     }
 
     /** Registers a link whose handshake is complete. Thread-safe. */
-    private void established(long serverId, PeerStream stream) {
+    private void registerLink(long serverId, PeerStream stream) {
         ElectionLink link = new ElectionLink(serverId, stream);
         loop.submit(() -> {
-            strangers.remove(stream.socket());
-            dialed.remove(stream.socket());
+            incomingHandshakes.remove(stream.socket());
+            outgoingHandshakes.remove(stream.socket());
             if (closed) {
                 link.close();
                 return;
@@ -315,8 +317,8 @@ final class ElectionLinks implements MemberLinks.Votes {
             try {
                 threads.start("election-write-" + serverId, link::write);
                 threads.start("election-read-" + serverId, () -> {
-                    link.read(vote -> loop.submit(() -> arrived(link, vote)));
-                    loop.submit(() -> ended(link));
+                    link.read(vote -> loop.submit(() -> onVote(link, vote)));
+                    loop.submit(() -> onLinkClosed(link));
                 });
             } catch (OutOfMemoryError noThread) {
                 LOG.warn("Closed the election connection to server {}: {}", serverId, noThread.getMessage());
@@ -324,17 +326,17 @@ final class ElectionLinks implements MemberLinks.Votes {
                 return;
             }
             failures.succeeded(serverId);
-            ElectionLink older = links.put(serverId, link);
-            if (older != null) {
-                older.close();
+            ElectionLink previous = links.put(serverId, link);
+            if (previous != null) {
+                previous.close();
             }
             member.dispatch(node -> node.electionLinkUp(serverId));
             // If one server is reachable, the others may be reachable too.
-            dialing.values().forEach(Dial::again);
+            dialing.values().forEach(Dial::retryNow);
         });
     }
 
-    private void arrived(ElectionLink link, ElectionNotification vote) {
+    private void onVote(ElectionLink link, ElectionNotification vote) {
         link.handled();
         if (links.get(link.serverId()) == link) {
             if (!settings.isShadow()) {
@@ -344,7 +346,7 @@ final class ElectionLinks implements MemberLinks.Votes {
         }
     }
 
-    private void ended(ElectionLink link) {
+    private void onLinkClosed(ElectionLink link) {
         if (links.remove(link.serverId(), link)) {
             member.dispatch(node -> node.electionLinkDown(link.serverId()));
         }
@@ -356,8 +358,8 @@ final class ElectionLinks implements MemberLinks.Votes {
         for (Dial dial : dialing.values()) {
             dial.close();
         }
-        strangers.close();
-        dialed.close();
+        incomingHandshakes.close();
+        outgoingHandshakes.close();
         for (ElectionLink link : links.values()) {
             link.close();
         }

@@ -26,11 +26,11 @@ final class LinkOutput {
     private static final int DIRECT_BYTES_MAX = 64 << 10;
 
     private final PeerStream stream;
-    private final LinkedBlockingQueue<Piece> pieces = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Piece> queue = new LinkedBlockingQueue<>();
     /** The number of items that the writer thread has not written yet. The event loop may write only while it is 0. */
     private final AtomicInteger unwritten = new AtomicInteger();
 
-    private final Semaphore waiting = new Semaphore(WAITING_MAX);
+    private final Semaphore queuePermits = new Semaphore(WAITING_MAX);
     /** The payload size of the queued packets. */
     private final AtomicLong waitingBytes = new AtomicLong();
 
@@ -74,7 +74,7 @@ final class LinkOutput {
 
     /** Returns the number of queued packets. */
     int waiting() {
-        return WAITING_MAX - waiting.availablePermits();
+        return WAITING_MAX - queuePermits.availablePermits();
     }
 
     /** Returns the payload size of the queued packets. */
@@ -101,24 +101,24 @@ final class LinkOutput {
             return true;
         }
         int packets = cycle.size();
-        Piece rest = new Piece.Packets(cycle);
+        Piece toQueue = new Piece.Packets(cycle);
         if (stream.isNonBlocking() && cycleBytes <= DIRECT_BYTES_MAX && unwritten.get() == 0) {
-            ByteBuffer left = encodeCycle();
-            if (stream.writeNow(left)) {
+            ByteBuffer encoded = encodeCycle();
+            if (stream.writeNow(encoded)) {
                 cycle.clear();
                 cycleBytes = 0;
                 return true;
             }
-            byte[] bytes = new byte[left.remaining()];
-            left.get(bytes);
-            rest = new Piece.Rest(bytes, packets, cycleBytes);
+            byte[] bytes = new byte[encoded.remaining()];
+            encoded.get(bytes);
+            toQueue = new Piece.Rest(bytes, packets, cycleBytes);
         }
         waitingBytes.addAndGet(cycleBytes);
         cycle = new ArrayList<>();
         cycleBytes = 0;
-        boolean fits = waiting.tryAcquire(packets);
+        boolean fits = queuePermits.tryAcquire(packets);
         if (fits) {
-            give(rest);
+            enqueue(toQueue);
         }
         return fits;
     }
@@ -133,17 +133,17 @@ final class LinkOutput {
 
     /** Queues a bulk transfer after all earlier output. Call {@link #endCycle} first. */
     void add(Outgoing source) {
-        give(new Piece.Stream(source));
+        enqueue(new Piece.Stream(source));
     }
 
     /** Queues the end of the output. Call {@link #endCycle} first. */
     void finish() {
-        give(new Piece.End());
+        enqueue(new Piece.End());
     }
 
-    private void give(Piece piece) {
+    private void enqueue(Piece piece) {
         unwritten.incrementAndGet();
-        pieces.add(piece);
+        queue.add(piece);
     }
 
     // ---- writer thread
@@ -157,13 +157,13 @@ final class LinkOutput {
         PacketOutput out = new PacketOutput(stream.output());
         boolean ended = false;
         while (!closed && !ended) {
-            Piece next = pieces.take();
+            Piece next = queue.take();
             int written = 0;
             while (next != null && !closed && !ended) {
                 write(out, next);
                 written++;
                 ended = next instanceof Piece.End;
-                next = pieces.poll();
+                next = queue.poll();
             }
             out.flush();
             unwritten.addAndGet(-written);
@@ -180,12 +180,12 @@ final class LinkOutput {
                 out.write(message);
                 waitingBytes.addAndGet(-bytes(message));
             }
-            waiting.release(packets.messages().size());
+            queuePermits.release(packets.messages().size());
         } else if (next instanceof Piece.Rest rest) {
             out.write(rest.bytes());
             out.flush();
             waitingBytes.addAndGet(-rest.dataBytes());
-            waiting.release(rest.packets());
+            queuePermits.release(rest.packets());
         } else if (next instanceof Piece.Stream stream) {
             try (Outgoing source = stream.source()) {
                 boolean more = true;
@@ -200,7 +200,8 @@ final class LinkOutput {
     void close() {
         closed = true;
         // The link can stay reachable for a while, and the memory of its queue is needed now.
-        pieces.removeIf(piece -> !(piece instanceof Piece.Stream));
-        give(new Piece.Packets(List.of()));
+        queue.removeIf(piece -> !(piece instanceof Piece.Stream));
+        // An empty item wakes the writer thread.
+        enqueue(new Piece.Packets(List.of()));
     }
 }

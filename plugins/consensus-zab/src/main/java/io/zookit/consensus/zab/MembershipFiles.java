@@ -163,9 +163,9 @@ final class MembershipFiles {
         List<String> kept = new ArrayList<>();
         for (String line : PropertiesText.logicalLines(text)) {
             String key = PropertiesText.key(line);
-            boolean gone = PropertiesText.isMembershipKey(key)
+            boolean superseded = PropertiesText.isMembershipKey(key)
                     || (ownClientPort && (key.equals("clientPort") || key.equals("clientPortAddress")));
-            if (!gone) {
+            if (!superseded) {
                 kept.add(line);
             }
         }

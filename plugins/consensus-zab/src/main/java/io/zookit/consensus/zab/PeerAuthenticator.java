@@ -31,7 +31,7 @@ final class PeerAuthenticator {
 
     private final PeerAuthSettings settings;
     private final PeerAddresses peerAddresses;
-    private final int answerMillis;
+    private final int responseTimeoutMillis;
     private final @Nullable PeerTls tls;
     private final @Nullable PeerSasl sasl;
     private final ConnectionFailures failures;
@@ -40,13 +40,13 @@ final class PeerAuthenticator {
     private PeerAuthenticator(
             PeerAuthSettings settings,
             PeerAddresses peerAddresses,
-            int answerMillis,
+            int responseTimeoutMillis,
             @Nullable PeerTls tls,
             @Nullable PeerSasl sasl,
             ConnectionFailures failures) {
         this.settings = settings;
         this.peerAddresses = peerAddresses;
-        this.answerMillis = answerMillis;
+        this.responseTimeoutMillis = responseTimeoutMillis;
         this.tls = tls;
         this.sasl = sasl;
         this.failures = failures;
@@ -55,10 +55,10 @@ final class PeerAuthenticator {
     /**
      * Reads the settings and the files that they refer to.
      *
-     * @param answerMillis the timeout for each response from the peer
+     * @param responseTimeoutMillis the timeout for each response from the peer
      * @throws io.zookit.spi.SettingException if the settings or files are invalid
      */
-    static PeerAuthenticator of(PluginContext context, PeerAddresses peerAddresses, int answerMillis) {
+    static PeerAuthenticator of(PluginContext context, PeerAddresses peerAddresses, int responseTimeoutMillis) {
         PeerAuthSettings settings = PeerAuthSettings.read(context.settings());
         PeerTls tls = settings.takesTls() ? PeerTls.open(context.settings(), context.clock()) : null;
         if (tls != null) {
@@ -72,7 +72,7 @@ final class PeerAuthenticator {
         return new PeerAuthenticator(
                 settings,
                 peerAddresses,
-                answerMillis,
+                responseTimeoutMillis,
                 tls,
                 settings.sasl().map(found -> PeerSasl.open(found, context)).orElse(null),
                 new ConnectionFailures(context.clock()::monotonicNanos));
@@ -85,20 +85,20 @@ final class PeerAuthenticator {
 
     /** Starts monitoring the key and certificate files. */
     void start(PeerThreads threads) {
-        PeerTls files = tls;
-        if (files != null) {
-            threads.start("key-files", () -> watch(files));
+        PeerTls configured = tls;
+        if (configured != null) {
+            threads.start("key-files", () -> monitorKeyFiles(configured));
         }
     }
 
-    private void watch(PeerTls files) {
-        files.check(peerAddresses.ownHosts());
+    private void monitorKeyFiles(PeerTls configured) {
+        configured.check(peerAddresses.ownHosts());
         try {
             while (!closed.await(ServerTls.REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (settings.takesChanges()) {
-                    files.refresh(peerAddresses.ownHosts());
+                    configured.refresh(peerAddresses.ownHosts());
                 } else {
-                    files.check(peerAddresses.ownHosts());
+                    configured.check(peerAddresses.ownHosts());
                 }
             }
         } catch (InterruptedException e) {
@@ -112,8 +112,8 @@ final class PeerAuthenticator {
 
     /** Returns a phrase for the warning about unprotected ports, or empty if all peers must authenticate. */
     Optional<String> openness() {
-        boolean byCertificate = !settings.takesPlain() && settings.needsCertificates();
-        if (byCertificate || (sasl != null && sasl.demands())) {
+        boolean requiresCertificate = !settings.takesPlain() && settings.needsCertificates();
+        if (requiresCertificate || (sasl != null && sasl.demands())) {
             return Optional.empty();
         }
         if (!settings.takesPlain()) {
@@ -141,17 +141,18 @@ final class PeerAuthenticator {
         if (tls == null || !settings.dialsByTls()) {
             return PeerStream.plain(socket);
         }
-        String other = "server " + serverId;
-        socket.setSoTimeout(answerMillis);
+        String peerName = "server " + serverId;
+        socket.setSoTimeout(responseTimeoutMillis);
         try {
-            RedirectableSocket below = new RedirectableSocket(socket);
-            SSLSocket secure = tls.dialed(below, peerAddresses.hosts(serverId));
+            RedirectableSocket underlying = new RedirectableSocket(socket);
+            SSLSocket secure = tls.dialed(underlying, peerAddresses.hosts(serverId));
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
-            return PeerStream.encrypted(below, secure, new RejectionReporter(secure.getInputStream(), socket, other));
-        } catch (IOException refused) {
-            throw reportFailure(socket, other, refused);
+            return PeerStream.encrypted(
+                    underlying, secure, new RejectionReporter(secure.getInputStream(), socket, peerName));
+        } catch (IOException failure) {
+            throw reportFailure(socket, peerName, failure);
         }
     }
 
@@ -165,8 +166,8 @@ final class PeerAuthenticator {
             return PeerStream.plain(socket);
         }
         socket.setSoTimeout(settings.firstByteMillis());
-        PeerInputBuffer intake = new PeerInputBuffer(socket.getInputStream());
-        if (intake.need(1).get(intake.unread().position()) != HANDSHAKE) {
+        PeerInputBuffer input = new PeerInputBuffer(socket.getInputStream());
+        if (input.need(1).get(input.unread().position()) != HANDSHAKE) {
             if (!settings.takesPlain()) {
                 String reason = "the peer does not use TLS. If the peer is a member, set sslQuorum=true on the"
                         + " peer; during a migration to TLS, set portUnification=true on this server";
@@ -174,78 +175,78 @@ final class PeerAuthenticator {
                 throw new IOException(reason);
             }
             socket.setSoTimeout(0);
-            return PeerStream.plain(socket, intake);
+            return PeerStream.plain(socket, input);
         }
-        socket.setSoTimeout(answerMillis);
+        socket.setSoTimeout(responseTimeoutMillis);
         try {
-            byte[] begun = new byte[intake.unread().remaining()];
-            intake.unread().get(begun);
-            RedirectableSocket below = new RedirectableSocket(socket);
-            SSLSocket secure = tls.accepted(below, begun, peerAddresses.hosts());
+            byte[] consumed = new byte[input.unread().remaining()];
+            input.unread().get(consumed);
+            RedirectableSocket underlying = new RedirectableSocket(socket);
+            SSLSocket secure = tls.accepted(underlying, consumed, peerAddresses.hosts());
             secure.setSoTimeout(0);
-            return PeerStream.encrypted(below, secure, secure.getInputStream());
-        } catch (IOException refused) {
-            throw reportFailure(socket, "the other server", refused);
+            return PeerStream.encrypted(underlying, secure, secure.getInputStream());
+        } catch (IOException failure) {
+            throw reportFailure(socket, "the other server", failure);
         }
     }
 
     /** Authenticates this server with SASL on an outgoing connection, if configured. */
     void authenticateSelf(PeerStream stream, long serverId) throws IOException {
-        PeerSasl here = sasl;
-        if (here == null) {
+        PeerSasl configured = sasl;
+        if (configured == null) {
             return;
         }
         List<String> hosts = peerAddresses.hosts(serverId);
-        stream.readTimeoutMillis(answerMillis);
+        stream.readTimeoutMillis(responseTimeoutMillis);
         try {
-            here.authenticateSelf(stream, hosts.get(0));
-        } catch (SaslException refused) {
-            throw reportFailure(stream, "server " + serverId, refused);
+            configured.authenticateSelf(stream, hosts.get(0));
+        } catch (SaslException failure) {
+            throw reportFailure(stream, "server " + serverId, failure);
         }
         stream.readTimeoutMillis(0);
     }
 
     /** Authenticates the peer of an incoming connection with SASL, if configured. */
     void authenticatePeer(PeerStream stream) throws IOException {
-        PeerSasl here = sasl;
-        if (here == null) {
+        PeerSasl configured = sasl;
+        if (configured == null) {
             return;
         }
-        stream.readTimeoutMillis(answerMillis);
+        stream.readTimeoutMillis(responseTimeoutMillis);
         try {
-            here.authenticatePeer(stream, peerAddresses.hosts());
-        } catch (SaslException refused) {
-            throw reportFailure(stream, "the other server", refused);
+            configured.authenticatePeer(stream, peerAddresses.hosts());
+        } catch (SaslException failure) {
+            throw reportFailure(stream, "the other server", failure);
         }
         stream.readTimeoutMillis(0);
     }
 
-    private IOException reportFailure(PeerStream stream, String other, SaslException refused) {
-        String reason = "the login of " + other + " has failed: " + SaslFailure.reason(refused);
+    private IOException reportFailure(PeerStream stream, String peerName, SaslException failure) {
+        String reason = "the login of " + peerName + " has failed: " + SaslFailure.reason(failure);
         if (closed.getCount() > 0) {
             failures.report("SASL", stream.peer(), reason);
         }
-        return new IOException(reason, refused);
+        return new IOException(reason, failure);
     }
 
-    private IOException reportFailure(Socket socket, String other, IOException refused) {
-        String reason = HandshakeFailure.reason(refused, other, PeerTls.PREFIX);
+    private IOException reportFailure(Socket socket, String peerName, IOException failure) {
+        String reason = HandshakeFailure.reason(failure, peerName, PeerTls.PREFIX);
         if (closed.getCount() > 0) {
             failures.report(socket.getRemoteSocketAddress(), reason);
         }
-        return new IOException(reason, refused);
+        return new IOException(reason, failure);
     }
 
     /** An input stream that reports a TLS failure before the first successful read as a rejected handshake. */
     private final class RejectionReporter extends FilterInputStream {
         private final Socket socket;
-        private final String other;
+        private final String peerName;
         private boolean accepted;
 
-        RejectionReporter(InputStream in, Socket socket, String other) {
+        RejectionReporter(InputStream in, Socket socket, String peerName) {
             super(in);
             this.socket = socket;
-            this.other = other;
+            this.peerName = peerName;
         }
 
         @Override
@@ -257,8 +258,8 @@ final class PeerAuthenticator {
                 }
                 accepted = true;
                 return count;
-            } catch (SSLException refused) {
-                throw accepted || socket.isClosed() ? refused : reportFailure(socket, other, refused);
+            } catch (SSLException failure) {
+                throw accepted || socket.isClosed() ? failure : reportFailure(socket, peerName, failure);
             }
         }
     }

@@ -32,17 +32,17 @@ final class PeerSasl {
 
     private static final String SERVER_NAME = "zk-quorum-sasl-md5";
 
-    private static final int GOES_ON = 0;
+    private static final int IN_PROGRESS = 0;
     private static final int SUCCESS = 1;
     private static final int FAILURE = -1;
 
     private static final int ROUNDS_MAX = 5;
     /** The size of the magic number, the status and the token length. */
-    private static final int HEAD_BYTES = 16;
+    private static final int HEADER_BYTES = 16;
     /** The maximum token size. A Kerberos ticket of a user with many groups can have tens of kilobytes. */
     private static final int TOKEN_BYTES_MAX = 1 << 18;
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY_TOKEN = {};
 
     private final SaslSettings settings;
     private final SaslInitiator initiator;
@@ -82,14 +82,14 @@ final class PeerSasl {
         }
     }
 
-    private static LoginSection section(String name, SaslSettings settings, Settings written) throws LoginException {
+    private static LoginSection section(String name, SaslSettings settings, Settings config) throws LoginException {
         LoginSection section = LoginSection.read(name, settings.file())
-                .orElseThrow(() -> written.invalid(
+                .orElseThrow(() -> config.invalid(
                         SaslSettings.FILE.name(),
                         "there is no section " + name
                                 + ", which quorum.auth.enableSasl=true needs. Add it to the JAAS file"));
         if (settings.fipsMode() && !section.isKerberos()) {
-            throw written.invalid(
+            throw config.invalid(
                     SaslSettings.FIPS_MODE.name(),
                     "disables DIGEST-MD5, but the JAAS section " + name
                             + " has no Kerberos login. Configure Kerberos, or remove this line");
@@ -112,18 +112,18 @@ final class PeerSasl {
         if (!settings.proves()) {
             return;
         }
-        SaslInitiator.Proof proof = initiator.begin(settings.principal(), principalHost(host));
-        send(stream, GOES_ON, proof.begins() ? proof.step(NOTHING) : NOTHING);
+        SaslInitiator.Proof initiation = initiator.begin(settings.principal(), principalHost(host));
+        send(stream, IN_PROGRESS, initiation.begins() ? initiation.step(EMPTY_TOKEN) : EMPTY_TOKEN);
         for (int round = 0; round <= ROUNDS_MAX; round++) {
-            QuorumAuthPacket answer = receive(stream);
-            if (answer.status() != SUCCESS && answer.status() != GOES_ON) {
+            QuorumAuthPacket response = receive(stream);
+            if (response.status() != SUCCESS && response.status() != IN_PROGRESS) {
                 throw new SaslException("the peer rejected this server's login; see the peer's log for the cause");
             }
-            byte[] next = proof.isComplete() ? null : proof.step(tokenOf(answer));
-            if (answer.status() == SUCCESS && proof.isComplete()) {
+            byte[] next = initiation.isComplete() ? null : initiation.step(tokenOf(response));
+            if (response.status() == SUCCESS && initiation.isComplete()) {
                 return;
             }
-            send(stream, GOES_ON, next);
+            send(stream, IN_PROGRESS, next);
         }
         throw new SaslException("authentication did not complete after " + ROUNDS_MAX + " rounds");
     }
@@ -136,23 +136,23 @@ final class PeerSasl {
      */
     void authenticatePeer(PeerStream stream, Collection<String> hosts) throws IOException {
         try {
-            if (!begins(stream)) {
+            if (!peerStartsSasl(stream)) {
                 if (settings.demands()) {
                     throw new SaslException(
                             "the peer does not authenticate; set quorum.auth.learnerRequireSasl=true on the peer");
                 }
                 return;
             }
-            check(stream, hosts);
+            runAcceptor(stream, hosts);
         } catch (SaslException refused) {
-            send(stream, FAILURE, NOTHING);
+            send(stream, FAILURE, EMPTY_TOKEN);
             if (settings.demands()) {
                 throw refused;
             }
         }
     }
 
-    private static boolean begins(PeerStream stream) throws IOException {
+    private static boolean peerStartsSasl(PeerStream stream) throws IOException {
         try {
             ByteBuffer bytes = stream.intake().need(Long.BYTES);
             return bytes.getLong(bytes.position()) == QuorumAuthPacket.MAGIC;
@@ -163,20 +163,20 @@ final class PeerSasl {
         }
     }
 
-    private void check(PeerStream stream, Collection<String> hosts) throws IOException {
+    private void runAcceptor(PeerStream stream, Collection<String> hosts) throws IOException {
         byte[] token = tokenOf(receive(stream));
         SaslExchange exchange = acceptor.begin(token);
         for (int round = 0; round <= ROUNDS_MAX; round++) {
-            byte[] answer = exchange.step(token);
+            byte[] response = exchange.step(token);
             if (exchange.isComplete()) {
                 if (exchange.isKerberos() && !isMember(exchange.name(), hosts)) {
                     throw new SaslException(exchange.name() + " matches none of the hosts in the server.N entries: "
                             + String.join(", ", hosts));
                 }
-                send(stream, SUCCESS, answer);
+                send(stream, SUCCESS, response);
                 return;
             }
-            send(stream, GOES_ON, answer);
+            send(stream, IN_PROGRESS, response);
             token = tokenOf(receive(stream));
         }
         throw new SaslException("authentication did not complete after " + ROUNDS_MAX + " rounds");
@@ -199,7 +199,7 @@ final class PeerSasl {
 
     private static byte[] tokenOf(QuorumAuthPacket packet) {
         byte[] token = packet.token();
-        return token == null ? NOTHING : token;
+        return token == null ? EMPTY_TOKEN : token;
     }
 
     private static void send(PeerStream stream, int status, byte @Nullable [] token) throws IOException {
@@ -209,20 +209,20 @@ final class PeerSasl {
     }
 
     private static QuorumAuthPacket receive(PeerStream stream) throws IOException {
-        PeerInputBuffer intake = stream.intake();
-        ByteBuffer head = intake.need(HEAD_BYTES);
-        int length = Math.max(0, head.getInt(head.position() + HEAD_BYTES - Integer.BYTES));
+        PeerInputBuffer input = stream.intake();
+        ByteBuffer header = input.need(HEADER_BYTES);
+        int length = Math.max(0, header.getInt(header.position() + HEADER_BYTES - Integer.BYTES));
         if (length > TOKEN_BYTES_MAX) {
             throw new SaslException("a SASL token of " + length + " bytes exceeds the limit");
         }
-        ByteBuffer bytes = intake.need(HEAD_BYTES + length);
+        ByteBuffer bytes = input.need(HEADER_BYTES + length);
         try {
             QuorumAuthPacket packet =
-                    QuorumAuthPacket.read(new JuteReader(bytes.slice(bytes.position(), HEAD_BYTES + length)));
-            bytes.position(bytes.position() + HEAD_BYTES + length);
+                    QuorumAuthPacket.read(new JuteReader(bytes.slice(bytes.position(), HEADER_BYTES + length)));
+            bytes.position(bytes.position() + HEADER_BYTES + length);
             return packet;
-        } catch (WireFormatException other) {
-            throw new SaslException(String.valueOf(other.getMessage()), other);
+        } catch (WireFormatException malformed) {
+            throw new SaslException(String.valueOf(malformed.getMessage()), malformed);
         }
     }
 }

@@ -23,46 +23,46 @@ final class PortListener {
     private static final long RETRY_MILLIS = 1000;
     private static final long PAUSE_MILLIS = 100;
 
-    private final String what;
-    private final Optional<String> openness;
+    private final String portName;
+    private final Optional<String> securityWarning;
     private final PeerSockets sockets;
     private final Supplier<InetSocketAddress> address;
-    private final int triesMax;
-    private final Consumer<Socket> accepted;
-    private final Predicate<String> givesUp;
+    private final int bindAttemptsMax;
+    private final Consumer<Socket> onAccepted;
+    private final Predicate<String> shouldGiveUp;
     private final ConnectionFailures failures;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable ServerSocket server;
-    private volatile boolean outOfTries;
+    private volatile boolean attemptsExhausted;
 
     /**
      * Creates the listener.
      *
-     * @param what the name of the port for log messages
-     * @param openness a phrase for the warning about an unprotected port, or empty if it is protected
+     * @param portName the name of the port for log messages
+     * @param securityWarning a phrase for the warning about an unprotected port, or empty if it is protected
      * @param address supplies the address before each attempt, so that the host name is resolved again
-     * @param triesMax the number of failed bind attempts after which the listener may give up, or 0 for no limit
-     * @param accepted receives each connection and must not block for long. If it cannot start a thread
+     * @param bindAttemptsMax the number of failed bind attempts after which the listener may give up, or 0 for no limit
+     * @param onAccepted receives each connection and must not block for long. If it cannot start a thread
      *     ({@link OutOfMemoryError}), the connection is closed
-     * @param givesUp receives the reason of each failed attempt from then on, and returns whether to stop trying
+     * @param shouldGiveUp receives the reason of each failed attempt from then on, and returns whether to stop trying
      * @param failures logs temporary failures
      */
     PortListener(
-            String what,
-            Optional<String> openness,
+            String portName,
+            Optional<String> securityWarning,
             PeerSockets sockets,
             Supplier<InetSocketAddress> address,
-            int triesMax,
-            Consumer<Socket> accepted,
-            Predicate<String> givesUp,
+            int bindAttemptsMax,
+            Consumer<Socket> onAccepted,
+            Predicate<String> shouldGiveUp,
             ConnectionFailures failures) {
-        this.what = what;
-        this.openness = openness;
+        this.portName = portName;
+        this.securityWarning = securityWarning;
         this.sockets = sockets;
         this.address = address;
-        this.triesMax = triesMax;
-        this.accepted = accepted;
-        this.givesUp = givesUp;
+        this.bindAttemptsMax = bindAttemptsMax;
+        this.onAccepted = onAccepted;
+        this.shouldGiveUp = shouldGiveUp;
         this.failures = failures;
     }
 
@@ -79,13 +79,13 @@ final class PortListener {
     }
 
     private @Nullable ServerSocket bind() throws InterruptedException {
-        for (int tries = 1; ; tries++) {
-            InetSocketAddress wanted = resolved();
-            if (wanted == null) {
+        for (int attempts = 1; ; attempts++) {
+            InetSocketAddress bindAddress = awaitResolvedAddress();
+            if (bindAddress == null) {
                 return null;
             }
             try {
-                ServerSocket bound = sockets.listen(wanted);
+                ServerSocket bound = sockets.listen(bindAddress);
                 server = bound;
                 if (isClosed()) {
                     bound.close();
@@ -94,16 +94,17 @@ final class PortListener {
                 announce(bound);
                 return bound;
             } catch (IOException e) {
-                if (tries == triesMax) {
-                    outOfTries = true;
+                if (attempts == bindAttemptsMax) {
+                    attemptsExhausted = true;
                 }
-                String reason = "the " + what + " port " + wanted + " cannot be opened: " + e.getMessage()
+                String reason = "the " + portName + " port " + bindAddress + " cannot be opened: " + e.getMessage()
                         + ". Free the port (check whether this server is already running), or correct"
                         + " this server's server.N entry";
-                if (outOfTries && givesUp.test(reason)) {
+                if (attemptsExhausted && shouldGiveUp.test(reason)) {
                     return null;
                 }
-                failures.reportPortFailure(wanted, "the " + what + " port cannot be opened yet: " + e.getMessage());
+                failures.reportPortFailure(
+                        bindAddress, "the " + portName + " port cannot be opened yet: " + e.getMessage());
             }
             if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return null;
@@ -112,18 +113,18 @@ final class PortListener {
     }
 
     /** Resolves the address, retrying until the listener is closed, because DNS may become available after startup. */
-    private @Nullable InetSocketAddress resolved() throws InterruptedException {
+    private @Nullable InetSocketAddress awaitResolvedAddress() throws InterruptedException {
         for (boolean logged = false; ; logged = true) {
-            InetSocketAddress wanted = address.get();
-            if (!wanted.isUnresolved()) {
-                return wanted;
+            InetSocketAddress bindAddress = address.get();
+            if (!bindAddress.isUnresolved()) {
+                return bindAddress;
             }
             if (!logged) {
                 LOG.warn(
                         "Cannot resolve the host name {} in this server's own server.N entry, so the {} port"
                                 + " is not open yet; retrying every second",
-                        wanted.getHostString(),
-                        what);
+                        bindAddress.getHostString(),
+                        portName);
             }
             if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return null;
@@ -132,14 +133,14 @@ final class PortListener {
     }
 
     private void announce(ServerSocket bound) {
-        LOG.info("Listening for other servers on {} ({} port)", bound.getLocalSocketAddress(), what);
-        if (openness.isPresent() && !bound.getInetAddress().isLoopbackAddress()) {
+        LOG.info("Listening for other servers on {} ({} port)", bound.getLocalSocketAddress(), portName);
+        if (securityWarning.isPresent() && !bound.getInetAddress().isLoopbackAddress()) {
             LOG.warn(
                     "THE {} PORT {} IS OPEN TO THE NETWORK {}: any host that can reach the port can join"
                             + " this ensemble. Use a firewall to restrict access to the other servers",
-                    what.toUpperCase(Locale.ROOT),
+                    portName.toUpperCase(Locale.ROOT),
                     bound.getLocalSocketAddress(),
-                    openness.get());
+                    securityWarning.get());
         }
     }
 
@@ -149,7 +150,7 @@ final class PortListener {
             try {
                 socket = bound.accept();
                 socket.setTcpNoDelay(true);
-                accepted.accept(socket);
+                onAccepted.accept(socket);
             } catch (IOException | OutOfMemoryError e) {
                 // An OutOfMemoryError here means that no thread could be started. Keep accepting, because the condition
                 // ends when other threads terminate.
@@ -157,7 +158,7 @@ final class PortListener {
                     Sockets.close(socket);
                 }
                 if (!isClosed()) {
-                    failures.reportPortFailure(bound.getLocalSocketAddress(), what + " port: " + e.getMessage());
+                    failures.reportPortFailure(bound.getLocalSocketAddress(), portName + " port: " + e.getMessage());
                 }
                 closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
             }
@@ -166,7 +167,7 @@ final class PortListener {
 
     /** Returns whether the address is still not bound after the permitted attempts. Thread-safe. */
     boolean hasFailed() {
-        return outOfTries && server == null;
+        return attemptsExhausted && server == null;
     }
 
     private boolean isClosed() {

@@ -30,16 +30,16 @@ final class QuorumLink implements TransferLink {
     private static final int DATA_BYTES_MAX = 512 << 20;
 
     /** The limit on input that was read but not yet handled. The reader then blocks, and TCP applies backpressure. */
-    private final int arrivedKilobytesMax;
+    private final int inputKilobytesMax;
 
     private final long name;
     private final PeerStream stream;
-    private final PeerInputBuffer intake;
+    private final PeerInputBuffer input;
     private final LinkOutput output;
-    private final Semaphore permits;
+    private final Semaphore inputPermits;
 
     private final LinkCounts counts;
-    private final int standstillMillis;
+    private final int snapshotReadTimeoutMillis;
 
     /**
      * Passes the consumer of a snapshot stream to the reader thread, which waits for the consumer after a SNAP packet.
@@ -47,10 +47,10 @@ final class QuorumLink implements TransferLink {
     private final LinkedBlockingQueue<Incoming> streamConsumers = new LinkedBlockingQueue<>();
 
     /** Released by {@link #proceed} to let the reader finish a snapshot. */
-    private final Semaphore done = new Semaphore(0);
+    private final Semaphore proceedSignal = new Semaphore(0);
 
     /** The size of the delivered packets that the Zab node is still buffering. Used only by the event loop. */
-    private int keptKilobytes;
+    private int bufferedKilobytes;
 
     private boolean readerEnded;
     private volatile boolean closed;
@@ -59,17 +59,17 @@ final class QuorumLink implements TransferLink {
      * Creates the link.
      *
      * @param sinceMillis the current time, in milliseconds since the Unix epoch
-     * @param standstillMillis the read timeout while a leader's snapshot is being received
+     * @param snapshotReadTimeoutMillis the read timeout while a leader's snapshot is being received
      * @param inputBytesMax the limit on unhandled input; a larger packet is admitted by itself
      */
-    QuorumLink(long name, PeerStream stream, long sinceMillis, int standstillMillis, long inputBytesMax) {
-        this.arrivedKilobytesMax = Math.toIntExact(Math.max(1, inputBytesMax >> 10));
-        this.permits = new Semaphore(arrivedKilobytesMax);
+    QuorumLink(long name, PeerStream stream, long sinceMillis, int snapshotReadTimeoutMillis, long inputBytesMax) {
+        this.inputKilobytesMax = Math.toIntExact(Math.max(1, inputBytesMax >> 10));
+        this.inputPermits = new Semaphore(inputKilobytesMax);
         this.name = name;
-        this.standstillMillis = standstillMillis;
+        this.snapshotReadTimeoutMillis = snapshotReadTimeoutMillis;
         this.counts = new LinkCounts(sinceMillis);
         this.stream = stream;
-        this.intake = stream.intake();
+        this.input = stream.intake();
         this.output = new LinkOutput(stream);
     }
 
@@ -114,12 +114,12 @@ final class QuorumLink implements TransferLink {
                 close();
             }
         } catch (IOException e) {
-            cannotWrite(e);
+            logWriteFailure(e);
             close();
         }
     }
 
-    private void cannotWrite(IOException reason) {
+    private void logWriteFailure(IOException reason) {
         LOG.debug("Cannot write to the quorum connection to {}: {}", peer(), reason.getMessage());
     }
 
@@ -156,17 +156,17 @@ final class QuorumLink implements TransferLink {
     void handled(PacketBatch packets, boolean kept) {
         packets.messages().forEach(counts::countReceived);
         if (kept) {
-            keptKilobytes += packets.kilobytes();
+            bufferedKilobytes += packets.kilobytes();
         } else {
-            permits.release(packets.kilobytes());
+            inputPermits.release(packets.kilobytes());
         }
     }
 
     /** Releases the input capacity of the buffered packets, which have now been processed. */
     void keptAreHandled() {
-        if (keptKilobytes > 0) {
-            permits.release(keptKilobytes);
-            keptKilobytes = 0;
+        if (bufferedKilobytes > 0) {
+            inputPermits.release(bufferedKilobytes);
+            bufferedKilobytes = 0;
         }
     }
 
@@ -176,29 +176,29 @@ final class QuorumLink implements TransferLink {
      * Reads packets until the connection ends, and then closes the link.
      *
      * @param arrived receives each batch; {@link #handled} must be called once for each
-     * @param receiving is called when bytes have arrived that do not complete a packet
-     * @param rest is called before the reader blocks, to process the batches delivered so far
+     * @param onProgress is called when bytes have arrived that do not complete a packet
+     * @param beforeBlocking is called before the reader blocks, to process the batches delivered so far
      */
-    void read(Consumer<PacketBatch> arrived, Runnable receiving, Runnable rest) {
+    void read(Consumer<PacketBatch> arrived, Runnable onProgress, Runnable beforeBlocking) {
         try {
             while (!closed) {
-                PacketBatch packets = new PacketBatch(arrivedKilobytesMax);
+                PacketBatch packets = new PacketBatch(inputKilobytesMax);
                 try {
-                    packets.take(intake.unread(), DATA_BYTES_MAX);
-                    intake.shrink();
+                    packets.take(input.unread(), DATA_BYTES_MAX);
+                    input.shrink();
                 } finally {
                     // If a packet is malformed, still deliver the packets that precede it.
-                    hand(packets, arrived, rest);
+                    deliver(packets, arrived, beforeBlocking);
                 }
                 if (packets.endWithSnapshot()) {
-                    rest.run();
-                    takeStream(streamConsumers.take());
+                    beforeBlocking.run();
+                    readSnapshotStream(streamConsumers.take());
                 } else if (!packets.isFull()) {
-                    if (packets.messages().isEmpty() && intake.unread().hasRemaining()) {
-                        receiving.run();
+                    if (packets.messages().isEmpty() && input.unread().hasRemaining()) {
+                        onProgress.run();
                     }
-                    rest.run();
-                    intake.more(QuorumCodec.announcedBytes(intake.unread()));
+                    beforeBlocking.run();
+                    input.more(QuorumCodec.announcedBytes(input.unread()));
                 }
             }
         } catch (WireFormatException e) {
@@ -213,25 +213,26 @@ final class QuorumLink implements TransferLink {
         }
     }
 
-    private void hand(PacketBatch packets, Consumer<PacketBatch> arrived, Runnable rest) throws InterruptedException {
+    private void deliver(PacketBatch packets, Consumer<PacketBatch> arrived, Runnable beforeBlocking)
+            throws InterruptedException {
         if (packets.messages().isEmpty()) {
             return;
         }
-        if (!permits.tryAcquire(packets.kilobytes())) {
-            rest.run();
-            permits.acquire(packets.kilobytes());
+        if (!inputPermits.tryAcquire(packets.kilobytes())) {
+            beforeBlocking.run();
+            inputPermits.acquire(packets.kilobytes());
         }
         arrived.accept(packets);
     }
 
-    private void takeStream(Incoming streamConsumer) throws IOException {
+    private void readSnapshotStream(Incoming streamConsumer) throws IOException {
         boolean ended = false;
         try {
             if (!closed) {
-                stream.readTimeoutMillis(standstillMillis);
-                intake.enlarge();
-                while (!streamConsumer.take(intake.unread())) {
-                    intake.more();
+                stream.readTimeoutMillis(snapshotReadTimeoutMillis);
+                input.enlarge();
+                while (!streamConsumer.take(input.unread())) {
+                    input.more();
                 }
                 awaitProceed();
                 streamConsumer.end();
@@ -264,7 +265,7 @@ final class QuorumLink implements TransferLink {
 
     @Override
     public void proceed() {
-        done.release();
+        proceedSignal.release();
     }
 
     /**
@@ -274,7 +275,7 @@ final class QuorumLink implements TransferLink {
      */
     private void awaitProceed() throws IOException {
         try {
-            done.acquire();
+            proceedSignal.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the reader thread of the connection to " + peer() + " was interrupted");
@@ -290,7 +291,7 @@ final class QuorumLink implements TransferLink {
         try {
             ended = output.write();
         } catch (IOException e) {
-            cannotWrite(e);
+            logWriteFailure(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -305,8 +306,8 @@ final class QuorumLink implements TransferLink {
         if (!closed) {
             closed = true;
             stream.close();
-            permits.release(arrivedKilobytesMax);
-            done.release();
+            inputPermits.release(inputKilobytesMax);
+            proceedSignal.release();
             output.close();
             streamConsumers.add(new Discarding());
         }

@@ -31,10 +31,10 @@ final class QuorumLinks implements MemberLinks {
     private static final int LINKS_MAX = 256;
 
     /** The maximum number of pending TLS or SASL handshakes. */
-    private static final int NEWCOMERS_MAX = 64;
+    private static final int HANDSHAKES_MAX = 64;
 
     /** How long a closing link may take to write its remaining output and be closed by the peer. */
-    private static final long ENDING_MILLIS = 1000;
+    private static final long CLOSE_TIMEOUT_MILLIS = 1000;
 
     private final EnsembleSettings settings;
     private final PeerAddresses peerAddresses;
@@ -50,14 +50,14 @@ final class QuorumLinks implements MemberLinks {
     private final Map<Long, Dial> dialing = new HashMap<>();
 
     /** The links that are closing gracefully, with the time at which they are closed forcibly. */
-    private final Map<QuorumLink, Long> ending = new HashMap<>();
+    private final Map<QuorumLink, Long> closeDeadlines = new HashMap<>();
 
     /** Sockets that have not reached the event loop yet, tracked so that they can be closed at shutdown. */
-    private final Set<Socket> arriving = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> pendingSockets = ConcurrentHashMap.newKeySet();
 
-    private final PendingHandshakes newcomers = new PendingHandshakes(NEWCOMERS_MAX);
+    private final PendingHandshakes incomingHandshakes = new PendingHandshakes(HANDSHAKES_MAX);
 
-    private long lastLearner;
+    private long lastLearnerLinkId;
     private volatile boolean closed;
 
     QuorumLinks(
@@ -83,8 +83,8 @@ final class QuorumLinks implements MemberLinks {
     }
 
     @Override
-    public @Nullable QuorumLink transfer(long name) {
-        return links.get(name);
+    public @Nullable QuorumLink transfer(long linkId) {
+        return links.get(linkId);
     }
 
     /**
@@ -95,8 +95,8 @@ final class QuorumLinks implements MemberLinks {
      */
     List<ObserverFacts> observers(Map<Long, Long> serverIds, boolean reset) {
         List<ObserverFacts> all = new ArrayList<>();
-        serverIds.forEach((name, serverId) -> {
-            QuorumLink link = links.get(name);
+        serverIds.forEach((linkId, serverId) -> {
+            QuorumLink link = links.get(linkId);
             if (link != null) {
                 all.add(link.observer(serverId));
                 if (reset) {
@@ -108,24 +108,24 @@ final class QuorumLinks implements MemberLinks {
     }
 
     @Override
-    public void send(long name, QuorumMessage message) {
-        QuorumLink link = links.get(name);
+    public void send(long linkId, QuorumMessage message) {
+        QuorumLink link = links.get(linkId);
         if (link != null) {
             link.send(message);
         }
     }
 
     @Override
-    public void connectLeader(long name, long serverId) {
-        connect(name, serverId, peerAddresses.quorum(serverId));
+    public void connectLeader(long linkId, long serverId) {
+        connect(linkId, serverId, peerAddresses.quorum(serverId));
     }
 
     @Override
-    public void connectObserverMaster(long name, long serverId) {
-        connect(name, serverId, peerAddresses.observerMaster(serverId));
+    public void connectObserverMaster(long linkId, long serverId) {
+        connect(linkId, serverId, peerAddresses.observerMaster(serverId));
     }
 
-    private void connect(long name, long serverId, List<Target> targets) {
+    private void connect(long linkId, long serverId, List<Target> targets) {
         Dial dial = new Dial(
                 sockets,
                 peerAddresses.resolver(),
@@ -134,27 +134,27 @@ final class QuorumLinks implements MemberLinks {
                 "leader-dial",
                 targets,
                 settings.connectTimeoutMillis());
-        dialing.put(name, dial);
+        dialing.put(linkId, dial);
         try {
-            threads.start("leader-dial", () -> dial(name, serverId, targets, dial));
+            threads.start("leader-dial", () -> dial(linkId, serverId, targets, dial));
         } catch (OutOfMemoryError noThread) {
             LOG.warn("Cannot connect to the leader, server {}: {}", serverId, noThread.getMessage());
-            undialed(name);
+            reportDialFailure(linkId);
         }
     }
 
-    private void dial(long name, long serverId, List<Target> targets, Dial dial) {
+    private void dial(long linkId, long serverId, List<Target> targets, Dial dial) {
         Socket socket = null;
         try {
             socket = dial.open();
-            hold(socket);
+            trackSocket(socket);
             PeerStream stream = authenticator.opened(socket, serverId);
             authenticator.authenticateSelf(stream, serverId);
             failures.succeeded(serverId);
-            arrive(stream, () -> dialed(name, stream));
+            handToLoop(stream, () -> onConnected(linkId, stream));
         } catch (IOException e) {
             if (socket != null) {
-                arriving.remove(socket);
+                pendingSockets.remove(socket);
                 Sockets.close(socket);
             }
             LOG.debug("Connection attempt to the leader, server {}, failed: {}", serverId, e.getMessage());
@@ -166,82 +166,83 @@ final class QuorumLinks implements MemberLinks {
                 // would win the next election too.
                 loop.submit(() -> elections.drop(serverId));
             }
-            undialed(name);
+            reportDialFailure(linkId);
         }
     }
 
     /** Reports a failed connection attempt. Thread-safe. */
-    private void undialed(long name) {
+    private void reportDialFailure(long linkId) {
         loop.submit(() -> {
-            if (dialing.remove(name) != null) {
-                member.linkDown(name);
+            if (dialing.remove(linkId) != null) {
+                member.linkDown(linkId);
             }
         });
     }
 
     /** Tracks a socket so that it is closed at shutdown. Thread-safe. */
-    private void hold(Socket socket) {
-        arriving.add(socket);
+    private void trackSocket(Socket socket) {
+        pendingSockets.add(socket);
         if (closed) {
             Sockets.close(socket);
         }
     }
 
     /** Passes a connection to the event loop. Thread-safe. */
-    private void arrive(PeerStream stream, Runnable event) {
-        hold(stream.socket());
+    private void handToLoop(PeerStream stream, Runnable event) {
+        trackSocket(stream.socket());
         loop.submit(() -> {
-            arriving.remove(stream.socket());
+            pendingSockets.remove(stream.socket());
             event.run();
         });
     }
 
-    private void dialed(long name, PeerStream stream) {
-        if (dialing.remove(name) == null) {
+    private void onConnected(long linkId, PeerStream stream) {
+        if (dialing.remove(linkId) == null) {
             stream.close();
-        } else if (begin(name, stream)) {
-            member.dispatch(node -> node.leaderLinkUp(name));
+        } else if (startLink(linkId, stream)) {
+            member.dispatch(node -> node.leaderLinkUp(linkId));
         } else {
-            member.linkDown(name);
+            member.linkDown(linkId);
         }
     }
 
     /** Handles an incoming connection. Called on the listener thread. */
     void accepted(Socket socket) {
         if (authenticator.isOpen()) {
-            admit(socket);
-        } else if (newcomers.add(socket)) {
-            threads.start("quorum-greeting", () -> admit(socket));
+            authenticateIncoming(socket);
+        } else if (incomingHandshakes.add(socket)) {
+            threads.start("quorum-greeting", () -> authenticateIncoming(socket));
         }
     }
 
-    private void admit(Socket socket) {
+    private void authenticateIncoming(Socket socket) {
         try {
             PeerStream stream = authenticator.accepted(socket);
             authenticator.authenticatePeer(stream);
-            arrive(stream, () -> admitted(stream));
+            handToLoop(stream, () -> onAccepted(stream));
         } catch (IOException e) {
             LOG.debug("Quorum connection from {} failed: {}", socket.getRemoteSocketAddress(), e.getMessage());
             Sockets.close(socket);
         }
-        newcomers.remove(socket);
+        incomingHandshakes.remove(socket);
     }
 
-    private void admitted(PeerStream stream) {
-        long name = lastLearner + 1;
+    private void onAccepted(PeerStream stream) {
+        long linkId = lastLearnerLinkId + 1;
         if (links.size() >= LINKS_MAX) {
             LOG.warn(
                     "Refusing the quorum connection from {}: {} connections are already open",
                     stream.peer(),
                     links.size());
             stream.close();
-        } else if (begin(name, stream)) {
-            lastLearner = name;
-            member.dispatch(node -> node.learnerLinkUp(name));
+        } else if (startLink(linkId, stream)) {
+            lastLearnerLinkId = linkId;
+            member.dispatch(node -> node.learnerLinkUp(linkId));
         }
     }
 
-    private boolean begin(long name, PeerStream stream) {
+    /** Starts the reader and writer threads of a link. Returns false, with the stream closed, if that fails. */
+    private boolean startLink(long linkId, PeerStream stream) {
         if (closed) {
             stream.close();
             return false;
@@ -249,7 +250,7 @@ final class QuorumLinks implements MemberLinks {
         QuorumLink link;
         try {
             link = new QuorumLink(
-                    name,
+                    linkId,
                     stream.nonBlocking(),
                     clock.wallMillis(),
                     settings.transferMillis(),
@@ -263,17 +264,17 @@ final class QuorumLinks implements MemberLinks {
             threads.start("quorum-write", link::write);
             threads.start("quorum-read", () -> {
                 link.read(
-                        packets -> loop.enqueue(() -> arrived(link, packets)),
-                        new ProgressReporter(name),
+                        packets -> loop.enqueue(() -> onPackets(link, packets)),
+                        new ProgressReporter(linkId),
                         loop::runCycles);
-                loop.submit(() -> ended(link));
+                loop.submit(() -> onLinkClosed(link));
             });
         } catch (OutOfMemoryError noThread) {
             LOG.warn("Closed the quorum connection to {}: {}", stream.peer(), noThread.getMessage());
             link.close();
             return false;
         }
-        links.put(name, link);
+        links.put(linkId, link);
         return true;
     }
 
@@ -281,11 +282,11 @@ final class QuorumLinks implements MemberLinks {
     private final class ProgressReporter implements Runnable {
         private static final int INTERVAL_MILLIS = 20;
 
-        private final long name;
+        private final long linkId;
         private long dueMillis = Long.MIN_VALUE;
 
-        ProgressReporter(long name) {
-            this.name = name;
+        ProgressReporter(long linkId) {
+            this.linkId = linkId;
         }
 
         @Override
@@ -293,19 +294,19 @@ final class QuorumLinks implements MemberLinks {
             long now = clock.monotonicMillis();
             if (now >= dueMillis) {
                 dueMillis = now + INTERVAL_MILLIS;
-                loop.enqueue(() -> member.dispatch(node -> node.receiving(name)));
+                loop.enqueue(() -> member.dispatch(node -> node.receiving(linkId)));
             }
         }
     }
 
-    private void arrived(QuorumLink link, PacketBatch packets) {
+    private void onPackets(QuorumLink link, PacketBatch packets) {
         for (QuorumMessage message : packets.messages()) {
             member.received(link.name(), message, link.waiting());
         }
         link.handled(packets, member.keepsReceived());
     }
 
-    private void ended(QuorumLink link) {
+    private void onLinkClosed(QuorumLink link) {
         if (links.remove(link.name(), link)) {
             member.linkDown(link.name());
         }
@@ -316,17 +317,18 @@ final class QuorumLinks implements MemberLinks {
      * sent, because it may contain the commit that ends this server's leadership.
      */
     @Override
-    public void close(long name, String reason) {
-        Dial dial = dialing.remove(name);
+    public void close(long linkId, String reason) {
+        Dial dial = dialing.remove(linkId);
         if (dial != null) {
             dial.close();
         }
-        QuorumLink link = links.remove(name);
+        QuorumLink link = links.remove(linkId);
         if (link != null) {
             LOG.info("Closing the quorum connection to {}: {}", link.peer(), reason);
-            if (name > 0) {
+            // Only the links that learners have opened have positive ids.
+            if (linkId > 0) {
                 link.finish(settings.zab().limits().linkBytesMax());
-                ending.put(link, clock.monotonicMillis() + ENDING_MILLIS);
+                closeDeadlines.put(link, clock.monotonicMillis() + CLOSE_TIMEOUT_MILLIS);
             } else {
                 link.close();
             }
@@ -339,9 +341,9 @@ final class QuorumLinks implements MemberLinks {
         if (!member.keepsReceived()) {
             links.values().forEach(QuorumLink::keptAreHandled);
         }
-        if (!ending.isEmpty()) {
+        if (!closeDeadlines.isEmpty()) {
             long now = clock.monotonicMillis();
-            ending.entrySet().removeIf(link -> {
+            closeDeadlines.entrySet().removeIf(link -> {
                 if (now >= link.getValue()) {
                     link.getKey().close();
                 }
@@ -353,7 +355,7 @@ final class QuorumLinks implements MemberLinks {
     /** Returns when the next closing link must be closed forcibly. */
     long nextDeadlineMillis() {
         long next = Long.MAX_VALUE;
-        for (long deadline : ending.values()) {
+        for (long deadline : closeDeadlines.values()) {
             next = Math.min(next, deadline);
         }
         return next;
@@ -367,9 +369,9 @@ final class QuorumLinks implements MemberLinks {
             link.close();
         }
         dialing.values().forEach(Dial::close);
-        newcomers.close();
-        arriving.forEach(Sockets::close);
+        incomingHandshakes.close();
+        pendingSockets.forEach(Sockets::close);
 
-        ending.keySet().forEach(QuorumLink::close);
+        closeDeadlines.keySet().forEach(QuorumLink::close);
     }
 }

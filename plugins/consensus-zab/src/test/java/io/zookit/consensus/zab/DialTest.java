@@ -85,7 +85,7 @@ class DialTest {
         Dial dial = dial(LONG_MILLIS, 1);
         BlockingQueue<Object> opened = opened(dial);
         Attempt first = attempts.take();
-        dial.again();
+        dial.retryNow();
         Socket link = new Socket();
         attempts.take().ends(link);
         assertEquals(link, opened.take());

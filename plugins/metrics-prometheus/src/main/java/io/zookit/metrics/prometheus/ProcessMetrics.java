@@ -59,18 +59,19 @@ final class ProcessMetrics implements AutoCloseable {
         return metrics;
     }
 
-    private static Metric one(Metric.Type type, String name, String meaning, Number value) {
+    private static Metric singleValue(Metric.Type type, String name, String meaning, Number value) {
         return new Metric(name, type, meaning, List.of(new Sample(name, value.doubleValue())));
     }
 
-    private static Metric each(Metric.Type type, String name, String meaning, String label, Map<String, Long> values) {
+    private static Metric labeled(
+            Metric.Type type, String name, String meaning, String label, Map<String, Long> values) {
         List<Sample> samples = new ArrayList<>();
         values.forEach((key, value) -> samples.add(new Sample(name, Map.of(label, key), value)));
         return new Metric(name, type, meaning, samples);
     }
 
     private static void usage(
-            List<Metric> metrics, String prefix, String label, String of, Map<String, MemoryUsage> usages) {
+            List<Metric> metrics, String prefix, String label, String subject, Map<String, MemoryUsage> usages) {
         Map<String, ToLongFunction<MemoryUsage>> parts = new LinkedHashMap<>();
         parts.put("used", MemoryUsage::getUsed);
         parts.put("committed", MemoryUsage::getCommitted);
@@ -79,10 +80,10 @@ final class ProcessMetrics implements AutoCloseable {
         parts.forEach((part, read) -> {
             Map<String, Long> values = new LinkedHashMap<>();
             usages.forEach((key, usage) -> values.put(key, read.applyAsLong(usage)));
-            metrics.add(each(
+            metrics.add(labeled(
                     Metric.Type.GAUGE,
                     prefix + part,
-                    "Bytes of " + of + ": " + part + "; -1 for unknown.",
+                    "Bytes of " + subject + ": " + part + "; -1 for unknown.",
                     label,
                     values));
         });
@@ -106,7 +107,7 @@ final class ProcessMetrics implements AutoCloseable {
             }
         }
         usage(metrics, "jvm_memory_pool_bytes_", "pool", "a memory pool", pools);
-        metrics.add(each(
+        metrics.add(labeled(
                 Metric.Type.COUNTER,
                 "jvm_memory_pool_allocated_bytes_total",
                 "Bytes allocated in a memory pool, as of the last garbage collection.",
@@ -127,20 +128,23 @@ final class ProcessMetrics implements AutoCloseable {
 
     private static void threads(List<Metric> metrics) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        metrics.add(one(Metric.Type.GAUGE, "jvm_threads_current", "Current thread count.", threads.getThreadCount()));
-        metrics.add(one(Metric.Type.GAUGE, "jvm_threads_daemon", "Daemon threads.", threads.getDaemonThreadCount()));
-        metrics.add(one(Metric.Type.GAUGE, "jvm_threads_peak", "Peak thread count.", threads.getPeakThreadCount()));
-        metrics.add(one(
+        metrics.add(singleValue(
+                Metric.Type.GAUGE, "jvm_threads_current", "Current thread count.", threads.getThreadCount()));
+        metrics.add(singleValue(
+                Metric.Type.GAUGE, "jvm_threads_daemon", "Daemon threads.", threads.getDaemonThreadCount()));
+        metrics.add(
+                singleValue(Metric.Type.GAUGE, "jvm_threads_peak", "Peak thread count.", threads.getPeakThreadCount()));
+        metrics.add(singleValue(
                 Metric.Type.COUNTER,
                 "jvm_threads_started_total",
                 "Threads started.",
                 threads.getTotalStartedThreadCount()));
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.GAUGE,
                 "jvm_threads_deadlocked",
                 "Threads that are deadlocked on monitors or synchronizers.",
                 count(threads.findDeadlockedThreads())));
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.GAUGE,
                 "jvm_threads_deadlocked_monitor",
                 "Threads that are deadlocked on monitors.",
@@ -157,7 +161,7 @@ final class ProcessMetrics implements AutoCloseable {
         }
         Map<String, Long> states = new LinkedHashMap<>();
         byState.forEach((state, number) -> states.put(state.name(), number));
-        metrics.add(each(Metric.Type.GAUGE, "jvm_threads_state", "Threads by state.", "state", states));
+        metrics.add(labeled(Metric.Type.GAUGE, "jvm_threads_state", "Threads by state.", "state", states));
     }
 
     private static int count(long @Nullable [] threads) {
@@ -166,14 +170,14 @@ final class ProcessMetrics implements AutoCloseable {
 
     private static void classes(List<Metric> metrics) {
         ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.GAUGE, "jvm_classes_loaded", "Classes currently loaded.", classes.getLoadedClassCount()));
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.COUNTER,
                 "jvm_classes_loaded_total",
                 "Classes loaded.",
                 classes.getTotalLoadedClassCount()));
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.COUNTER,
                 "jvm_classes_unloaded_total",
                 "Classes unloaded.",
@@ -190,7 +194,7 @@ final class ProcessMetrics implements AutoCloseable {
             for (BufferPoolMXBean pool : ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class)) {
                 values.put(pool.getName(), read.applyAsLong(pool));
             }
-            metrics.add(each(
+            metrics.add(labeled(
                     Metric.Type.GAUGE,
                     "jvm_buffer_pool_" + part,
                     "Off-heap buffer pools: " + part.replace('_', ' ') + ".",
@@ -207,27 +211,27 @@ final class ProcessMetrics implements AutoCloseable {
         labels.put("runtime", runtime.getVmName());
         metrics.add(new Metric(
                 "jvm_info", Metric.Type.GAUGE, "JVM version information.", List.of(new Sample("jvm_info", labels, 1))));
-        metrics.add(one(
+        metrics.add(singleValue(
                 Metric.Type.GAUGE,
                 "process_start_time_seconds",
                 "Start time of the process, in seconds since the Unix epoch.",
                 runtime.getStartTime() / MILLIS_PER_SECOND));
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            metrics.add(one(
+            metrics.add(singleValue(
                     Metric.Type.COUNTER,
                     "process_cpu_seconds_total",
                     "CPU time of the process, in seconds.",
                     system.getProcessCpuTime() / NANOS_PER_SECOND));
         }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            metrics.add(one(Metric.Type.GAUGE, "process_open_fds", "Open file descriptors.", openFiles(unix)));
-            metrics.add(one(
+            metrics.add(singleValue(Metric.Type.GAUGE, "process_open_fds", "Open file descriptors.", openFiles(unix)));
+            metrics.add(singleValue(
                     Metric.Type.GAUGE,
                     "process_max_fds",
                     "Maximum number of open file descriptors.",
                     unix.getMaxFileDescriptorCount()));
         }
-        residence(metrics);
+        processMemory(metrics);
     }
 
     /**
@@ -243,7 +247,7 @@ final class ProcessMetrics implements AutoCloseable {
     }
 
     /** Adds the resident and virtual memory sizes, which are available only on Linux. */
-    private static void residence(List<Metric> metrics) {
+    private static void processMemory(List<Metric> metrics) {
         if (!Files.isReadable(STATUS)) {
             return;
         }
@@ -261,12 +265,12 @@ final class ProcessMetrics implements AutoCloseable {
         Long resident = kilobytes.get("VmRSS:");
         Long virtual = kilobytes.get("VmSize:");
         if (resident != null && virtual != null) {
-            metrics.add(one(
+            metrics.add(singleValue(
                     Metric.Type.GAUGE,
                     "process_resident_memory_bytes",
                     "Resident memory size, in bytes.",
                     (double) resident * BYTES_PER_KILOBYTE));
-            metrics.add(one(
+            metrics.add(singleValue(
                     Metric.Type.GAUGE,
                     "process_virtual_memory_bytes",
                     "Virtual memory size, in bytes.",

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileLog implements TransactionLog, AutoCloseable {
 
-    private static final long NOT_KNOWN = -1;
+    private static final long UNKNOWN = -1;
     private static final long NEW_FILE_BYTES = 64 * 1024;
     private static final String TRUNCATE = "truncate the log in";
 
@@ -61,11 +61,14 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private final LogFailure failure;
 
     private volatile long lastZxid;
-    private volatile long unbrokenFrom = NOT_KNOWN;
-    private @Nullable LogFileWriter writing;
+    /** The cached zxid from which the log has no gap, or {@link #UNKNOWN}. */
+    private volatile long unbrokenFrom = UNKNOWN;
+
+    private @Nullable LogFileWriter writer;
     private final PendingEntries pending = new PendingEntries();
-    private long pendingFirst;
-    private long lastAppended;
+    private long firstPendingZxid;
+    private long lastAppendedZxid;
+    // Whether a new file starts before or after the pending entries, depending on when roll() was called.
     private boolean rollBeforePending;
     private boolean rollAfterPending;
     // Set if the first record of the next file might not directly follow the last record.
@@ -95,7 +98,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         this.clock = clock;
         this.beforeFirstEntry = beforeFirstEntry;
         this.lastZxid = found.lastZxid();
-        this.lastAppended = lastZxid;
+        this.lastAppendedZxid = lastZxid;
         this.links = links;
         this.snapshots = snapshots;
         this.place = place;
@@ -127,15 +130,19 @@ final class FileLog implements TransactionLog, AutoCloseable {
             return 0;
         }
         long from = unbrokenFrom;
-        if (from == NOT_KNOWN) {
+        if (from == UNKNOWN) {
             from = new LogGaps(disk, links).unbrokenFrom(files.all(), OldFiles.purgeableZxid(snapshots));
             from = from == 0 ? lastZxid : from;
             unbrokenFrom = from;
         }
-        return Math.max(from, afterKnownDamage());
+        return Math.max(from, firstZxidAfterCorruption());
     }
 
-    private long afterKnownDamage() {
+    /**
+     * Returns the first zxid after the newest file that is known to be corrupt, or the last zxid if no file
+     * follows.
+     */
+    private long firstZxidAfterCorruption() {
         List<LogFile> all = files.all();
         long from = lastZxid;
         for (int i = all.size() - 1; i >= 0 && !all.get(i).isDamaged(); i--) {
@@ -166,24 +173,24 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private void add(long zxid, byte[] bytes, int offset, int length) {
         failure.requireNone();
         // Check.state would build each message for every record.
-        if (zxid <= lastAppended) {
+        if (zxid <= lastAppendedZxid) {
             throw new IllegalStateException(
-                    "zxids must increase: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppended));
+                    "zxids must increase: " + Zxid.text(zxid) + " after " + Zxid.text(lastAppendedZxid));
         }
         if (LogFormat.zxidOf(bytes, offset, length) != zxid) {
             throw new IllegalStateException("the record for " + Zxid.text(zxid) + " contains a different zxid");
         }
-        if (lastAppended != 0 && (!Zxid.follows(zxid, lastAppended) || isAfterSnapshot(zxid))) {
+        if (lastAppendedZxid != 0 && (!Zxid.follows(zxid, lastAppendedZxid) || isAfterSnapshot(zxid))) {
             // Start a new file at a gap, because gap detection checks file boundaries.
             sync();
             roll();
             gapPossible = true;
         }
         if (pending.isEmpty()) {
-            pendingFirst = zxid;
+            firstPendingZxid = zxid;
         }
         pending.add(bytes, offset, length);
-        lastAppended = zxid;
+        lastAppendedZxid = zxid;
     }
 
     /**
@@ -191,11 +198,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
      * later epoch. The log then has a gap that the zxids alone do not reveal.
      */
     private boolean isAfterSnapshot(long zxid) {
-        if (Zxid.epoch(zxid) == Zxid.epoch(lastAppended)) {
+        if (Zxid.epoch(zxid) == Zxid.epoch(lastAppendedZxid)) {
             return false;
         }
         List<Long> zxids = snapshots.zxids();
-        return !zxids.isEmpty() && zxids.get(0) > lastAppended;
+        return !zxids.isEmpty() && zxids.get(0) > lastAppendedZxid;
     }
 
     /** An operation that changes the files. */
@@ -204,11 +211,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     /** Runs a modification. If it fails in any way, the log rejects all further writes. */
-    private void modify(String attempt, Modification modification) {
+    private void modify(String operation, Modification modification) {
         try {
             modification.run();
         } catch (IOException e) {
-            throw failure.record(DiskFailure.of(attempt, directory, e));
+            throw failure.record(DiskFailure.of(operation, directory, e));
         } catch (RuntimeException e) {
             throw failure.record(e);
         }
@@ -221,39 +228,39 @@ final class FileLog implements TransactionLog, AutoCloseable {
             return;
         }
         modify("write the log in", () -> write(pending.parts()));
-        lastZxid = lastAppended;
+        lastZxid = lastAppendedZxid;
         pending.clear();
         rollBeforePending = rollAfterPending;
         rollAfterPending = false;
     }
 
     private void write(List<ByteBuffer> entries) throws IOException {
-        boolean rolls = rollBeforePending || (writing != null && writing.entry().end() > options.fileBytesMax());
+        boolean rolls = rollBeforePending || (writer != null && writer.entry().end() > options.fileBytesMax());
         // On a full disk, only the last block of the current file has room.
         if (rolls && (gapPossible || disk.usableBytes(directory) >= NEW_FILE_BYTES)) {
             finishFile();
         }
-        LogFileWriter current = writing;
+        LogFileWriter current = writer;
         if (current != null) {
-            current.add(entries, lastAppended);
+            current.add(entries, lastAppendedZxid);
             return;
         }
         files.releaseSpace();
-        if (links.previousOf(pendingFirst) != 0) {
-            links.dropStale(pendingFirst, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
+        if (links.previousOf(firstPendingZxid) != 0) {
+            links.dropStale(firstPendingZxid, lastZxid, Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots)));
         }
         boolean isFirst = files.isEmpty();
         if (isFirst) {
             beforeFirstEntry.run();
-        } else if (gapPossible || !Zxid.follows(pendingFirst, lastZxid)) {
-            unbrokenFrom = pendingFirst;
-        } else if (Zxid.epoch(pendingFirst) != Zxid.epoch(lastZxid)) {
-            links.add(pendingFirst, lastZxid);
+        } else if (gapPossible || !Zxid.follows(firstPendingZxid, lastZxid)) {
+            unbrokenFrom = firstPendingZxid;
+        } else if (Zxid.epoch(firstPendingZxid) != Zxid.epoch(lastZxid)) {
+            links.add(firstPendingZxid, lastZxid);
         }
         gapPossible = false;
-        Path path = directory.resolve(FileNames.of(FileNames.LOG, pendingFirst));
-        LogFileWriter created = LogFileWriter.create(disk, path, pendingFirst, entries, options, clock);
-        writing = created;
+        Path path = directory.resolve(FileNames.of(FileNames.LOG, firstPendingZxid));
+        LogFileWriter created = LogFileWriter.create(disk, path, firstPendingZxid, entries, options, clock);
+        writer = created;
         files.add(created.entry());
         if (isFirst) {
             place.begins();
@@ -261,8 +268,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
     }
 
     private void finishFile() throws IOException {
-        LogFileWriter current = writing;
-        writing = null;
+        LogFileWriter current = writer;
+        writer = null;
         if (current != null) {
             try (current) {
                 current.finish();
@@ -307,8 +314,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
 
     private void endAt(long zxid) {
         lastZxid = zxid;
-        lastAppended = zxid;
-        unbrokenFrom = NOT_KNOWN;
+        lastAppendedZxid = zxid;
+        unbrokenFrom = UNKNOWN;
         gapPossible = false;
     }
 
@@ -427,8 +434,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void close() {
         try {
-            if (failure.hasOccurred() && writing != null) {
-                writing.close();
+            if (failure.hasOccurred() && writer != null) {
+                writer.close();
             } else {
                 finishFile();
             }
@@ -436,7 +443,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
             throw DiskFailure.of("close the log in", directory, e);
         } finally {
             failure.record(new StorageException("the log is closed", null));
-            writing = null;
+            writer = null;
         }
     }
 }

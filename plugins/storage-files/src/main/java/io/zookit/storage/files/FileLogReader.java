@@ -38,17 +38,17 @@ final class FileLogReader implements LogReader {
      * Creates a reader for the records after the given zxid.
      *
      * @param log supplies the current files, oldest first
-     * @param whenGone called with a file that no longer exists
+     * @param onFileMissing called with a file that no longer exists
      * @param missing checks each file boundary for lost transactions
      */
     FileLogReader(
             DiskCalls disk,
             Supplier<List<LogFile>> log,
-            Consumer<LogFile> whenGone,
+            Consumer<LogFile> onFileMissing,
             MissingRecords missing,
             long afterZxid) {
         this.disk = disk;
-        this.log = new LogFileSequence<>(disk, log, whenGone);
+        this.log = new LogFileSequence<>(disk, log, onFileMissing);
         this.missing = missing;
         this.afterZxid = afterZxid;
     }
@@ -77,7 +77,7 @@ final class FileLogReader implements LogReader {
                 step = entries.next(limit);
             }
             if (step != LogCursor.Step.ENTRY) {
-                entries = end(entries, limit, successor);
+                entries = handleEndOfFile(entries, limit, successor);
             } else if (entries.zxid() > lastZxid) {
                 // The condition skips duplicates: Apache ZooKeeper may log a transaction twice in a row.
                 lastZxid = entries.zxid();
@@ -125,8 +125,8 @@ final class FileLogReader implements LogReader {
      * because such a file is never appended to.
      */
     private long limit() {
-        LogFile read = Objects.requireNonNull(current);
-        return read.endIsKnown() ? read.end() : length;
+        LogFile logFile = Objects.requireNonNull(current);
+        return logFile.endIsKnown() ? logFile.end() : length;
     }
 
     /**
@@ -134,28 +134,28 @@ final class FileLogReader implements LogReader {
      *
      * @param limit the limit of the last read; the file may have grown since
      */
-    private @Nullable LogCursor end(LogCursor entries, long limit, @Nullable LogFile successor) {
-        LogFile ending = Objects.requireNonNull(current);
+    private @Nullable LogCursor handleEndOfFile(LogCursor entries, long limit, @Nullable LogFile successor) {
+        LogFile logFile = Objects.requireNonNull(current);
         long last = Math.max(lastZxid, afterZxid);
         if (successor != null && missing.noneBetween(last, successor.firstZxid())) {
             return open(successor);
         }
-        if (!log.contains(ending)) {
+        if (!log.contains(logFile)) {
             if (successor != null) {
                 throw log.changed();
             }
             return null;
         }
         try {
-            if (ending.endIsKnown() && entries.offset() < limit) {
-                throw LogEnd.damaged(ending.path(), entries.offset(), entries.problem());
+            if (logFile.endIsKnown() && entries.offset() < limit) {
+                throw LogEnd.damaged(logFile.path(), entries.offset(), entries.problem());
             }
             if (successor == null) {
                 return null;
             }
-            requireComplete(ending, entries, last, successor.firstZxid());
+            requireComplete(logFile, entries, last, successor.firstZxid());
         } catch (CorruptStorageException corrupt) {
-            if (!LogEnd.skipDamage(Objects.requireNonNull(file), ending.path(), entries, limit, afterZxid)) {
+            if (!LogEnd.skipDamage(Objects.requireNonNull(file), logFile.path(), entries, limit, afterZxid)) {
                 throw corrupt;
             }
             return entries;
@@ -163,14 +163,14 @@ final class FileLogReader implements LogReader {
         return open(successor);
     }
 
-    private void requireComplete(LogFile ending, LogCursor entries, long last, long next) {
+    private void requireComplete(LogFile logFile, LogCursor entries, long last, long next) {
         if (!hasHeader) {
-            throw LogEnd.noHeader(ending.path());
+            throw LogEnd.noHeader(logFile.path());
         }
-        LogEnd found = LogEnd.of(Objects.requireNonNull(file), ending.path(), entries, entries.problem());
-        if (missing.areBetween(last, next, found.isTorn())) {
+        LogEnd logEnd = LogEnd.of(Objects.requireNonNull(file), logFile.path(), entries, entries.problem());
+        if (missing.areBetween(last, next, logEnd.isTorn())) {
             throw LogEnd.damaged(
-                    ending.path(),
+                    logFile.path(),
                     entries.offset(),
                     entries.problem() + ", and transactions are missing between " + Zxid.text(last) + " and "
                             + Zxid.text(next) + ", the first zxid of the next file");
@@ -179,15 +179,15 @@ final class FileLogReader implements LogReader {
 
     @Override
     public long zxid() {
-        return opened().zxid();
+        return requireCursor().zxid();
     }
 
     @Override
     public ByteBuffer record() {
-        return opened().record();
+        return requireCursor().record();
     }
 
-    private LogCursor opened() {
+    private LogCursor requireCursor() {
         LogCursor entries = cursor;
         if (entries == null) {
             throw new IllegalStateException("no current record: next() must return true first");

@@ -17,9 +17,9 @@ import java.util.Arrays;
  * truncation produces. Files written by Apache ZooKeeper have no synced offset, and are corrupt if another valid entry
  * follows the invalid data. Any other trailing data is a torn write.
  *
- * @param firstStray the offset of the first non-zero byte after the last valid entry, or -1 if there is none
+ * @param firstNonZeroOffset the offset of the first non-zero byte after the last valid entry, or -1 if there is none
  */
-record LogEnd(long firstStray) {
+record LogEnd(long firstNonZeroOffset) {
     private static final int CHUNK_BYTES = 1 << 18;
     private static final byte[] ZEROS = new byte[CHUNK_BYTES];
 
@@ -49,7 +49,7 @@ record LogEnd(long firstStray) {
             if (entry >= 0) {
                 throw damaged(path, end, problem + ", but a valid entry follows at offset " + entry);
             }
-            return new LogEnd(search.firstStray);
+            return new LogEnd(search.firstNonZeroOffset);
         } catch (IOException e) {
             throw DiskFailure.ofRead("read", path, e);
         }
@@ -94,11 +94,11 @@ record LogEnd(long firstStray) {
         }
         Search search = new Search(file, 0, length, 0);
         search.run(false);
-        return search.firstStray < 0;
+        return search.firstNonZeroOffset < 0;
     }
 
     boolean isTorn() {
-        return firstStray >= 0;
+        return firstNonZeroOffset >= 0;
     }
 
     /** Returns the synced offset from the file header, or 0 if the header has none. */
@@ -120,7 +120,7 @@ record LogEnd(long firstStray) {
         private final long length;
         private final long lastZxid;
         private final ByteBuffer chunk;
-        private long firstStray = -1;
+        private long firstNonZeroOffset = -1;
         private long entryZxid;
 
         Search(DiskFile file, long end, long length, long lastZxid) {
@@ -137,15 +137,15 @@ record LogEnd(long firstStray) {
             for (long at = end; at < length; at += CHUNK_BYTES - LogFormat.ENTRY_HEADER_BYTES) {
                 int count = file.read(chunk.clear(), at);
                 for (int i = 0; i < count; i++) {
-                    i += room(i, count);
-                    if (firstStray < 0 && chunk.get(i) != 0) {
-                        firstStray = at + i;
+                    i += skippableZeros(i, count);
+                    if (firstNonZeroOffset < 0 && chunk.get(i) != 0) {
+                        firstNonZeroOffset = at + i;
                     }
                     if (seeksEntry && entryMayStart(i, count) && isEntry(at + i, chunk.getInt(i + Long.BYTES))) {
                         return at + i;
                     }
                 }
-                if (firstStray >= 0 && !seeksEntry) {
+                if (firstNonZeroOffset >= 0 && !seeksEntry) {
                     break;
                 }
             }
@@ -156,16 +156,17 @@ record LogEnd(long firstStray) {
          * Returns how many bytes can be skipped because no entry can start in them: its length field would be 0. Most
          * of the scanned range is unused preallocated space, so this skips most of the file.
          */
-        private int room(int i, int count) {
+        private int skippableZeros(int i, int count) {
             if (i + Long.BYTES > count || chunk.getLong(i) != 0) {
                 return 0;
             }
-            int written = Arrays.mismatch(chunk.array(), i, count, ZEROS, 0, count - i);
-            int zeros = written < 0 ? count - i : written;
+            int zeroRun = Arrays.mismatch(chunk.array(), i, count, ZEROS, 0, count - i);
+            int zeros = zeroRun < 0 ? count - i : zeroRun;
             return Math.max(0, zeros - LogFormat.ENTRY_HEADER_BYTES + 1);
         }
 
         private boolean entryMayStart(int i, int count) {
+            // An entry starts with a 32-bit checksum in an 8-byte field, followed by the length of the record.
             return i + LogFormat.ENTRY_HEADER_BYTES <= count
                     && chunk.getInt(i) == 0
                     && chunk.getInt(i + Long.BYTES) >= LogFormat.RECORD_BYTES_MIN;

@@ -59,6 +59,7 @@ final class LogGaps {
         long from = 0;
         long bytes = 0;
         for (int i = files.size() - 1; i >= 0 && bytes < SCAN_BYTES_MAX; i--) {
+            // Among files that a purge would delete, the search has lower limits on bytes and files.
             if (from != 0 && from <= purgeableZxid && (bytes >= OLD_BYTES_MAX || files.size() - i > OldFiles.FEW)) {
                 break;
             }
@@ -76,12 +77,14 @@ final class LogGaps {
             if (span.first == 0) {
                 continue;
             }
+            // A gap lies between this file and the next. Equal zxids are a duplicate record, not a gap.
             if (from != 0 && from != span.last && !follows(from, span.last, links.has(from, span.last))) {
                 return from;
             }
             from = span.unbrokenFrom;
             bytes += span.bytes;
-            if (span.unbrokenFrom != span.first) {
+            boolean hasGapInside = span.unbrokenFrom != span.first;
+            if (hasGapInside) {
                 return from;
             }
         }

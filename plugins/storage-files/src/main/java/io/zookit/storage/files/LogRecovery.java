@@ -56,12 +56,13 @@ final class LogRecovery {
         List<LogFile> files = new ArrayList<>();
         long lastZxid = 0;
         List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
-        int old = OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
+        int oldFileCount =
+                OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
             FileNames.Numbered name = names.get(i);
             if (files.isEmpty()) {
                 lastZxid = addNewest(name, names.subList(0, i), files);
-            } else if (i < old) {
+            } else if (i < oldFileCount) {
                 files.add(LogFile.unopened(directory, name));
             } else {
                 addOlder(name, names.subList(0, i), files);
@@ -169,9 +170,9 @@ final class LogRecovery {
 
     /** Returns whether a running server has completed the entry at which a read-only view has stopped. */
     private static boolean hasGrown(DiskFile file, LogFile log, LogCursor stopped) throws IOException {
-        LogCursor again = new LogCursor(file, log);
-        again.seek(stopped.offset());
-        return again.next(file.length()) == LogCursor.Step.ENTRY && again.zxid() >= stopped.zxid();
+        LogCursor retry = new LogCursor(file, log);
+        retry.seek(stopped.offset());
+        return retry.next(file.length()) == LogCursor.Step.ENTRY && retry.zxid() >= stopped.zxid();
     }
 
     /**

@@ -30,7 +30,9 @@ final class DiskVolume extends Volume {
     private final DiskFile file;
     private Path path;
     private long knownLength;
+    /** While set, reads beyond the second page are redirected to that page; see {@link #snapshotValues}. */
     private boolean repeatsSecondPage;
+
     private ByteBuffer tableNode = ByteBuffer.allocate(0);
     private ByteBuffer zeros = ByteBuffer.allocate(0);
 

@@ -32,10 +32,10 @@ final class FrameCursor {
     private int windowBytes;
 
     private long offset;
-    private long next;
+    private long nextOffset;
     private String problem = "";
     private int length;
-    private int count;
+    private int recordCount;
     private long previousZxid;
     private long syncedOffset;
     private long firstZxid;
@@ -52,7 +52,7 @@ final class FrameCursor {
     FrameCursor(DiskVolume volume, SegmentHeader header, long start) {
         this.volume = volume;
         this.header = header;
-        this.next = start;
+        this.nextOffset = start;
         this.offset = start;
     }
 
@@ -63,7 +63,7 @@ final class FrameCursor {
      * @param limit the exclusive end offset for reads; must not exceed the file length
      */
     Step next(long limit) {
-        offset = next;
+        offset = nextOffset;
         recordsLeft = 0;
         if (limit - offset < FrameLayout.HEADER_BYTES) {
             return noFrame();
@@ -79,6 +79,7 @@ final class FrameCursor {
         if (window.getInt(start + FrameLayout.MARK) != header.mark()) {
             return bad("the frame's marker does not match this file");
         }
+        // Verify a large frame from the file before allocating a buffer for it, because its length may be corrupt.
         if (length > Math.max(UNVERIFIED_BYTES_MAX, window.capacity())
                 && window.getInt(start + FrameLayout.CRC) != FrameLayout.crc(volume, header.salt(), offset, length)) {
             return bad("the frame fails the checksum");
@@ -96,36 +97,36 @@ final class FrameCursor {
      * record that was skipped. If there is no such frame, returns false and does not move.
      */
     boolean resynchronize(long limit) {
-        long start = next;
+        long start = nextOffset;
         for (offset = start + Long.BYTES; offset + FrameLayout.HEADER_BYTES <= limit; offset += Long.BYTES) {
             int at = load(FrameLayout.HEADER_BYTES, limit);
             if (window.getInt(at + FrameLayout.MARK) == header.mark()) {
-                next = offset;
+                nextOffset = offset;
                 if (next(limit) == Step.FRAME) {
                     return true;
                 }
             }
         }
         offset = start;
-        next = start;
+        nextOffset = start;
         return false;
     }
 
     /** Makes {@link #next} continue with the frame at an offset. */
     void seek(long frameOffset) {
-        next = frameOffset;
+        nextOffset = frameOffset;
         recordsLeft = 0;
     }
 
     private Step decode(int start) {
-        count = window.getInt(start + FrameLayout.COUNT);
+        recordCount = window.getInt(start + FrameLayout.COUNT);
         previousZxid = window.getLong(start + FrameLayout.PREVIOUS_ZXID);
         syncedOffset = window.getLong(start + FrameLayout.SYNCED_OFFSET);
         firstZxid = previousZxid;
         lastZxid = previousZxid;
         int position = start + FrameLayout.HEADER_BYTES;
         int end = start + length;
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < recordCount; i++) {
             if (end - position < FrameLayout.RECORD_HEADER_BYTES) {
                 return bad("a record extends beyond its frame");
             }
@@ -139,12 +140,12 @@ final class FrameCursor {
             lastZxid = recordZxid;
             firstZxid = i == 0 ? recordZxid : firstZxid;
         }
-        if (count < 0 || position != end) {
+        if (recordCount < 0 || position != end) {
             return bad("the records do not fill the frame");
         }
-        recordsLeft = count;
+        recordsLeft = recordCount;
         recordPosition = start + FrameLayout.HEADER_BYTES;
-        next = offset + FrameLayout.padded(length);
+        nextOffset = offset + FrameLayout.padded(length);
         return Step.FRAME;
     }
 
@@ -165,10 +166,10 @@ final class FrameCursor {
     private int load(int bytes, long limit) {
         if (offset < windowOffset || offset + bytes > windowOffset + windowBytes) {
             // Read a full window, but not beyond the limit.
-            long usual = Math.min(WINDOW_BYTES, limit - offset);
-            if (bytes > window.capacity() || usual > window.capacity()) {
-                long wanted = bytes > WINDOW_BYTES ? 2L * window.capacity() : usual;
-                window = ByteBuffer.allocate(Math.max(bytes, (int) Math.min(Integer.MAX_VALUE - 8, wanted)));
+            long readAheadBytes = Math.min(WINDOW_BYTES, limit - offset);
+            if (bytes > window.capacity() || readAheadBytes > window.capacity()) {
+                long capacity = bytes > WINDOW_BYTES ? 2L * window.capacity() : readAheadBytes;
+                window = ByteBuffer.allocate(Math.max(bytes, (int) Math.min(Integer.MAX_VALUE - 8, capacity)));
                 record = window.duplicate();
             }
             windowBytes = 0;
@@ -211,7 +212,7 @@ final class FrameCursor {
 
     /** Returns the offset of the frame after the current one. */
     long end() {
-        return next;
+        return nextOffset;
     }
 
     /** Returns the reason for the last {@link Step#BAD} or {@link Step#END}. */
@@ -220,7 +221,7 @@ final class FrameCursor {
     }
 
     boolean hasRecords() {
-        return count > 0;
+        return recordCount > 0;
     }
 
     long previousZxid() {

@@ -180,7 +180,7 @@ final class LogRecovery {
         long length = volume.length();
         FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
         long lastZxid = header.previousZxid();
-        long synced = 0;
+        long syncedOffset = 0;
         while (true) {
             if (cursor.next(length) != FrameCursor.Step.FRAME) {
                 long end = cursor.offset();
@@ -191,16 +191,17 @@ final class LogRecovery {
                     return new Frames(end, lastZxid, new TailScan(end, -1));
                 }
                 if (scan.witnessOffset() >= 0) {
+                    // A later frame, the witness, proves that this offset was synced. This is not a torn write.
                     skipDamage(segment, cursor, length, lastZxid, scan.witnessOffset());
-                } else if (TailScan.isTruncated(volume, header, length, end, synced)) {
+                } else if (TailScan.isTruncated(volume, header, length, end, syncedOffset)) {
                     throw damaged(segment, end, "the file was truncated to " + length + " bytes");
                 } else {
                     return new Frames(end, lastZxid, scan);
                 }
             }
-            follow(segment, cursor, lastZxid);
+            acceptFrame(segment, cursor, lastZxid);
             lastZxid = cursor.lastZxid();
-            synced = cursor.syncedOffset();
+            syncedOffset = cursor.syncedOffset();
         }
     }
 
@@ -216,6 +217,7 @@ final class LogRecovery {
         segment.damaged(damage);
     }
 
+    /** Clears a torn write after the valid frames, syncs the file, and opens it for appending. */
     private End openAfter(LogSegment segment, Frames frames) {
         try (DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.WRITE)) {
             long length = volume.length();
@@ -241,22 +243,23 @@ final class LogRecovery {
     }
 
     /** Checks that a frame follows the last record, and indexes it. */
-    private void follow(LogSegment segment, FrameCursor cursor, long lastZxid) {
-        boolean skips =
+    private void acceptFrame(LogSegment segment, FrameCursor cursor, long lastZxid) {
+        boolean followsSnapshotGap =
                 cursor.previousZxid() > lastZxid && cursor.previousZxid() <= SnapshotsOnDisk.newestZxid(snapshots);
-        boolean hasRecords = cursor.previousZxid() >= segment.firstZxid();
-        if (cursor.previousZxid() != lastZxid && !skips) {
+        boolean hasEarlierRecords = cursor.previousZxid() >= segment.firstZxid();
+        if (cursor.previousZxid() != lastZxid && !followsSnapshotGap) {
             throw damaged(
                     segment,
                     cursor.offset(),
                     "the frame follows zxid " + Zxid.text(cursor.previousZxid()) + ", but the previous frame ends with "
                             + Zxid.text(lastZxid));
         }
-        if (!hasRecords && cursor.hasRecords() && cursor.firstZxid() != segment.firstZxid()) {
+        if (!hasEarlierRecords && cursor.hasRecords() && cursor.firstZxid() != segment.firstZxid()) {
             throw damaged(segment, cursor.offset(), "the first record has zxid " + Zxid.text(cursor.firstZxid()));
         }
         segment.index().note(cursor.firstZxid(), cursor.offset());
-        if (skips || (hasRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid))) {
+        if (followsSnapshotGap
+                || (hasEarlierRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid))) {
             segment.gapEnd(cursor.firstZxid());
         }
     }

@@ -75,7 +75,9 @@ final class LogTruncation {
             } while (cursor.lastZxid() < lastZxid);
             long offset = cursor.offset();
             SegmentHeader old = segment.header();
-            if (cursor.firstZxid() == old.firstZxid()
+            // A split at the first frame would leave two segments with the same name.
+            boolean isFirstFrame = cursor.firstZxid() == old.firstZxid();
+            if (isFirstFrame
                     || (offset <= space.options().growthBytes()
                             && space.hasFree(2 * cursor.end() + DiskBlocks.BYTES))) {
                 SegmentHeader header = new SegmentHeader(
@@ -132,6 +134,7 @@ final class LogTruncation {
         if (!frame.isEmpty()) {
             flush(frame, previousZxid, target);
         }
+        // An empty frame seals the copy.
         flush(frame, copiedZxid, target);
     }
 

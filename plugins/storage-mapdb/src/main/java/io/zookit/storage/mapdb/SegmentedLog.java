@@ -63,12 +63,12 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private @Nullable SegmentTail tail;
     // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
-    private boolean rollWanted;
+    private boolean rollRequested;
     // Set if the next record follows a gap. It then starts a new segment, whose header records the gap.
     private boolean gapAhead;
     // Set if the log has changed since it was opened, so that close() must seal it with an empty frame.
     private boolean needsSeal;
-    private long forcedNanos;
+    private long lastSyncNanos;
 
     /**
      * Creates the log from the result of recovery.
@@ -191,7 +191,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             return;
         }
         // To the caller, a slow sync looks like an idle log.
-        boolean isIdle = frame.isEmpty() && clock.monotonicNanos() - forcedNanos >= IDLE_NANOS;
+        boolean isIdle = frame.isEmpty() && clock.monotonicNanos() - lastSyncNanos >= IDLE_NANOS;
         try {
             if (isIdle && !current.segment().isDamaged() && preallocator.restoreReserve(current)) {
                 force(current);
@@ -204,8 +204,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private void force(SegmentTail target) {
         long start = clock.monotonicNanos();
         target.force();
-        forcedNanos = clock.monotonicNanos();
-        long millis = (forcedNanos - start) / 1_000_000;
+        lastSyncNanos = clock.monotonicNanos();
+        long millis = (lastSyncNanos - start) / 1_000_000;
         if (millis > options.syncWarningMillis()) {
             LOGGER.warn(
                     "Slow fsync of the transaction log took {} ms and delays all writes. Put {} on a dedicated disk."
@@ -216,6 +216,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         }
     }
 
+    /** Makes the frame that was just written visible to readers. */
     private void publish(SegmentTail target) {
         target.publish();
         List<LogSegment> all = segments.all();
@@ -230,27 +231,28 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         frame.clear(target.end());
     }
 
+    /** Returns the segment for the next frame: the current one if it can take the frame, otherwise a new one. */
     private SegmentTail tailFor(int paddedLength) {
         SegmentTail current = tail;
         // On a full disk, only the reserve of the current segment has room. It must also fit below the size limit.
         long limit = options.segmentBytesMax();
         boolean isAtReserve =
                 current != null && current.end() > limit - Math.min(limit / 16, Preallocator.RESERVE_BYTES);
-        rollWanted = (rollWanted || isAtReserve) && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
+        rollRequested = (rollRequested || isAtReserve) && space.hasFree(DiskVolume.ZERO_CHUNK_BYTES);
         if (current != null
                 && !gapAhead
                 && !current.segment().isDamaged()
-                && !rollWanted
+                && !rollRequested
                 && current.hasRoomFor(paddedLength, limit)) {
             return current;
         }
         finishTail();
         segments.releaseSpace();
-        SegmentTail begun = beginSegment(paddedLength);
-        tail = begun;
-        rollWanted = false;
+        SegmentTail created = beginSegment(paddedLength);
+        tail = created;
+        rollRequested = false;
         gapAhead = false;
-        return begun;
+        return created;
     }
 
     /** Syncs and closes the current segment, and frees its preallocated space. */
@@ -293,7 +295,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
                     .damaged(LogRecovery.damaged(current.segment(), current.end(), "it was changed or deleted"));
         }
         // A segment is named after its first record, so it starts with the next frame.
-        rollWanted = current != null;
+        rollRequested = current != null;
     }
 
     @Override
@@ -362,7 +364,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
 
     /** Returns the number of segments that a truncation retains, fully or in part. Modifies nothing. */
     private int keptSegments(List<LogSegment> all, long zxid, LogTruncation truncation) {
-        boolean empties = zxid == 0 || (!all.isEmpty() && all.get(0).previousZxid() == zxid);
+        boolean emptiesLog = zxid == 0 || (!all.isEmpty() && all.get(0).previousZxid() == zxid);
         int kept = 0;
         while (kept < all.size() && all.get(kept).firstZxid() <= zxid) {
             kept++;
@@ -371,8 +373,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
             throw LogRecovery.damaged(all.get(kept), 0, "its header is corrupt");
         }
         long endZxid = kept < all.size() ? all.get(kept).previousZxid() : lastZxid;
-        boolean holds = kept > 0 && zxid <= lastZxid && truncation.contains(all.get(kept - 1), zxid, endZxid);
-        if (!empties && !holds) {
+        boolean containsZxid = kept > 0 && zxid <= lastZxid && truncation.contains(all.get(kept - 1), zxid, endZxid);
+        if (!emptiesLog && !containsZxid) {
             throw new StorageException(
                     "the log in " + directory + " cannot be truncated after zxid " + Zxid.text(zxid)
                             + ": no such record in the range " + Zxid.text(firstZxid()) + " to "
@@ -382,6 +384,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         return kept;
     }
 
+    /** Deletes all but the first {@code keptCount} segments, and shortens the last of those to end at {@code zxid}. */
     private void removeAfter(List<LogSegment> all, int keptCount, long zxid, LogTruncation truncation) {
         closeTail();
         if (keptCount == 0) {

@@ -35,11 +35,12 @@ final class SegmentedLogReader implements LogReader {
      * Creates a reader for the records after the given zxid.
      *
      * @param log supplies the current segments, oldest first
-     * @param whenGone called with a segment whose file no longer exists
+     * @param onFileMissing called with a segment whose file no longer exists
      */
-    SegmentedLogReader(DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> whenGone, long afterZxid) {
+    SegmentedLogReader(
+            DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> onFileMissing, long afterZxid) {
         this.disk = disk;
-        this.log = new LogFileSequence<>(disk, log, whenGone);
+        this.log = new LogFileSequence<>(disk, log, onFileMissing);
         this.afterZxid = afterZxid;
     }
 
@@ -118,24 +119,24 @@ final class SegmentedLogReader implements LogReader {
             length = Objects.requireNonNull(volume).length();
         }
         long limit = Math.min(end, length);
-        // Damage matters only if it hides a record after this zxid.
-        long passed = Math.max(lastZxid, afterZxid);
+        // Records up to this zxid were already returned or were not requested, so corruption among them is skipped.
+        long lastUnneededZxid = Math.max(lastZxid, afterZxid);
         if (frames.next(limit) != FrameCursor.Step.FRAME) {
             if (successor == null && frames.offset() >= end) {
                 return null;
             }
-            if (successor != null && successor.continues(passed)) {
+            if (successor != null && successor.continues(lastUnneededZxid)) {
                 if (successor.firstZxid() <= lastZxid && !log.contains(current)) {
                     throw log.changed();
                 }
                 return open(successor, SegmentHeader.BYTES);
             }
             StorageException failure = failureAt(current, frames, successor);
-            if (!frames.resynchronize(limit) || frames.previousZxid() > passed) {
+            if (!frames.resynchronize(limit) || frames.previousZxid() > lastUnneededZxid) {
                 throw failure;
             }
         }
-        if (lastZxidKnown && (frames.previousZxid() < lastZxid || frames.previousZxid() > passed)) {
+        if (lastZxidKnown && (frames.previousZxid() < lastZxid || frames.previousZxid() > lastUnneededZxid)) {
             throw damaged(current, frames, "the frame does not follow the one before it");
         }
         current.index().note(frames.firstZxid(), frames.offset());

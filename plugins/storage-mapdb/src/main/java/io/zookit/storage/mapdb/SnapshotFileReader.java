@@ -30,7 +30,7 @@ final class SnapshotFileReader {
     SnapshotFileReader(DiskVolume volume, long zxid, SnapshotSink sink) {
         this.volume = volume;
         this.zxid = zxid;
-        this.records = new SnapshotRecords(sink, this::damaged);
+        this.records = new SnapshotRecords(sink, this::corrupt);
     }
 
     /**
@@ -43,14 +43,14 @@ final class SnapshotFileReader {
         Footer footer = null;
         ByteBuffer block;
         while (footer == null && (block = nextBlock(blocks)) != null) {
-            footer = take(block);
+            footer = readBlock(block);
             sequence++;
         }
         if (footer == null) {
-            throw damaged("the footer is missing");
+            throw corrupt("the footer is missing");
         }
         if (nextBlock(blocks) != null) {
-            throw damaged("unexpected blocks after the footer");
+            throw corrupt("unexpected blocks after the footer");
         }
         records.end(footer.digest());
     }
@@ -64,12 +64,12 @@ final class SnapshotFileReader {
     private Blocks open() {
         long length = volume.length();
         if (length < SnapshotLayout.PAGE_BYTES || length % SnapshotLayout.PAGE_BYTES != 0) {
-            throw damaged("its length is " + length);
+            throw corrupt("its length is " + length);
         }
         long pages = volume.getLong(SnapshotLayout.TABLE_PAGE_COUNT_OFFSET) + 1;
         if (volume.getLong(SnapshotLayout.TABLE_PAGE_BYTES_OFFSET) != SnapshotLayout.PAGE_BYTES
                 || pages != length / SnapshotLayout.PAGE_BYTES) {
-            throw damaged("the table header does not match the file length of " + length);
+            throw corrupt("the table header does not match the file length of " + length);
         }
         if (SnapshotPages.isUsedBy(volume)) {
             version = SnapshotLayout.BLOCKS_VERSION;
@@ -99,30 +99,30 @@ final class SnapshotFileReader {
         if (cause instanceof StorageException known && known.getCause() instanceof IOException) {
             return known;
         }
-        return damaged("the table cannot be read: " + cause, cause);
+        return corrupt("the table cannot be read: " + cause, cause);
     }
 
     /** Validates and processes a block. Returns the footer if the block is the footer, otherwise null. */
-    private @Nullable Footer take(ByteBuffer bytes) {
+    private @Nullable Footer readBlock(ByteBuffer bytes) {
         int blockCrc = bytes.getInt();
         if (blockCrc != SnapshotLayout.crc(crc, zxid, bytes)) {
-            throw damaged("the block fails the checksum");
+            throw corrupt("the block fails the checksum");
         }
         int number = bytes.getInt();
         byte kind = bytes.get();
         if (number != sequence || (sequence == 0) != (kind == SnapshotLayout.HEADER)) {
-            throw damaged("the block is out of sequence");
+            throw corrupt("the block is out of sequence");
         }
         if (kind == SnapshotLayout.FOOTER) {
-            return footer(bytes);
+            return readFooter(bytes);
         }
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
         if (kind == SnapshotLayout.TREE && version == SnapshotLayout.BLOCKS_VERSION) {
             records.block(bytes);
         } else if (kind == SnapshotLayout.STREAM && version == SnapshotLayout.TABLE_VERSION) {
-            stream(bytes);
+            readStreamBlock(bytes);
         } else {
-            take(
+            readPayload(
                     kind,
                     bytes.hasArray()
                             ? bytes
@@ -131,13 +131,13 @@ final class SnapshotFileReader {
         return null;
     }
 
-    private void take(byte kind, ByteBuffer bytes) {
-        boolean inParts = !parts.isEmpty();
+    private void readPayload(byte kind, ByteBuffer bytes) {
+        boolean recordIncomplete = !parts.isEmpty();
         switch (kind) {
-            case SnapshotLayout.HEADER -> header(bytes);
+            case SnapshotLayout.HEADER -> readHeader(bytes);
             case SnapshotLayout.RECORDS -> {
-                if (inParts) {
-                    throw damaged("the rest of a record is missing");
+                if (recordIncomplete) {
+                    throw corrupt("the rest of a record is missing");
                 }
                 records.take(bytes);
             }
@@ -146,11 +146,11 @@ final class SnapshotFileReader {
                 addPart(bytes);
                 records.take(joinParts());
             }
-            default -> throw damaged("the block is of the unknown kind " + kind);
+            default -> throw corrupt("the block is of the unknown kind " + kind);
         }
     }
 
-    private void stream(ByteBuffer bytes) {
+    private void readStreamBlock(ByteBuffer bytes) {
         while (bytes.hasRemaining()) {
             if (!treeBlock.hasRemaining()) {
                 beginTreeBlock(bytes.remaining() < Integer.BYTES ? -1 : bytes.getInt());
@@ -166,7 +166,7 @@ final class SnapshotFileReader {
 
     private void beginTreeBlock(int length) {
         if (length < 0 || (length > treeBlock.capacity() && length > volume.length())) {
-            throw damaged("a tree block has the invalid length " + length);
+            throw corrupt("a tree block has the invalid length " + length);
         }
         if (length > treeBlock.capacity()) {
             treeBlock = ByteBuffer.allocate(length);
@@ -186,31 +186,32 @@ final class SnapshotFileReader {
         return record.flip();
     }
 
-    private void header(ByteBuffer bytes) {
+    private void readHeader(ByteBuffer bytes) {
         if (bytes.remaining() < Integer.BYTES) {
-            throw damaged("the header is too short");
+            throw corrupt("the header is too short");
         }
-        int found = bytes.getInt();
-        if (found < SnapshotLayout.RECORDS_VERSION || found > SnapshotLayout.TABLE_VERSION) {
+        int headerVersion = bytes.getInt();
+        if (headerVersion < SnapshotLayout.RECORDS_VERSION || headerVersion > SnapshotLayout.TABLE_VERSION) {
             throw new StorageException(
-                    volume.path() + " has snapshot format " + found + ", but this server supports up to "
+                    volume.path() + " has snapshot format " + headerVersion + ", but this server supports up to "
                             + SnapshotLayout.TABLE_VERSION + "; start the version that wrote the file",
                     null);
         }
-        if ((found == SnapshotLayout.BLOCKS_VERSION) != (version == SnapshotLayout.BLOCKS_VERSION)) {
-            throw damaged("the table header does not match snapshot format " + found);
+        if ((headerVersion == SnapshotLayout.BLOCKS_VERSION) != (version == SnapshotLayout.BLOCKS_VERSION)) {
+            throw corrupt("the table header does not match snapshot format " + headerVersion);
         }
-        version = found;
+        version = headerVersion;
         if (bytes.remaining() != Long.BYTES || bytes.getLong() != zxid) {
-            throw damaged("the snapshot's zxid does not match the file name");
+            throw corrupt("the snapshot's zxid does not match the file name");
         }
     }
 
     private record Footer(@Nullable Long digest) {}
 
-    private Footer footer(ByteBuffer bytes) {
+    private Footer readFooter(ByteBuffer bytes) {
+        // Two counts and the digest, the block count and the checksum, and the flag for the digest.
         if (bytes.remaining() != 3 * Long.BYTES + 2 * Integer.BYTES + 1) {
-            throw damaged("the footer has an invalid length");
+            throw corrupt("the footer has an invalid length");
         }
         long sessions = bytes.getLong();
         long nodes = bytes.getLong();
@@ -224,16 +225,16 @@ final class SnapshotFileReader {
                 || nodes != records.nodes()
                 || treeBlock.hasRemaining()
                 || !parts.isEmpty()) {
-            throw damaged("the footer does not match the blocks, sessions or znodes that were read");
+            throw corrupt("the footer does not match the blocks, sessions or znodes that were read");
         }
         return new Footer(hasDigest ? digest : null);
     }
 
-    private CorruptStorageException damaged(String problem) {
-        return damaged(problem, null);
+    private CorruptStorageException corrupt(String problem) {
+        return corrupt(problem, null);
     }
 
-    private CorruptStorageException damaged(String problem, @Nullable Throwable cause) {
+    private CorruptStorageException corrupt(String problem, @Nullable Throwable cause) {
         return new CorruptStorageException(volume.path() + " is corrupt at block " + sequence + ": " + problem, cause);
     }
 }

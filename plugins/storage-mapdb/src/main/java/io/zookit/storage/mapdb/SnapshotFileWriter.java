@@ -50,7 +50,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final Path directory;
     private final Path target;
     private final long zxid;
-    private final Runnable closed;
+    private final Runnable onClose;
     private final DiskVolume volume;
     private final BackgroundSync background;
     private final SnapshotFormat format;
@@ -60,15 +60,16 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final ByteBuffer scratch = ByteBuffer.allocate(Integer.BYTES);
     private final ByteBuffer block = ByteBuffer.allocate(SnapshotLayout.BLOCK_BYTES_MAX);
     private final BlockSerializer serializer = new BlockSerializer();
-    private final Map<List<Acl>, Integer> lists = new HashMap<>();
+    private final Map<List<Acl>, Integer> aclIndexes = new HashMap<>();
 
     /** The sessions that arrived before the format of the file was known. */
     private final List<Session> earlySessions = new ArrayList<>();
 
+    // The output is either a MapDB table (formats 1 and 3) or plain pages (format 2). Both are null until it is chosen.
     private SortedTableMap.@Nullable Sink<Long, byte[]> table;
     private SnapshotPages.@Nullable Writer pages;
-    private @Nullable List<Acl> lastList;
-    private int lastListNumber;
+    private @Nullable List<Acl> lastAcl;
+    private int lastAclIndex;
     private int sequence;
     private long sessions;
     private long nodes;
@@ -84,7 +85,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
      *
      * @param target the final path of the snapshot
      * @param loggedZxid supplies the last zxid of the log
-     * @param closed runs once when the writer is closed
+     * @param onClose runs once when the writer is closed
      */
     SnapshotFileWriter(
             DiskCalls disk,
@@ -93,12 +94,12 @@ final class SnapshotFileWriter implements SnapshotWriter {
             SnapshotFormat format,
             LongSupplier loggedZxid,
             ThreadFactory threads,
-            Runnable closed) {
+            Runnable onClose) {
         this.disk = disk;
         this.directory = java.util.Objects.requireNonNull(target.getParent());
         this.target = target;
         this.zxid = zxid;
-        this.closed = closed;
+        this.onClose = onClose;
         Path unfinished = UnfinishedFiles.of(target);
         this.volume = DiskVolume.open(disk, unfinished, DiskCalls.Access.CREATE);
         this.background = new BackgroundSync(volume::sync, threads);
@@ -115,12 +116,12 @@ final class SnapshotFileWriter implements SnapshotWriter {
                     .pageSize(SnapshotLayout.PAGE_BYTES)
                     .nodeSize(SnapshotLayout.BLOCKS_IN_NODE)
                     .createFromSink();
-            begin(hasTreeBlocks ? SnapshotLayout.TABLE_VERSION : SnapshotLayout.RECORDS_VERSION);
+            writeHeader(hasTreeBlocks ? SnapshotLayout.TABLE_VERSION : SnapshotLayout.RECORDS_VERSION);
         }
         return table;
     }
 
-    private void begin(int version) {
+    private void writeHeader(int version) {
         beginBlock();
         block.putInt(version).putLong(zxid);
         endBlock(SnapshotLayout.HEADER);
@@ -143,18 +144,18 @@ final class SnapshotFileWriter implements SnapshotWriter {
             if (format == SnapshotFormat.TABLE) {
                 useTable();
             } else {
-                begin(SnapshotLayout.BLOCKS_VERSION);
+                writeHeader(SnapshotLayout.BLOCKS_VERSION);
             }
-            endRecords();
+            flushRecords();
         }
         if (table == null) {
             endBlock(SnapshotLayout.TREE, znodes);
         } else {
-            stream(znodes);
+            writeStreamBlocks(znodes);
         }
     }
 
-    private void stream(ByteBuffer znodes) {
+    private void writeStreamBlocks(ByteBuffer znodes) {
         if (block.remaining() < Integer.BYTES) {
             endBlock(SnapshotLayout.STREAM);
         }
@@ -180,9 +181,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private void writeSession(long id, int timeoutMillis) {
-        ByteBuffer record = record(1 + Long.BYTES + Integer.BYTES);
+        ByteBuffer record = beginRecord(1 + Long.BYTES + Integer.BYTES);
         record.put(SnapshotLayout.SESSION).putLong(id).putInt(timeoutMillis);
-        complete(record);
+        endRecord(record);
         sessions++;
     }
 
@@ -197,41 +198,41 @@ final class SnapshotFileWriter implements SnapshotWriter {
                             + " or a storage wrapper that does not provide blocks",
                     target);
         }
-        int list = listNumber(acl);
+        int aclIndex = aclIndex(acl);
         byte[] pathBytes = path.getBytes(StandardCharsets.UTF_8);
         int dataLength = data == null ? -1 : data.remaining();
-        ByteBuffer record = record(
+        ByteBuffer record = beginRecord(
                 1 + Integer.BYTES + pathBytes.length + SnapshotLayout.NODE_FIXED_BYTES + Math.max(0, dataLength));
-        record.put(SnapshotLayout.NODE).putInt(pathBytes.length).put(pathBytes).putInt(list);
+        record.put(SnapshotLayout.NODE).putInt(pathBytes.length).put(pathBytes).putInt(aclIndex);
         stat.write(record);
         record.putInt(dataLength);
         if (data != null) {
             record.put(data.duplicate());
         }
-        complete(record);
+        endRecord(record);
         nodes++;
     }
 
-    private int listNumber(List<Acl> acl) {
+    private int aclIndex(List<Acl> acl) {
         // Most znodes share the ACL instance of the previous znode, which avoids computing its hash.
-        if (acl == lastList) {
-            return lastListNumber;
+        if (acl == lastAcl) {
+            return lastAclIndex;
         }
-        Integer known = lists.get(acl);
-        int number = known == null ? writeList(acl) : known;
-        lastList = acl;
-        lastListNumber = number;
+        Integer known = aclIndexes.get(acl);
+        int number = known == null ? writeAcl(acl) : known;
+        lastAcl = acl;
+        lastAclIndex = number;
         return number;
     }
 
-    private int writeList(List<Acl> acl) {
+    private int writeAcl(List<Acl> acl) {
         int bytes = 1 + Integer.BYTES;
         for (Acl entry : acl) {
             bytes += 3 * Integer.BYTES
                     + utf8(entry.id().scheme()).length
                     + utf8(entry.id().id()).length;
         }
-        ByteBuffer record = record(bytes);
+        ByteBuffer record = beginRecord(bytes);
         record.put(SnapshotLayout.ACL).putInt(acl.size());
         for (Acl entry : acl) {
             byte[] scheme = utf8(entry.id().scheme());
@@ -242,9 +243,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
                     .putInt(id.length)
                     .put(id);
         }
-        complete(record);
-        int number = lists.size();
-        lists.put(List.copyOf(acl), number);
+        endRecord(record);
+        int number = aclIndexes.size();
+        aclIndexes.put(List.copyOf(acl), number);
         return number;
     }
 
@@ -256,18 +257,19 @@ final class SnapshotFileWriter implements SnapshotWriter {
      * Returns the buffer for a record of the given size: the current block, or a separate buffer if the record does not
      * fit in any block.
      */
-    private ByteBuffer record(int bytes) {
+    private ByteBuffer beginRecord(int bytes) {
         if (bytes > SnapshotLayout.PAYLOAD_BYTES_MAX) {
-            endRecords();
+            flushRecords();
             return ByteBuffer.allocate(bytes);
         }
         if (bytes > block.remaining()) {
-            endRecords();
+            flushRecords();
         }
         return block;
     }
 
-    private void complete(ByteBuffer record) {
+    /** Completes a record. One that has a separate buffer is split into PART blocks and a LAST_PART block. */
+    private void endRecord(ByteBuffer record) {
         if (record == block) {
             return;
         }
@@ -280,7 +282,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         }
     }
 
-    private void endRecords() {
+    private void flushRecords() {
         if (block.position() > SnapshotLayout.BLOCK_HEADER_BYTES) {
             endBlock(SnapshotLayout.RECORDS);
         }
@@ -344,7 +346,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         if (hasTreeBlocks && table != null) {
             endBlock(SnapshotLayout.STREAM);
         }
-        endRecords();
+        flushRecords();
         block.putLong(sessions).putLong(nodes).putInt(sequence).putInt((int) crcOfCrcs.getValue());
         block.put((byte) (digest == null ? 0 : 1)).putLong(digest == null ? 0 : digest);
         endBlock(SnapshotLayout.FOOTER);
@@ -380,7 +382,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         } catch (IOException e) {
             throw DiskFailure.of("delete", volume.path(), e);
         } finally {
-            closed.run();
+            onClose.run();
         }
     }
 }

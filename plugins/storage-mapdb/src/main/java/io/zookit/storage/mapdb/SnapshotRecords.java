@@ -21,8 +21,8 @@ final class SnapshotRecords {
 
     private final SnapshotSink sink;
     private final Function<String, CorruptStorageException> damaged;
-    private final List<List<Acl>> lists = new ArrayList<>();
-    private @Nullable Consumer<ByteBuffer> blocks;
+    private final List<List<Acl>> acls = new ArrayList<>();
+    private @Nullable Consumer<ByteBuffer> blockConsumer;
     private long sessions;
     private long nodes;
 
@@ -46,16 +46,16 @@ final class SnapshotRecords {
 
     /** Decodes complete records whose checksum has already been verified. */
     void take(ByteBuffer bytes) {
-        if (blocks != null) {
+        if (blockConsumer != null) {
             throw damaged.apply("records follow a tree block");
         }
         ByteBuffer readOnly = bytes.asReadOnlyBuffer();
         while (bytes.hasRemaining()) {
             byte type = bytes.get();
             switch (type) {
-                case SnapshotLayout.SESSION -> session(bytes);
-                case SnapshotLayout.ACL -> lists.add(list(bytes));
-                case SnapshotLayout.NODE -> node(bytes, readOnly);
+                case SnapshotLayout.SESSION -> readSession(bytes);
+                case SnapshotLayout.ACL -> acls.add(readAcl(bytes));
+                case SnapshotLayout.NODE -> readNode(bytes, readOnly);
                 default -> throw damaged.apply("a record is of the unknown type " + type);
             }
         }
@@ -66,11 +66,11 @@ final class SnapshotRecords {
         if (nodes > 0) {
             throw damaged.apply("a tree block follows znode records");
         }
-        if (blocks == null) {
-            blocks = sink.acceptsBlocks() ? sink::block : new BlockDecoder(sink::node)::decode;
+        if (blockConsumer == null) {
+            blockConsumer = sink.acceptsBlocks() ? sink::block : new BlockDecoder(sink::node)::decode;
         }
         try {
-            blocks.accept(bytes.slice());
+            blockConsumer.accept(bytes.slice());
         } catch (WireFormatException malformed) {
             throw damaged.apply(String.valueOf(malformed.getMessage()));
         }
@@ -80,7 +80,7 @@ final class SnapshotRecords {
         sink.end(digest);
     }
 
-    private void session(ByteBuffer bytes) {
+    private void readSession(ByteBuffer bytes) {
         long id;
         int timeoutMillis;
         try {
@@ -93,45 +93,45 @@ final class SnapshotRecords {
         sink.session(id, timeoutMillis);
     }
 
-    private List<Acl> list(ByteBuffer bytes) {
+    private List<Acl> readAcl(ByteBuffer bytes) {
         try {
             int count = bytes.getInt();
             if (count < 0 || count > bytes.remaining() / ACL_ENTRY_BYTES_MIN) {
                 throw tooShort();
             }
-            List<Acl> list = new ArrayList<>(count);
+            List<Acl> acl = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                list.add(Acl.of(bytes.getInt(), text(bytes), text(bytes)));
+                acl.add(Acl.of(bytes.getInt(), readString(bytes), readString(bytes)));
             }
             // Most znodes have the open ACL, and the tree recognizes the shared instance by identity.
-            return list.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(list);
+            return acl.equals(Acl.OPEN_UNSAFE) ? Acl.OPEN_UNSAFE : List.copyOf(acl);
         } catch (BufferUnderflowException e) {
             throw tooShort();
         }
     }
 
-    private void node(ByteBuffer bytes, ByteBuffer readOnly) {
+    private void readNode(ByteBuffer bytes, ByteBuffer readOnly) {
         String path;
-        List<Acl> list;
+        List<Acl> acl;
         PersistedStat stat;
         ByteBuffer data;
         try {
-            path = text(bytes);
-            int number = bytes.getInt();
-            if (number < 0 || number >= lists.size()) {
-                throw damaged.apply("a znode refers to ACL " + number + ", which does not exist");
+            path = readString(bytes);
+            int aclIndex = bytes.getInt();
+            if (aclIndex < 0 || aclIndex >= acls.size()) {
+                throw damaged.apply("a znode refers to ACL " + aclIndex + ", which does not exist");
             }
-            list = lists.get(number);
+            acl = acls.get(aclIndex);
             stat = PersistedStat.read(bytes);
-            data = data(bytes, readOnly);
+            data = readData(bytes, readOnly);
         } catch (BufferUnderflowException e) {
             throw tooShort();
         }
         nodes++;
-        sink.node(path, data, list, stat);
+        sink.node(path, data, acl, stat);
     }
 
-    private @Nullable ByteBuffer data(ByteBuffer bytes, ByteBuffer readOnly) {
+    private @Nullable ByteBuffer readData(ByteBuffer bytes, ByteBuffer readOnly) {
         int length = bytes.getInt();
         if (length == -1) {
             return null;
@@ -142,7 +142,7 @@ final class SnapshotRecords {
         return data;
     }
 
-    private String text(ByteBuffer bytes) {
+    private String readString(ByteBuffer bytes) {
         int length = bytes.getInt();
         requireRemaining(bytes, length);
         String text = new String(bytes.array(), bytes.arrayOffset() + bytes.position(), length, StandardCharsets.UTF_8);

@@ -87,7 +87,7 @@ final class ConnectionChannelHandler extends ChannelInboundHandlerAdapter {
                 || (event instanceof SslCloseCompletionEvent end && end.isSuccess())) {
             connection.inputEnded();
         } else if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
-            connection.identified(ServerTls.peerCertificates(
+            connection.setPeerCertificates(ServerTls.peerCertificates(
                     context.pipeline().get(SslHandler.class).engine().getSession()));
         }
     }

@@ -37,14 +37,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
 
     private final ChannelHandlerContext context;
-    private final LoopCycleEnd round;
+    private final LoopCycleEnd cycle;
     private final NettySettings settings;
     private volatile PeerFacts peer;
     private volatile int extraHeapBytes;
     private final OutboundQueue outgoing;
     private @Nullable InboundBuffer incoming;
     private @Nullable ByteReceiver receiver;
-    private @Nullable ScheduledFuture<?> cutOff;
+    private @Nullable ScheduledFuture<?> closeTimeout;
     /** The TLS state, or {@code null} on a plaintext connection. */
     private @Nullable TlsState tls;
     /** Set by the closing thread. Afterwards, no further bytes are accepted for sending or delivered. */
@@ -53,24 +53,25 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     private boolean reading = true;
     private long receivedBytes;
     /** Bytes charged to the {@link InboundBufferBudget} for this connection. */
-    private int countedBytes;
+    private int chargedBytes;
 
-    private boolean stoppedByReceiver;
+    private boolean pausedByReceiver;
     private boolean outbound;
+    /** Set while too much copied output is pending. Requests are not delivered until the client catches up. */
     private boolean slowReader;
     /** Whether to notify the request pipeline when pending output falls to the low watermark. */
-    private boolean muchPending;
+    private boolean notifyWhenDrained;
 
     private boolean inputEnded;
     private boolean outputEnded;
-    private volatile boolean hasAnswered;
-    private boolean touched;
-    private boolean lingers = true;
-    private boolean gone;
+    private volatile boolean hasSent;
+    private boolean updateScheduled;
+    private boolean waitsForPeerClose = true;
+    private boolean closed;
 
-    NettyConnection(ChannelHandlerContext context, LoopCycleEnd round, NettySettings settings, PeerFacts peer) {
+    NettyConnection(ChannelHandlerContext context, LoopCycleEnd cycle, NettySettings settings, PeerFacts peer) {
         this.context = context;
-        this.round = round;
+        this.cycle = cycle;
         this.settings = settings;
         this.peer = peer;
         this.outgoing = new OutboundQueue(context.alloc());
@@ -91,12 +92,12 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (closing || !bytes.hasRemaining()) {
             return;
         }
-        hasAnswered = true;
+        hasSent = true;
         if (context.executor().inEventLoop()) {
             outgoing.append(bytes);
-            touch();
+            scheduleUpdate();
         } else if (outgoing.appendForeign(bytes, false)) {
-            round.execute(this::touch);
+            cycle.execute(this::scheduleUpdate);
         }
     }
 
@@ -105,12 +106,12 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (closing || !bytes.hasRemaining()) {
             return;
         }
-        hasAnswered = true;
+        hasSent = true;
         if (context.executor().inEventLoop()) {
             outgoing.appendUnchanging(bytes);
-            touch();
+            scheduleUpdate();
         } else if (outgoing.appendForeign(bytes, true)) {
-            round.execute(this::touch);
+            cycle.execute(this::scheduleUpdate);
         }
     }
 
@@ -123,7 +124,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     public void resumeReading() {
         // Always resume in a separate task. The caller may be inside received(), and the return value of that call
         // could otherwise pause reading again right after it was resumed.
-        round.execute(this::resume);
+        cycle.execute(this::resume);
     }
 
     @Override
@@ -133,9 +134,9 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
         closing = true;
         if (context.executor().inEventLoop()) {
-            touch();
+            scheduleUpdate();
         } else {
-            round.execute(this::touch);
+            cycle.execute(this::scheduleUpdate);
         }
     }
 
@@ -144,20 +145,20 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         closing = true;
         if (context.executor().inEventLoop()) {
             // Netty releases its buffers now, and reports the closed channel in a later task.
-            cut();
+            closeChannel();
             outgoing.release();
         } else {
-            round.execute(this::cut);
+            cycle.execute(this::closeChannel);
         }
     }
 
     /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
     void open(Function<NettyConnection, ByteReceiver> receivers) {
-        round.opened(this);
+        cycle.opened(this);
         try {
-            ByteReceiver made = receivers.apply(this);
-            receiver = made;
-            incoming = new InboundBuffer(made, context.alloc());
+            ByteReceiver created = receivers.apply(this);
+            receiver = created;
+            incoming = new InboundBuffer(created, context.alloc());
         } catch (Throwable failure) {
             pipelineFailed(failure);
         }
@@ -165,23 +166,23 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     /** Handles received bytes. The caller keeps ownership of the buffer. */
     void arrived(ByteBuf input) {
-        InboundBuffer to = incoming;
-        if (closing || to == null) {
+        InboundBuffer buffer = incoming;
+        if (closing || buffer == null) {
             return;
         }
         receivedBytes += input.readableBytes();
-        if (held()) {
-            to.keep(input);
-            countLeft();
+        if (isDeliveryPaused()) {
+            buffer.keep(input);
+            updateInboundCharge();
             return;
         }
-        round.delivered();
+        cycle.delivered();
         try {
-            pauseUnless(to.offer(input));
+            pauseUnless(buffer.offer(input));
         } catch (Throwable failure) {
             pipelineFailed(failure);
         }
-        countLeft();
+        updateInboundCharge();
     }
 
     /** Keeps reading while output is pending. If both ends of a connection paused, they would deadlock. */
@@ -195,11 +196,11 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /** Switches the connection to TLS for all further traffic. */
-    void byTls(TlsState side) {
+    void enableTls(TlsState state) {
         expectHandshake(true);
-        tls = side;
-        var unused = context.channel().closeFuture().addListener(closed -> {
-            if (outbound && side.isHandshaking()) {
+        tls = state;
+        var unused = context.channel().closeFuture().addListener(future -> {
+            if (outbound && state.isHandshaking()) {
                 // The TLS handler would close its engine, and so wait for a task that may be blocked on a revocation
                 // check.
                 // Its removal passes on raw input, which a closing connection discards.
@@ -210,27 +211,27 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /** Stores the client certificates after the handshake, before the first application byte is delivered. */
-    void identified(List<X509Certificate> certificates) {
+    void setPeerCertificates(List<X509Certificate> certificates) {
         peer = new PeerFacts(peer.remoteAddress(), peer.localAddress(), certificates);
         extraHeapBytes = TlsHeap.establishedBytes(certificates);
     }
 
     /** Called when the TLS layer's buffered bytes or waiting state have changed. */
-    void belowChanged() {
-        countLeft();
-        touch();
+    void tlsStateChanged() {
+        updateInboundCharge();
+        scheduleUpdate();
     }
 
     boolean isClosing() {
         return closing;
     }
 
-    private void countLeft() {
-        int now = (incoming == null ? 0 : incoming.leftBytes()) + (tls == null || gone ? 0 : tls.keptBytes());
-        if (now != countedBytes) {
-            round.inboundBudget(outbound).add(now - countedBytes);
-            countedBytes = now;
-            touch();
+    private void updateInboundCharge() {
+        int now = (incoming == null ? 0 : incoming.leftBytes()) + (tls == null || closed ? 0 : tls.keptBytes());
+        if (now != chargedBytes) {
+            cycle.inboundBudget(outbound).add(now - chargedBytes);
+            chargedBytes = now;
+            scheduleUpdate();
         }
     }
 
@@ -241,12 +242,12 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     @Override
     public int heldBytes() {
-        return countedBytes;
+        return chargedBytes;
     }
 
     @Override
     public void retryRead() {
-        touch();
+        scheduleUpdate();
     }
 
     @Override
@@ -254,14 +255,14 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         LOG.warn(
                 "Closing the connection from {}: its partial request has stalled and blocks other clients",
                 peer.remoteAddress());
-        cut();
+        closeChannel();
     }
 
     /** Called when the peer has closed its output. All earlier bytes have been delivered or are retained. */
     void inputEnded() {
         // Delivered requests may get a response at the end of this event loop cycle, so close only after the cycle.
         inputEnded = true;
-        touch();
+        scheduleUpdate();
     }
 
     /** Aborts the connection after an I/O error or an unexpected exception. */
@@ -271,18 +272,18 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         } else {
             LOG.warn("Closing the connection from {} after a failure of the transport", peer.remoteAddress(), failure);
         }
-        cut();
+        closeChannel();
     }
 
     /** Releases all resources after the channel has closed. */
     void gone() {
-        if (gone) {
+        if (closed) {
             return;
         }
-        gone = true;
+        closed = true;
         closing = true;
-        if (cutOff != null) {
-            cutOff.cancel(false);
+        if (closeTimeout != null) {
+            closeTimeout.cancel(false);
         }
         outgoing.release();
         if (incoming != null) {
@@ -291,8 +292,8 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         if (tls != null) {
             tls.release();
         }
-        countLeft();
-        round.inboundBudget(outbound).leave(this);
+        updateInboundCharge();
+        cycle.inboundBudget(outbound).leave(this);
         try {
             if (receiver != null) {
                 receiver.closed();
@@ -300,57 +301,59 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         } catch (Throwable failure) {
             LOG.warn("The pipeline failed while closing the connection from {}", peer.remoteAddress(), failure);
         } finally {
-            round.gone(this);
+            cycle.gone(this);
         }
     }
 
     /** Closes the connection on transport shutdown: writes pending output, but does not wait for the peer to close. */
     void closeNow() {
         closing = true;
-        lingers = false;
-        touch();
+        waitsForPeerClose = false;
+        scheduleUpdate();
     }
 
     /** Writes pending output and updates the read state at the end of a cycle in which this connection had work. */
     void endRound() {
-        touched = false;
-        if (gone) {
+        updateScheduled = false;
+        if (closed) {
             return;
         }
-        muchPending = muchPending || outgoing.pendingBytes() > settings.writeLowBytes();
+        notifyWhenDrained = notifyWhenDrained || outgoing.pendingBytes() > settings.writeLowBytes();
         if (tls == null) {
-            outgoing.write(context, round.piece(), this);
-        } else if (!tls.write(context, outgoing, round.piece(), this)) {
-            round.inNextRound(this::touch);
+            outgoing.write(context, cycle.piece(), this);
+        } else if (!tls.write(context, outgoing, cycle.piece(), this)) {
+            cycle.inNextRound(this::scheduleUpdate);
         }
-        if (gone) {
+        if (closed) {
             return;
         }
         slowReader = slowReader || (!outbound && outgoing.copiedBytes() > settings.writeHighBytes());
-        if (inputEnded && !held()) {
+        if (inputEnded && !isDeliveryPaused()) {
             closing = true;
         }
-        if (tls != null && tls.hasDeferredInput() && (closing || (!held() && outgoing.pendingBytes() == 0))) {
-            tls.resumeInput(round);
+        if (tls != null
+                && tls.hasDeferredInput()
+                && (closing || (!isDeliveryPaused() && outgoing.pendingBytes() == 0))) {
+            tls.resumeInput(cycle);
         }
         if (closing) {
-            finish();
+            continueClosing();
         } else {
-            read(mayRead());
+            setAutoRead(mayRead());
         }
     }
 
     /** Returns whether reading may continue: it is not paused, and there is memory for any partial request. */
     private boolean mayRead() {
-        InboundBufferBudget room = round.inboundBudget(outbound);
+        InboundBufferBudget budget = cycle.inboundBudget(outbound);
         // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
         // socket is paused only after bytes have arrived that cannot be delivered.
-        boolean waits = tls == null ? held() && countedBytes > 0 : held() || tls.waits();
-        if (waits || countedBytes == 0) {
-            room.leave(this);
-            return !waits;
+        boolean mustPause = tls == null ? isDeliveryPaused() && chargedBytes > 0 : isDeliveryPaused() || tls.waits();
+        if (mustPause || chargedBytes == 0) {
+            budget.leave(this);
+            return !mustPause;
         }
-        return room.mayRead(this);
+        return budget.mayRead(this);
     }
 
     /** Called when a chunk has been written, or dropped because the channel is closed. */
@@ -358,17 +361,17 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     public void operationComplete(ChannelFuture chunk) {
         outgoing.left((OutboundQueue.WrittenPromise) chunk);
         if (closing) {
-            touch();
+            scheduleUpdate();
             return;
         }
         if (tls != null && !tls.isWriting() && (outgoing.pendingBytes() > 0 || tls.hasDeferredInput())) {
-            touch();
+            scheduleUpdate();
         }
         if (slowReader && outgoing.copiedBytes() <= settings.writeLowBytes()) {
-            round.execute(this::caughtUp);
+            cycle.execute(this::resumeSlowReader);
         }
-        if (muchPending && outgoing.pendingBytes() <= settings.writeLowBytes()) {
-            muchPending = false;
+        if (notifyWhenDrained && outgoing.pendingBytes() <= settings.writeLowBytes()) {
+            notifyWhenDrained = false;
             notifyTaken();
         }
     }
@@ -383,60 +386,61 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
     }
 
-    private void caughtUp() {
+    private void resumeSlowReader() {
         if (slowReader) {
             slowReader = false;
-            offerAgain();
+            deliverRetained();
         }
     }
 
     private void resume() {
-        stoppedByReceiver = false;
-        offerAgain();
+        pausedByReceiver = false;
+        deliverRetained();
     }
 
-    private void offerAgain() {
-        InboundBuffer from = incoming;
-        if (closing || from == null || held()) {
+    private void deliverRetained() {
+        InboundBuffer buffer = incoming;
+        if (closing || buffer == null || isDeliveryPaused()) {
             return;
         }
-        if (from.hasLeft()) {
-            round.delivered();
+        if (buffer.hasLeft()) {
+            cycle.delivered();
             try {
-                pauseUnless(from.offerLeft());
+                pauseUnless(buffer.offerLeft());
             } catch (Throwable failure) {
                 pipelineFailed(failure);
             }
-            countLeft();
+            updateInboundCharge();
         }
-        touch();
+        scheduleUpdate();
     }
 
-    private void pauseUnless(boolean goOn) {
-        if (!goOn) {
-            stoppedByReceiver = true;
-            touch();
+    private void pauseUnless(boolean keepReading) {
+        if (!keepReading) {
+            pausedByReceiver = true;
+            scheduleUpdate();
         }
     }
 
-    private boolean held() {
-        return stoppedByReceiver || slowReader;
+    private boolean isDeliveryPaused() {
+        return pausedByReceiver || slowReader;
     }
 
     private void pipelineFailed(Throwable failure) {
         LOG.warn("Closing the connection from {} after a pipeline failure", peer.remoteAddress(), failure);
         closing = true;
-        touch();
+        scheduleUpdate();
     }
 
-    private void touch() {
-        if (!touched && !gone) {
-            touched = true;
-            round.touched(this);
+    /** Schedules {@link #endRound} for the end of the current event loop cycle. */
+    private void scheduleUpdate() {
+        if (!updateScheduled && !closed) {
+            updateScheduled = true;
+            cycle.touched(this);
         }
     }
 
-    private void read(boolean on) {
+    private void setAutoRead(boolean on) {
         if (reading != on) {
             reading = on;
             context.channel().config().setAutoRead(on);
@@ -444,20 +448,20 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
     }
 
     /** Performs the next step of closing. Called again after every state change. */
-    private void finish() {
+    private void continueClosing() {
         if (incoming != null) {
             incoming.release();
-            countLeft();
+            updateInboundCharge();
         }
         boolean allWritten = outgoing.pendingBytes() == 0;
         // If nothing was ever sent, a reset cannot lose any output. Close immediately in that case, so that a rejected
         // client cannot keep a socket open.
-        if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
-            cut();
+        if (allWritten && (inputEnded || !waitsForPeerClose || receiver == null || !hasSent)) {
+            closeChannel();
             return;
         }
-        if (cutOff == null) {
-            cutOffLater();
+        if (closeTimeout == null) {
+            scheduleCloseTimeout();
         }
         if (allWritten && !outputEnded) {
             outputEnded = true;
@@ -471,28 +475,28 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             }
         }
         // Keep reading to detect the peer's close. The data is discarded.
-        read(true);
+        setAutoRead(true);
     }
 
-    private void cutOffLater() {
+    private void scheduleCloseTimeout() {
         long pending = outgoing.pendingBytes();
-        cutOff = context.executor()
-                .schedule(() -> cutUnlessTaking(pending), settings.closeTimeoutMillis(), TimeUnit.MILLISECONDS);
+        closeTimeout = context.executor()
+                .schedule(() -> onCloseTimeout(pending), settings.closeTimeoutMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**
      * Handles the close timeout. Restarts the timeout if more output has been written since the timeout started, and
      * otherwise aborts the connection. A slow peer thus receives all output, except during transport shutdown.
      */
-    private void cutUnlessTaking(long pendingBefore) {
-        if (lingers && outgoing.pendingBytes() < pendingBefore) {
-            cutOffLater();
+    private void onCloseTimeout(long pendingBefore) {
+        if (waitsForPeerClose && outgoing.pendingBytes() < pendingBefore) {
+            scheduleCloseTimeout();
         } else {
-            cut();
+            closeChannel();
         }
     }
 
-    private void cut() {
+    private void closeChannel() {
         if (outgoing.pendingBytes() > 0 && context.channel().isActive()) {
             // Send a reset, so that the peer does not mistake truncated output for complete output.
             context.channel().config().setOption(ChannelOption.SO_LINGER, 0);

@@ -42,39 +42,42 @@ final class NettyTransport implements Transport {
 
     private final NettySettings settings;
     private final ThreadFactory threads;
-    private final Supplier<Encryption> encryptions;
+    private final Supplier<Encryption> encryptionLoader;
     private final HandshakePool outboundHandshakes;
     /** The tasks of {@link #execute}. This queue keeps them in order, whichever thread submits them. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable EventLoops loops;
     // This field and all following ones are written under the lock of this.
-    private volatile Map<EventLoop, LoopCycleEnd> rounds = Map.of();
+    private volatile Map<EventLoop, LoopCycleEnd> cycles = Map.of();
     /** Volatile because metrics read it without the lock. */
     private volatile @Nullable Encryption encryption;
 
     private volatile @Nullable ListeningPort port;
     private @Nullable ListeningPort securePort;
-    private boolean watched;
+    private boolean monitorsKeyFiles;
     private boolean closed;
 
     /**
      * Creates the transport.
      *
-     * @param encryptions loads the TLS key material on first use
+     * @param encryptionLoader loads the TLS key material on first use
      */
     NettyTransport(
-            NettySettings settings, ThreadFactory threads, ThreadFactory tlsThreads, Supplier<Encryption> encryptions) {
+            NettySettings settings,
+            ThreadFactory threads,
+            ThreadFactory tlsThreads,
+            Supplier<Encryption> encryptionLoader) {
         this.settings = settings;
         this.threads = threads;
-        this.encryptions = encryptions;
+        this.encryptionLoader = encryptionLoader;
         this.outboundHandshakes = new HandshakePool(HandshakePool.defaultThreads(), tlsThreads, System::nanoTime);
     }
 
     /** Returns a TLS metric, or NaN if TLS is not initialized. Thread-safe. */
-    double tlsMetric(ToDoubleFunction<Encryption> number) {
+    double tlsMetric(ToDoubleFunction<Encryption> metric) {
         Encryption shared = encryption;
-        return shared == null ? Double.NaN : number.applyAsDouble(shared);
+        return shared == null ? Double.NaN : metric.applyAsDouble(shared);
     }
 
     /** Returns empty if TLS is not initialized. Thread-safe. */
@@ -93,7 +96,7 @@ final class NettyTransport implements Transport {
     @Override
     public synchronized void prepareSecure() {
         if (encryption == null) {
-            encryption = encryptions.get();
+            encryption = encryptionLoader.get();
         }
     }
 
@@ -126,31 +129,35 @@ final class NettyTransport implements Transport {
             InetSocketAddress address,
             int backlog,
             ConnectionHandler handler,
-            @Nullable Encryption with,
-            boolean takesPlain) {
-        EventLoops on = openLoops();
-        boolean first = rounds.isEmpty();
-        Map<EventLoop, LoopCycleEnd> served = first ? newRounds(on, handler) : rounds;
+            @Nullable Encryption portEncryption,
+            boolean acceptsPlaintext) {
+        EventLoops eventLoops = openLoops();
+        boolean first = cycles.isEmpty();
+        Map<EventLoop, LoopCycleEnd> activeCycles = first ? newCycles(eventLoops, handler) : cycles;
         // The first accepted connection may already cause an outbound one.
-        rounds = served;
+        cycles = activeCycles;
         try {
             ListeningPort opened = ListeningPort.open(
-                    bootstrap(on, backlog, new ConnectionInitializer(served, settings, with, takesPlain)), address);
-            watchFiles(on);
+                    bootstrap(
+                            eventLoops,
+                            backlog,
+                            new ConnectionInitializer(activeCycles, settings, portEncryption, acceptsPlaintext)),
+                    address);
+            monitorKeyFiles(eventLoops);
             return opened;
         } catch (TransportException failure) {
             if (first) {
-                rounds = Map.of();
-                served.values().forEach(LoopCycleEnd::release);
+                cycles = Map.of();
+                activeCycles.values().forEach(LoopCycleEnd::release);
             }
             throw failure;
         }
     }
 
-    private Map<EventLoop, LoopCycleEnd> newRounds(EventLoops on, ConnectionHandler handler) {
-        Map<EventLoop, LoopCycleEnd> made = new HashMap<>();
-        for (EventLoop loop : on.all()) {
-            made.put(
+    private Map<EventLoop, LoopCycleEnd> newCycles(EventLoops eventLoops, ConnectionHandler handler) {
+        Map<EventLoop, LoopCycleEnd> created = new HashMap<>();
+        for (EventLoop loop : eventLoops.all()) {
+            created.put(
                     loop,
                     new LoopCycleEnd(
                             (SingleThreadEventLoop) loop,
@@ -158,16 +165,17 @@ final class NettyTransport implements Transport {
                             new InboundBufferBudget(
                                     settings.partialRequestBytes() / settings.threads(), System::nanoTime)));
         }
-        return made;
+        return created;
     }
 
-    private void watchFiles(EventLoops on) {
-        Encryption of = encryption;
-        if (of != null && !watched) {
-            watched = true;
-            var unused = on.first()
+    private void monitorKeyFiles(EventLoops eventLoops) {
+        Encryption current = encryption;
+        if (current != null && !monitorsKeyFiles) {
+            monitorsKeyFiles = true;
+            var unused = eventLoops
+                    .first()
                     .scheduleAtFixedRate(
-                            () -> of.checkFiles(settings.certReload(), () -> closeRevoked(of.tls())),
+                            () -> current.checkFiles(settings.certReload(), () -> closeRevoked(current.tls())),
                             ServerTls.REFRESH_MILLIS,
                             ServerTls.REFRESH_MILLIS,
                             TimeUnit.MILLISECONDS);
@@ -175,7 +183,7 @@ final class NettyTransport implements Transport {
     }
 
     private void closeRevoked(ServerTls tls) {
-        rounds.values().forEach(round -> round.execute(() -> round.abortIf(peer -> tls.revoked(peer.certificates()))));
+        cycles.values().forEach(cycle -> cycle.execute(() -> cycle.abortIf(peer -> tls.revoked(peer.certificates()))));
     }
 
     @Override
@@ -190,10 +198,10 @@ final class NettyTransport implements Transport {
         return moving.address();
     }
 
-    private ServerBootstrap bootstrap(EventLoops on, int backlog, ConnectionInitializer initializer) {
+    private ServerBootstrap bootstrap(EventLoops eventLoops, int backlog, ConnectionInitializer initializer) {
         ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(on.first(), on.group())
-                .channel(on.serverChannelType())
+                .group(eventLoops.first(), eventLoops.group())
+                .channel(eventLoops.serverChannelType())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 // Clients of four-letter commands may close their output before they read the response.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -214,18 +222,18 @@ final class NettyTransport implements Transport {
             @Nullable SSLEngine tls,
             Function<Connection, ByteReceiver> opened,
             Consumer<Throwable> failed) {
-        EventLoops on = loops;
-        LoopCycleEnd round = on == null ? null : rounds.get(on.first());
-        if (on == null || round == null) {
+        EventLoops eventLoops = loops;
+        LoopCycleEnd cycle = eventLoops == null ? null : cycles.get(eventLoops.first());
+        if (eventLoops == null || cycle == null) {
             throw new IllegalStateException("Cannot connect through a transport that is not listening");
         }
         var unused = new Bootstrap()
-                .group(on.first())
-                .channel(on.channelType())
+                .group(eventLoops.first())
+                .channel(eventLoops.channelType())
                 .disableResolver()
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .handler(new OutboundInitializer(round, settings, tls, outboundHandshakes, opened, failed))
+                .handler(new OutboundInitializer(cycle, settings, tls, outboundHandshakes, opened, failed))
                 .connect(address)
                 .addListener(attempt -> {
                     if (!attempt.isSuccess()) {
@@ -236,23 +244,23 @@ final class NettyTransport implements Transport {
 
     @Override
     public void execute(Runnable task) {
-        EventLoops on = loops;
-        if (on == null) {
+        EventLoops eventLoops = loops;
+        if (eventLoops == null) {
             synchronized (this) {
                 if (closed) {
                     return;
                 }
-                on = openLoops();
+                eventLoops = openLoops();
             }
         }
         try {
             tasks.add(task);
-            if (on.first().inEventLoop()) {
+            if (eventLoops.first().inEventLoop()) {
                 // Netty would run an ordinary task before it reads and writes again, for as long as tasks add further
                 // ones.
-                var unused = on.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
+                var unused = eventLoops.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
             } else {
-                on.first().execute(this::runOldestTask);
+                eventLoops.first().execute(this::runOldestTask);
             }
         } catch (RejectedExecutionException ended) {
             tasks.remove(task);
@@ -265,23 +273,23 @@ final class NettyTransport implements Transport {
     }
 
     private synchronized EventLoops openLoops() {
-        EventLoops on = loops;
-        if (on == null) {
-            on = EventLoops.open(settings, threads);
-            loops = on;
-            on.first().execute(on::tryChannel);
+        EventLoops eventLoops = loops;
+        if (eventLoops == null) {
+            eventLoops = EventLoops.open(settings, threads);
+            loops = eventLoops;
+            eventLoops.first().execute(eventLoops::tryChannel);
         }
-        return on;
+        return eventLoops;
     }
 
     @Override
     public synchronized void close() {
-        EventLoops on = loops;
-        if (closed || on == null) {
+        EventLoops eventLoops = loops;
+        if (closed || eventLoops == null) {
             closed = true;
             return;
         }
-        for (EventLoop loop : on.all()) {
+        for (EventLoop loop : eventLoops.all()) {
             Check.state(
                     !loop.inEventLoop(), "A transport cannot be closed by its own thread, which would wait for itself");
         }
@@ -293,25 +301,25 @@ final class NettyTransport implements Transport {
                 }
             }
             closeConnections();
-            on.end(settings.closeTimeoutMillis());
+            eventLoops.end(settings.closeTimeoutMillis());
             outboundHandshakes.end(settings.closeTimeoutMillis());
             if (encryption != null) {
                 encryption.end(settings.closeTimeoutMillis());
             }
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             LOG.warn("Interrupted while closing the transport; unsent responses may be lost");
             Thread.currentThread().interrupt();
         } finally {
-            rounds.values().forEach(LoopCycleEnd::release);
-            rounds = Map.of();
+            cycles.values().forEach(LoopCycleEnd::release);
+            cycles = Map.of();
         }
     }
 
     private void closeConnections() throws InterruptedException {
-        CountDownLatch busy = new CountDownLatch(rounds.size());
+        CountDownLatch remainingLoops = new CountDownLatch(cycles.size());
         // No accepted channel is missed, because its registration task reaches the event loop before this task.
-        rounds.forEach((loop, round) -> loop.execute(() -> round.closeAll(busy::countDown)));
-        if (!busy.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS)) {
+        cycles.forEach((loop, cycle) -> loop.execute(() -> cycle.closeAll(remainingLoops::countDown)));
+        if (!remainingLoops.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS)) {
             LOG.warn("Aborting connections that did not close within {} ms", settings.closeTimeoutMillis());
         }
     }

@@ -106,7 +106,7 @@ final class OutboundInitializer extends ChannelInboundHandlerAdapter {
         if (tls != null) {
             TlsState state = new TlsState();
             state.use(tls);
-            connection.byTls(state);
+            connection.enableTls(state);
         }
         return opened.apply(connection);
     }

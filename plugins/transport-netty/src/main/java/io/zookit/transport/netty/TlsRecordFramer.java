@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class TlsRecordFramer extends ChannelDuplexHandler {
     private static final int HEADER_BYTES = 5;
     /** TLS content types, stored in the first byte of a record. */
-    private static final int FIRST_KIND = 20;
+    private static final int CONTENT_TYPE_MIN = 20;
 
     private static final int ALERT = 21;
     private static final int HANDSHAKE = 22;
-    private static final int LAST_KIND = 23;
+    private static final int CONTENT_TYPE_MAX = 23;
     /** The second byte of a record, which is the same in all TLS versions. */
     private static final int MAJOR_VERSION = 3;
     /** Maximum length of an encrypted record (RFC 5246). */
@@ -55,12 +55,12 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     private static final int TASK_BYTES = 4 << 10;
 
     private final Encryption encryption;
-    private final boolean takesPlain;
-    private final ConnectionChannelHandler connection;
+    private final boolean acceptsPlaintext;
+    private final ConnectionChannelHandler connectionHandler;
     private @Nullable ChannelHandlerContext context;
-    private @Nullable ScheduledFuture<?> silence;
+    private @Nullable ScheduledFuture<?> firstByteTimeout;
     private @Nullable InboundBuffer records;
-    private @Nullable TlsState side;
+    private @Nullable TlsState tlsState;
 
     /** Present until the handshake has ended. */
     private @Nullable ServerHandshake handshake;
@@ -76,23 +76,23 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** The records that followed the handshake in its last task, until they are delivered. */
     private @Nullable ByteBuffer afterHandshake;
 
-    private boolean hasBegun;
+    private boolean firstTaskSubmitted;
 
     /** The first task of the handshake, until it has run. */
     private @Nullable Runnable firstTask;
 
-    private @Nullable Object inputEnd;
+    private @Nullable Object pendingShutdownEvent;
 
     /**
      * Creates the handler for one channel.
      *
-     * @param takesPlain whether plaintext connections are also accepted
-     * @param connection the last handler of the channel
+     * @param acceptsPlaintext whether plaintext connections are also accepted
+     * @param connectionHandler the last handler of the channel
      */
-    TlsRecordFramer(Encryption encryption, boolean takesPlain, ConnectionChannelHandler connection) {
+    TlsRecordFramer(Encryption encryption, boolean acceptsPlaintext, ConnectionChannelHandler connectionHandler) {
         this.encryption = encryption;
-        this.takesPlain = takesPlain;
-        this.connection = connection;
+        this.acceptsPlaintext = acceptsPlaintext;
+        this.connectionHandler = connectionHandler;
     }
 
     @Override
@@ -102,13 +102,14 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext removed) {
-        endSilence();
+        cancelFirstByteTimeout();
         release();
     }
 
     @Override
     public void channelActive(ChannelHandlerContext active) {
-        silence = active.executor().schedule(this::wasSilent, encryption.firstByteMillis(), TimeUnit.MILLISECONDS);
+        firstByteTimeout = active.executor()
+                .schedule(this::onFirstByteTimeout, encryption.firstByteMillis(), TimeUnit.MILLISECONDS);
         active.fireChannelActive();
     }
 
@@ -116,118 +117,121 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
      * Handles the first-byte timeout. A TLS-only port closes the connection. On a port that accepts both TLS and
      * plaintext, the connection stays open and is subject to the same timeouts as a plaintext connection.
      */
-    private void wasSilent() {
-        silence = null;
-        NettyConnection silent = connection.connection();
-        if (!takesPlain && silent != null) {
+    private void onFirstByteTimeout() {
+        firstByteTimeout = null;
+        NettyConnection silent = connectionHandler.connection();
+        if (!acceptsPlaintext && silent != null) {
             silent.close();
         }
     }
 
-    private void endSilence() {
-        if (silence != null) {
-            silence.cancel(false);
-            silence = null;
+    private void cancelFirstByteTimeout() {
+        if (firstByteTimeout != null) {
+            firstByteTimeout.cancel(false);
+            firstByteTimeout = null;
         }
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext reading, Object message) {
+    public void channelRead(ChannelHandlerContext handlerContext, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        NettyConnection to = connection.connection();
-        if (to == null || to.isClosing()) {
+        NettyConnection connection = connectionHandler.connection();
+        if (connection == null || connection.isClosing()) {
             release();
             bytes.release();
             return;
         }
-        endSilence();
+        cancelFirstByteTimeout();
         if (records == null) {
             if ((bytes.getByte(bytes.readerIndex()) & 0xff) == HANDSHAKE) {
-                begin(reading, to);
-            } else if (takesPlain) {
-                to.expectHandshake(false);
-                reading.pipeline().remove(this);
-                reading.fireChannelRead(message);
+                startHandshake(handlerContext, connection);
+            } else if (acceptsPlaintext) {
+                connection.expectHandshake(false);
+                handlerContext.pipeline().remove(this);
+                handlerContext.fireChannelRead(message);
                 return;
             } else {
                 encryption
                         .failures()
                         .report(
-                                to.peer().remoteAddress(),
+                                connection.peer().remoteAddress(),
                                 "the client does not use TLS; plaintext clients must connect to clientPort");
-                to.close();
+                connection.close();
             }
         }
         try {
             if (records != null) {
                 records.offer(bytes);
-                publishState(to);
+                publishState(connection);
             }
         } finally {
             bytes.release();
         }
     }
 
-    private void begin(ChannelHandlerContext reading, NettyConnection to) {
+    private void startHandshake(ChannelHandlerContext handlerContext, NettyConnection connection) {
         if (!encryption.tryBeginHandshake()) {
             encryption
                     .failures()
                     .report(
-                            to.peer().remoteAddress(),
+                            connection.peer().remoteAddress(),
                             "too many handshakes are in progress; see netty.server.outstandingHandshake.limit");
-            to.close();
+            connection.close();
             return;
         }
-        InetSocketAddress client = to.peer().remoteAddress();
+        InetSocketAddress client = connection.peer().remoteAddress();
         handshake = new ServerHandshake(encryption.tls(), () -> encryption.engine(client));
-        side = new TlsState();
-        records = new InboundBuffer(new Records(), reading.alloc());
-        to.byTls(side);
-        var unused = reading.channel().closeFuture().addListener(closed -> abortHandshake());
+        tlsState = new TlsState();
+        records = new InboundBuffer(new Records(), handlerContext.alloc());
+        connection.enableTls(tlsState);
+        var unused = handlerContext.channel().closeFuture().addListener(closed -> abortHandshake());
     }
 
     /** Consumes complete records and leaves the remaining bytes. */
     private final class Records implements ByteReceiver {
         @Override
         public boolean received(ByteBuffer bytes) {
-            return take(bytes);
+            return consumeRecords(bytes);
         }
 
         @Override
         public void closed() {}
     }
 
-    private boolean take(ByteBuffer bytes) {
-        NettyConnection to = connection.connection();
-        while (!busy && bytes.remaining() >= HEADER_BYTES && to != null && !to.isClosing()) {
-            int kind = bytes.get(bytes.position());
-            int length = bytes.getShort(bytes.position() + 3) & 0xffff;
-            boolean again = kind == HANDSHAKE && handshake == null;
-            if (kind < FIRST_KIND
-                    || kind > LAST_KIND
+    /** Consumes complete records, and returns whether more input can be processed now. */
+    private boolean consumeRecords(ByteBuffer bytes) {
+        NettyConnection connection = connectionHandler.connection();
+        while (!busy && bytes.remaining() >= HEADER_BYTES && connection != null && !connection.isClosing()) {
+            int contentType = bytes.get(bytes.position());
+            int length = recordLength(bytes, 0);
+            boolean isRenegotiation = contentType == HANDSHAKE && handshake == null;
+            if (contentType < CONTENT_TYPE_MIN
+                    || contentType > CONTENT_TYPE_MAX
                     || bytes.get(bytes.position() + 1) != MAJOR_VERSION
                     || length > RECORD_BYTES_MAX
-                    || again) {
+                    || isRenegotiation) {
                 encryption
                         .failures()
                         .report(
-                                to.peer().remoteAddress(),
-                                again
+                                connection.peer().remoteAddress(),
+                                isRenegotiation
                                         ? "the client requested a second handshake"
                                         : "the client sent data that is not TLS");
-                to.close();
+                connection.close();
                 return false;
             }
             if (bytes.remaining() < HEADER_BYTES + length) {
                 return true;
             }
             if (handshake != null) {
-                submit(handshake, takeRecords(bytes, HEADER_BYTES + length));
-            } else if (mayCloseOutput(kind, length) && bytes.remaining() == HEADER_BYTES + length && !hasWaited) {
-                awaitResponses(to);
+                submit(handshake, copyRecords(bytes, HEADER_BYTES + length));
+            } else if (mayCloseOutput(contentType, length)
+                    && bytes.remaining() == HEADER_BYTES + length
+                    && !hasWaited) {
+                awaitResponses(connection);
             } else {
                 hasWaited = false;
-                pass(bytes, HEADER_BYTES + length);
+                forwardRecord(bytes, HEADER_BYTES + length);
             }
         }
         return !busy;
@@ -237,22 +241,27 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
      * Returns whether a record may be an alert that closes the engine's output. At a client's {@code close_notify}, Netty's native engine closes both
      * directions, and so does the JDK's before TLS 1.3. No record follows that alert.
      */
-    private boolean mayCloseOutput(int kind, int length) {
-        return kind == ALERT
+    private boolean mayCloseOutput(int contentType, int length) {
+        return contentType == ALERT
                 || (isNative
                         && (length == ENCRYPTED_ALERT_BYTES || length == ENCRYPTED_ALERT_BYTES + JDK_PADDING_BYTES));
     }
 
-    private void awaitResponses(NettyConnection to) {
+    /** Returns the payload length in the record header that starts {@code offset} bytes after the buffer's position. */
+    private static int recordLength(ByteBuffer bytes, int offset) {
+        return bytes.getShort(bytes.position() + offset + 3) & 0xffff;
+    }
+
+    private void awaitResponses(NettyConnection connection) {
         busy = true;
-        Objects.requireNonNull(side).deferInput(() -> {
+        Objects.requireNonNull(tlsState).deferInput(() -> {
             busy = false;
             hasWaited = true;
-            deliverRetained(to);
+            deliverRetained(connection);
         });
     }
 
-    private void pass(ByteBuffer bytes, int length) {
+    private void forwardRecord(ByteBuffer bytes, int length) {
         if (context == null) {
             throw new IllegalStateException("received TLS records before the channel was initialized");
         }
@@ -263,10 +272,10 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     /** Copies one record, and the complete ones behind it that fit into the same task. */
-    private static ByteBuffer takeRecords(ByteBuffer bytes, int firstBytes) {
+    private static ByteBuffer copyRecords(ByteBuffer bytes, int firstBytes) {
         int total = firstBytes;
         while (total + HEADER_BYTES <= bytes.remaining()) {
-            int end = total + HEADER_BYTES + (bytes.getShort(bytes.position() + total + 3) & 0xffff);
+            int end = total + HEADER_BYTES + recordLength(bytes, total);
             if (end > Math.min(TASK_BYTES, bytes.remaining())) {
                 break;
             }
@@ -278,20 +287,20 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     private void submit(ServerHandshake running, ByteBuffer input) {
-        ChannelHandlerContext here = Objects.requireNonNull(context);
+        ChannelHandlerContext handlerContext = Objects.requireNonNull(context);
         Runnable work = () -> {
             ServerHandshake.Step step = running.advance(input);
             try {
-                here.executor().execute(() -> advanced(here, running, step, input));
+                handlerContext.executor().execute(() -> onHandshakeStep(handlerContext, running, step, input));
             } catch (RejectedExecutionException transportClosed) {
                 running.release();
             }
         };
-        if (hasBegun) {
+        if (firstTaskSubmitted) {
             encryption.pool().execute(work);
         } else {
             encryption.pool().begin(work);
-            hasBegun = true;
+            firstTaskSubmitted = true;
             firstTask = work;
         }
         busy = true;
@@ -316,62 +325,62 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     }
 
     /** @param rest the records that followed the handshake */
-    private void advanced(
-            ChannelHandlerContext here, ServerHandshake running, ServerHandshake.Step step, ByteBuffer rest) {
+    private void onHandshakeStep(
+            ChannelHandlerContext handlerContext, ServerHandshake running, ServerHandshake.Step step, ByteBuffer rest) {
         busy = false;
         firstTask = null;
-        NettyConnection to = connection.connection();
-        if (handshake == null || to == null || to.isClosing()) {
+        NettyConnection connection = connectionHandler.connection();
+        if (handshake == null || connection == null || connection.isClosing()) {
             running.release();
             return;
         }
         Exception failure = step.failure();
         if (failure != null) {
-            encryption.failures().report(to.peer().remoteAddress(), HandshakeFailure.reason(failure));
-            to.close();
+            encryption.failures().report(connection.peer().remoteAddress(), HandshakeFailure.reason(failure));
+            connection.close();
         }
         if (step.output().hasRemaining()) {
-            var unused = here.writeAndFlush(Unpooled.wrappedBuffer(step.output()));
+            var unused = handlerContext.writeAndFlush(Unpooled.wrappedBuffer(step.output()));
         }
         // A failed write may have closed the channel.
-        if (handshake == null || to.isClosing()) {
+        if (handshake == null || connection.isClosing()) {
             return;
         }
         SSLEngine established = step.established();
         if (established != null) {
-            addHandler(here, established);
+            addHandler(handlerContext, established);
             afterHandshake = rest;
         }
-        deliverRetained(to);
+        deliverRetained(connection);
     }
 
-    private void deliverRetained(NettyConnection to) {
-        if (afterHandshake != null && take(afterHandshake)) {
+    private void deliverRetained(NettyConnection connection) {
+        if (afterHandshake != null && consumeRecords(afterHandshake)) {
             afterHandshake = null;
         }
         Objects.requireNonNull(records).offerLeft();
         Objects.requireNonNull(context).fireChannelReadComplete();
-        publishState(to);
-        passEnd();
+        publishState(connection);
+        forwardShutdownEvent();
     }
 
-    private void addHandler(ChannelHandlerContext here, SSLEngine established) {
+    private void addHandler(ChannelHandlerContext handlerContext, SSLEngine established) {
         handshake = null;
         encryption.endHandshake(true);
         isNative = established instanceof ReferenceCountedOpenSslEngine;
         SslHandler handler = new SslHandler(established);
         handler.setHandshakeTimeoutMillis(0);
-        here.pipeline().addAfter(here.name(), null, handler);
-        Objects.requireNonNull(side).use(handler);
+        handlerContext.pipeline().addAfter(handlerContext.name(), null, handler);
+        Objects.requireNonNull(tlsState).use(handler);
         // Makes the handler notice that the handshake is complete.
-        here.channel().flush();
+        handlerContext.channel().flush();
     }
 
-    private void publishState(NettyConnection to) {
-        if (side != null && records != null) {
+    private void publishState(NettyConnection connection) {
+        if (tlsState != null && records != null) {
             // Reading continues until more bytes arrive, so that a close is noticed.
-            side.keeps(records.leftBytes(), busy && records.leftBytes() > 0);
-            to.belowChanged();
+            tlsState.keeps(records.leftBytes(), busy && records.leftBytes() > 0);
+            connection.tlsStateChanged();
         }
     }
 
@@ -381,17 +390,17 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             var unused = handlerContext.close();
         } else if (event instanceof ChannelInputShutdownEvent) {
             // Hold the event until the bytes received before it have been delivered.
-            inputEnd = event;
-            passEnd();
+            pendingShutdownEvent = event;
+            forwardShutdownEvent();
         } else {
             handlerContext.fireUserEventTriggered(event);
         }
     }
 
-    private void passEnd() {
-        if (inputEnd != null && !busy && context != null) {
-            Object event = inputEnd;
-            inputEnd = null;
+    private void forwardShutdownEvent() {
+        if (pendingShutdownEvent != null && !busy && context != null) {
+            Object event = pendingShutdownEvent;
+            pendingShutdownEvent = null;
             context.fireUserEventTriggered(event);
         }
     }
@@ -407,11 +416,11 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     /** Turns a close by Netty's TLS handler into a graceful close, so that the client receives the TLS alert. */
     @Override
     public void close(ChannelHandlerContext handlerContext, ChannelPromise promise) {
-        NettyConnection to = connection.connection();
-        if (to == null) {
+        NettyConnection connection = connectionHandler.connection();
+        if (connection == null) {
             var unused = handlerContext.close(promise);
         } else {
-            to.close();
+            connection.close();
             promise.trySuccess();
         }
     }

@@ -29,7 +29,7 @@ final class TlsState {
     private int keptBytes;
     private boolean waits;
     private @Nullable ImmutableRegion region;
-    private @Nullable ChannelFuture last;
+    private @Nullable ChannelFuture lastWrite;
     private boolean writing;
 
     /** Whether the output starts with the length of a frame, as a session's does. The response to a four-letter command is text. */
@@ -99,24 +99,24 @@ final class TlsState {
     boolean write(
             ChannelHandlerContext context,
             OutboundQueue outgoing,
-            SharedWriteBuffer piece,
+            SharedWriteBuffer writeBuffer,
             ChannelFutureListener written) {
         if (handler == null) {
             return true;
         }
         writing = true;
         try {
-            while (last == null || last.isDone()) {
+            while (lastWrite == null || lastWrite.isDone()) {
                 if (region == null) {
                     ByteBuf chunk = outgoing.next();
                     if (chunk == null) {
                         return true;
                     }
                     if (chunk.isDirect()) {
-                        last = send(context, chunk, false, written);
+                        lastWrite = send(context, chunk, false, written);
                         continue;
                     }
-                    region = new ImmutableRegion(piece, outgoing);
+                    region = new ImmutableRegion(writeBuffer, outgoing);
                     region.add(chunk);
                 }
                 ByteBuf part = region.nextPart(PART_BYTES);
@@ -126,7 +126,7 @@ final class TlsState {
                 if (region.rest() == 0) {
                     release();
                 }
-                last = send(context, part, true, written);
+                lastWrite = send(context, part, true, written);
             }
             return true;
         } finally {
@@ -142,13 +142,12 @@ final class TlsState {
     private ChannelFuture send(
             ChannelHandlerContext context, ByteBuf part, boolean unchanging, ChannelFutureListener written) {
         int length = part.readableBytes();
-        if (last == null) {
+        if (lastWrite == null) {
             framed = length > 0 && part.getByte(part.readerIndex()) == 0;
         }
         boolean oneFrame = length >= Integer.BYTES && part.getInt(part.readerIndex()) == length - Integer.BYTES;
-        if (framed
-                && length > 1
-                && !oneFrame
+        boolean mayHoldSeveralFrames = framed && length > 1 && !oneFrame;
+        if (mayHoldSeveralFrames
                 && region == null
                 && !Objects.requireNonNull(handler).engine().getUseClientMode()) {
             // If this write fails, so does the next one.

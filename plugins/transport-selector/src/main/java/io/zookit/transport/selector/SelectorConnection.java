@@ -40,18 +40,18 @@ final class SelectorConnection implements Connection {
     /** Reading resumes when at most this many copied bytes are pending. */
     private static final long WRITE_LOW_BYTES = 64 * 1024;
     /** Maximum number of buffers in one gathering write. */
-    private static final int GATHERED_MAX = 64;
+    private static final int GATHERED_BUFFERS_MAX = 64;
     /** Maximum size of one write. The JDK copies the data to a direct buffer of that size and caches the buffer. */
     private static final int WRITTEN_BYTES_MAX = 64 * 1024;
     /** Maximum number of writes per selector cycle, for fairness between connections. */
-    private static final int CALLS_PER_ROUND = 16;
+    private static final int WRITES_PER_CYCLE_MAX = 16;
 
     private final SelectorLoop loop;
     private final SocketChannel channel;
     private final SelectionKey key;
     private final PeerFacts peer;
     /** Pending output. Its monitor guards the queue and every update of the two byte counters below. */
-    private final ArrayDeque<Sent> outgoing = new ArrayDeque<>();
+    private final ArrayDeque<OutputBuffer> outgoing = new ArrayDeque<>();
 
     private volatile long pendingBytes;
     /** The number of pending bytes that were copied. */
@@ -60,25 +60,26 @@ final class SelectorConnection implements Connection {
     private volatile boolean closing;
 
     /** Received bytes that the receiver has not consumed yet. */
-    private @Nullable ByteBuffer left;
+    private @Nullable ByteBuffer unconsumed;
 
     private @Nullable ByteReceiver receiver;
-    private long cutAtNanos;
-    private boolean ending;
-    private boolean touched;
-    private boolean stoppedByReceiver;
+    private long closeDeadlineNanos;
+    private boolean hasCloseDeadline;
+    private boolean updateScheduled;
+    private boolean pausedByReceiver;
+    /** Set while too much copied output is pending. Requests are not delivered until the client catches up. */
     private boolean slowReader;
     /** Whether to notify the request pipeline when pending output falls to the low watermark. */
-    private boolean muchPending;
+    private boolean notifyWhenDrained;
 
     private boolean inputEnded;
     private boolean outputEnded;
-    private volatile boolean hasAnswered;
-    private boolean lingers = true;
-    private boolean gone;
+    private volatile boolean hasSent;
+    private boolean waitsForPeerClose = true;
+    private boolean closed;
 
     /** A pending output buffer, and whether it is a copy. */
-    private record Sent(ByteBuffer bytes, boolean copied) {}
+    private record OutputBuffer(ByteBuffer bytes, boolean copied) {}
 
     private SelectorConnection(SelectorLoop loop, SocketChannel channel, SelectionKey key, PeerFacts peer) {
         this.loop = loop;
@@ -102,9 +103,9 @@ final class SelectorConnection implements Connection {
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, loop.settings().tcpKeepAlive());
         channel.configureBlocking(false);
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        SelectorConnection made = new SelectorConnection(loop, channel, key, new PeerFacts(from, to, List.of()));
-        key.attach(made);
-        return made;
+        SelectorConnection connection = new SelectorConnection(loop, channel, key, new PeerFacts(from, to, List.of()));
+        key.attach(connection);
+        return connection;
     }
 
     /** Registers the connection with the request pipeline and obtains the receiver for inbound bytes. */
@@ -126,24 +127,24 @@ final class SelectorConnection implements Connection {
         if (closing || !bytes.hasRemaining()) {
             return;
         }
-        send(new Sent(copyOf(bytes), true));
+        send(new OutputBuffer(copyOf(bytes), true));
     }
 
     @Override
     public void sendUnchanging(ByteBuffer bytes) {
         if (!closing && bytes.hasRemaining()) {
-            send(new Sent(bytes.duplicate(), false));
+            send(new OutputBuffer(bytes.duplicate(), false));
         }
     }
 
-    private void send(Sent sent) {
-        hasAnswered = true;
+    private void send(OutputBuffer sent) {
+        hasSent = true;
         synchronized (outgoing) {
             outgoing.add(sent);
             pendingBytes += sent.bytes().remaining();
             copiedBytes += sent.copied() ? sent.bytes().remaining() : 0;
         }
-        touchByAnyone();
+        scheduleUpdateFromAnyThread();
     }
 
     @Override
@@ -156,8 +157,8 @@ final class SelectorConnection implements Connection {
         // Always resume in a separate task. The caller may be inside received(), and the return value of that call
         // could otherwise pause reading again right after it was resumed.
         loop.execute(() -> {
-            stoppedByReceiver = false;
-            offerLeft();
+            pausedByReceiver = false;
+            deliverUnconsumed();
         });
     }
 
@@ -165,7 +166,7 @@ final class SelectorConnection implements Connection {
     public void close() {
         if (!closing) {
             closing = true;
-            touchByAnyone();
+            scheduleUpdateFromAnyThread();
         }
     }
 
@@ -176,27 +177,28 @@ final class SelectorConnection implements Connection {
             // Release the memory now. The byte count stays, so that the connection ends with a reset.
             outgoing.clear();
         }
-        loop.execute(this::cut);
+        loop.execute(this::closeSocket);
     }
 
     /** Closes the connection on transport shutdown: writes pending output, but does not wait for the peer to close. */
     void closeNow() {
         closing = true;
-        lingers = false;
-        touch();
+        waitsForPeerClose = false;
+        scheduleUpdate();
     }
 
-    private void touchByAnyone() {
+    private void scheduleUpdateFromAnyThread() {
         if (loop.isOnThread()) {
-            touch();
+            scheduleUpdate();
         } else {
-            loop.execute(this::touch);
+            loop.execute(this::scheduleUpdate);
         }
     }
 
-    private void touch() {
-        if (!touched && !gone) {
-            touched = true;
+    /** Schedules {@link #endCycle} for the end of the current selector cycle. */
+    private void scheduleUpdate() {
+        if (!updateScheduled && !closed) {
+            updateScheduled = true;
             loop.touched(this);
         }
     }
@@ -207,7 +209,7 @@ final class SelectorConnection implements Connection {
      * @param input the read buffer, valid only during this call
      */
     void ready(ByteBuffer input) {
-        touch();
+        scheduleUpdate();
         if (!key.isValid() || !key.isReadable()) {
             return;
         }
@@ -215,46 +217,47 @@ final class SelectorConnection implements Connection {
             if (channel.read(input) < 0) {
                 inputEnded = true;
             } else if (!closing && input.flip().hasRemaining()) {
-                offer(left == null ? input : appended(left, input));
+                deliver(unconsumed == null ? input : appended(unconsumed, input));
             }
         } catch (IOException reset) {
             LOG.debug("Connection from {} ended: {}", peer.remoteAddress(), reset.toString());
-            cut();
+            closeSocket();
         }
     }
 
-    private void offerLeft() {
-        if (left != null && !closing && !held()) {
-            offer(left);
+    private void deliverUnconsumed() {
+        if (unconsumed != null && !closing && !isDeliveryPaused()) {
+            deliver(unconsumed);
         }
-        touch();
+        scheduleUpdate();
     }
 
-    private void offer(ByteBuffer bytes) {
+    private void deliver(ByteBuffer bytes) {
         if (receiver != null) {
             loop.delivered();
             try {
-                stoppedByReceiver = !receiver.received(bytes);
+                pausedByReceiver = !receiver.received(bytes);
             } catch (RuntimeException | Error failure) {
                 pipelineFailed(failure);
             }
         }
         if (!bytes.hasRemaining()) {
-            keep(null);
-        } else if (bytes != left || bytes.remaining() < bytes.capacity() / 4) {
-            keep(copyOf(bytes));
+            setUnconsumed(null);
+        } else if (bytes != unconsumed || bytes.remaining() < bytes.capacity() / 4) {
+            // The shared read buffer is reused, and a mostly consumed buffer of this connection wastes memory.
+            setUnconsumed(copyOf(bytes));
         }
     }
 
-    private void keep(@Nullable ByteBuffer bytes) {
+    private void setUnconsumed(@Nullable ByteBuffer bytes) {
         int before = keptBytes();
-        left = bytes;
-        loop.keeps(keptBytes() - before);
+        unconsumed = bytes;
+        loop.addKeptBytes(keptBytes() - before);
     }
 
     /** Returns the capacity of the buffer that holds the unconsumed bytes. */
     int keptBytes() {
-        return left == null ? 0 : left.capacity();
+        return unconsumed == null ? 0 : unconsumed.capacity();
     }
 
     private static ByteBuffer copyOf(ByteBuffer bytes) {
@@ -277,40 +280,40 @@ final class SelectorConnection implements Connection {
                 .put(kept)
                 .put(input)
                 .flip();
-        keep(larger);
+        setUnconsumed(larger);
         return larger;
     }
 
     private void pipelineFailed(Throwable failure) {
         LOG.warn("Closing the connection from {} after a pipeline failure", peer.remoteAddress(), failure);
         closing = true;
-        touch();
+        scheduleUpdate();
     }
 
-    private boolean held() {
-        return stoppedByReceiver || slowReader;
+    private boolean isDeliveryPaused() {
+        return pausedByReceiver || slowReader;
     }
 
     /** Writes pending output and updates the interest set at the end of a cycle in which this connection had work. */
-    void endRound() {
-        touched = false;
+    void endCycle() {
+        updateScheduled = false;
         try {
-            if (!gone) {
+            if (!closed) {
                 write();
-                goOn();
+                updateInterestOps();
             }
         } catch (IOException reset) {
             LOG.debug("Connection from {} ended: {}", peer.remoteAddress(), reset.toString());
-            cut();
+            closeSocket();
         }
     }
 
     private void write() throws IOException {
-        muchPending = muchPending || pendingBytes > WRITE_LOW_BYTES;
+        notifyWhenDrained = notifyWhenDrained || pendingBytes > WRITE_LOW_BYTES;
         long copied;
         synchronized (outgoing) {
             long written = 1;
-            for (int calls = 0; calls < CALLS_PER_ROUND && !outgoing.isEmpty() && written > 0; calls++) {
+            for (int calls = 0; calls < WRITES_PER_CYCLE_MAX && !outgoing.isEmpty() && written > 0; calls++) {
                 written = writeSome();
                 pendingBytes -= written;
                 while (!outgoing.isEmpty() && !outgoing.element().bytes().hasRemaining()) {
@@ -323,16 +326,16 @@ final class SelectorConnection implements Connection {
             slowReader = true;
         } else if (slowReader && copied <= WRITE_LOW_BYTES) {
             slowReader = false;
-            offerLeft();
+            deliverUnconsumed();
         }
-        if (muchPending && pendingBytes <= WRITE_LOW_BYTES) {
-            muchPending = false;
+        if (notifyWhenDrained && pendingBytes <= WRITE_LOW_BYTES) {
+            notifyWhenDrained = false;
             notifyTaken();
         }
     }
 
     private long writeSome() throws IOException {
-        Sent first = outgoing.element();
+        OutputBuffer first = outgoing.element();
         ByteBuffer bytes = first.bytes();
         long written;
         if (bytes.remaining() >= WRITTEN_BYTES_MAX) {
@@ -341,30 +344,30 @@ final class SelectorConnection implements Connection {
             bytes.limit(limit);
             copiedBytes -= first.copied() ? written : 0;
         } else {
-            written = gather();
+            written = writeGathered();
         }
         return written;
     }
 
-    private long gather() throws IOException {
-        List<Sent> gathered = new ArrayList<>();
+    private long writeGathered() throws IOException {
+        List<OutputBuffer> gathered = new ArrayList<>();
         long length = 0;
-        for (Sent next : outgoing) {
+        for (OutputBuffer next : outgoing) {
             length += next.bytes().remaining();
-            if (length > WRITTEN_BYTES_MAX || gathered.size() == GATHERED_MAX) {
+            if (length > WRITTEN_BYTES_MAX || gathered.size() == GATHERED_BUFFERS_MAX) {
                 break;
             }
             gathered.add(next);
         }
-        long copiedBefore = copied(gathered);
-        long written = channel.write(gathered.stream().map(Sent::bytes).toArray(ByteBuffer[]::new));
-        copiedBytes -= copiedBefore - copied(gathered);
+        long copiedBefore = remainingCopiedBytes(gathered);
+        long written = channel.write(gathered.stream().map(OutputBuffer::bytes).toArray(ByteBuffer[]::new));
+        copiedBytes -= copiedBefore - remainingCopiedBytes(gathered);
         return written;
     }
 
-    private static long copied(List<Sent> some) {
+    private static long remainingCopiedBytes(List<OutputBuffer> buffers) {
         long bytes = 0;
-        for (Sent each : some) {
+        for (OutputBuffer each : buffers) {
             bytes += each.copied() ? each.bytes().remaining() : 0;
         }
         return bytes;
@@ -380,35 +383,35 @@ final class SelectorConnection implements Connection {
         }
     }
 
-    private void goOn() throws IOException {
-        if (inputEnded && !held()) {
+    private void updateInterestOps() throws IOException {
+        if (inputEnded && !isDeliveryPaused()) {
             closing = true;
         }
         if (closing) {
-            finish();
+            continueClosing();
         }
-        if (!gone) {
+        if (!closed) {
             // While closing, keep reading to detect the peer's close. The data is discarded.
-            boolean reads = !inputEnded && (closing || !held());
+            boolean reads = !inputEnded && (closing || !isDeliveryPaused());
             key.interestOps((reads ? SelectionKey.OP_READ : 0) | (pendingBytes > 0 ? SelectionKey.OP_WRITE : 0));
         }
     }
 
     /** Performs the next step of closing. Called again after every state change. */
-    private void finish() throws IOException {
-        keep(null);
+    private void continueClosing() throws IOException {
+        setUnconsumed(null);
         boolean allWritten = pendingBytes == 0;
         // If nothing was ever sent, a reset cannot lose any output. Close immediately in that case, so that a rejected
         // client cannot keep a socket open.
-        if (allWritten && (inputEnded || !lingers || receiver == null || !hasAnswered)) {
-            cut();
+        if (allWritten && (inputEnded || !waitsForPeerClose || receiver == null || !hasSent)) {
+            closeSocket();
             return;
         }
-        if (!ending) {
-            ending = true;
-            cutAtNanos = System.nanoTime()
+        if (!hasCloseDeadline) {
+            hasCloseDeadline = true;
+            closeDeadlineNanos = System.nanoTime()
                     + TimeUnit.MILLISECONDS.toNanos(loop.settings().closeTimeoutMillis());
-            loop.ends(this);
+            loop.trackCloseDeadline(this);
         }
         if (allWritten && !outputEnded) {
             outputEnded = true;
@@ -416,20 +419,20 @@ final class SelectorConnection implements Connection {
         }
     }
 
-    void cutWhenOverdue(long nowNanos) {
-        if (nowNanos - cutAtNanos >= 0) {
-            cut();
+    void closeIfOverdue(long nowNanos) {
+        if (nowNanos - closeDeadlineNanos >= 0) {
+            closeSocket();
         }
     }
 
     /** Closes the socket immediately and discards pending output. */
-    void cut() {
-        if (gone) {
+    void closeSocket() {
+        if (closed) {
             return;
         }
-        gone = true;
+        closed = true;
         closing = true;
-        keep(null);
+        setUnconsumed(null);
         boolean complete;
         synchronized (outgoing) {
             complete = pendingBytes == 0;
@@ -437,15 +440,15 @@ final class SelectorConnection implements Connection {
             pendingBytes = 0;
             copiedBytes = 0;
         }
-        loop.gone(this);
+        loop.deregister(this);
         try {
             if (!complete) {
                 // Send a reset, so that the peer does not mistake truncated output for complete output.
                 channel.setOption(StandardSocketOptions.SO_LINGER, 0);
             }
             channel.close();
-        } catch (IOException nothingToLose) {
-            LOG.debug("Could not close the socket to {}", peer.remoteAddress(), nothingToLose);
+        } catch (IOException failure) {
+            LOG.debug("Could not close the socket to {}", peer.remoteAddress(), failure);
         }
         try {
             if (receiver != null) {

@@ -43,7 +43,7 @@ final class SelectorLoop implements Executor {
     private static final long ACCEPT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Minimum interval between log messages about failed accepts. */
-    private static final long REFUSAL_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long ACCEPT_LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final SelectorSettings settings;
     private final Selector selector;
@@ -52,17 +52,17 @@ final class SelectorLoop implements Executor {
     private final ByteBuffer receiveBuffer = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final Set<SelectorConnection> connections = new HashSet<>();
     /** Connections that are closing and have a deadline. */
-    private final Set<SelectorConnection> ending = new HashSet<>();
+    private final Set<SelectorConnection> closingConnections = new HashSet<>();
 
     private final List<SelectorConnection> touched = new ArrayList<>();
     private @Nullable Listening listening;
     /** Unconsumed request bytes of all connections. */
     private long keptBytes;
 
-    private long acceptAgainNanos;
-    private boolean acceptPauses;
-    private boolean refusalLogged;
-    private long refusalLoggedNanos;
+    private long acceptResumeNanos;
+    private boolean acceptPaused;
+    private boolean acceptFailureLogged;
+    private long acceptFailureLoggedNanos;
     private boolean delivered;
     private boolean closeStarted;
     private volatile boolean closing;
@@ -122,21 +122,21 @@ final class SelectorLoop implements Executor {
      * running.
      */
     void stopListening() {
-        CountDownLatch free = new CountDownLatch(1);
+        CountDownLatch released = new CountDownLatch(1);
         execute(() -> {
             try {
                 stopAccepting();
                 // The selector releases a closed socket only at its next select.
                 selector.selectNow(this::ready);
-            } catch (IOException nothingToLose) {
-                LOG.debug("Could not close the listening socket", nothingToLose);
+            } catch (IOException failure) {
+                LOG.debug("Could not close the listening socket", failure);
             } finally {
-                free.countDown();
+                released.countDown();
             }
         });
         try {
-            free.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException hurry) {
+            released.await(settings.closeTimeoutMillis() + 1000, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -162,7 +162,7 @@ final class SelectorLoop implements Executor {
                         "The transport is still running {} ms after shutdown was requested",
                         settings.closeTimeoutMillis());
             }
-        } catch (InterruptedException hurry) {
+        } catch (InterruptedException interrupted) {
             LOG.warn("Interrupted while closing the transport; unsent responses may be lost");
             Thread.currentThread().interrupt();
         }
@@ -187,12 +187,12 @@ final class SelectorLoop implements Executor {
     }
 
     /** Starts enforcing the close deadline of a connection. */
-    void ends(SelectorConnection connection) {
-        ending.add(connection);
+    void trackCloseDeadline(SelectorConnection connection) {
+        closingConnections.add(connection);
     }
 
     /** Adjusts the total of unconsumed request bytes; the argument may be negative. */
-    void keeps(int moreBytes) {
+    void addKeptBytes(int moreBytes) {
         keptBytes += moreBytes;
     }
 
@@ -200,7 +200,7 @@ final class SelectorLoop implements Executor {
      * Enforces the memory budget for partial requests by closing the connections with the most buffered input, so that
      * short requests are still served.
      */
-    private void boundKeptBytes() {
+    private void enforceInputBudget() {
         while (keptBytes > settings.partialRequestBytes()) {
             SelectorConnection largest =
                     Collections.max(connections, Comparator.comparingInt(SelectorConnection::keptBytes));
@@ -209,33 +209,33 @@ final class SelectorLoop implements Executor {
                             + " (transport.selector.partialRequestBytes), and this connection holds the largest share",
                     largest.peer().remoteAddress(),
                     settings.partialRequestBytes());
-            largest.cut();
+            largest.closeSocket();
         }
     }
 
-    void gone(SelectorConnection connection) {
+    void deregister(SelectorConnection connection) {
         connections.remove(connection);
-        ending.remove(connection);
+        closingConnections.remove(connection);
     }
 
     private void run() {
         try {
             while (!closeStarted || !connections.isEmpty()) {
-                round();
+                runCycle();
             }
         } catch (IOException | RuntimeException | Error failure) {
             LOG.error("The transport failed; closing all client connections", failure);
         } finally {
-            letGo();
+            closeAll();
         }
     }
 
-    private void round() throws IOException {
+    private void runCycle() throws IOException {
         if (delivered || !touched.isEmpty() || !tasks.isEmpty()) {
             selector.selectNow(this::ready);
         } else {
             // A timeout of 0 blocks indefinitely.
-            selector.select(this::ready, ending.isEmpty() && !acceptPauses ? 0 : POLL_MILLIS);
+            selector.select(this::ready, closingConnections.isEmpty() && !acceptPaused ? 0 : POLL_MILLIS);
         }
         // Read the flag before running tasks, so that every task submitted before close still runs, in particular the
         // one that starts listening.
@@ -252,10 +252,10 @@ final class SelectorLoop implements Executor {
         }
         // Iterate by index, because processing one connection may add another to the list.
         for (int i = 0; i < touched.size(); i++) {
-            touched.get(i).endRound();
+            touched.get(i).endCycle();
         }
         touched.clear();
-        keepTimeLimits();
+        checkDeadlines();
     }
 
     private void runTasks() {
@@ -284,13 +284,13 @@ final class SelectorLoop implements Executor {
         }
     }
 
-    private void keepTimeLimits() {
-        if (!ending.isEmpty()) {
+    private void checkDeadlines() {
+        if (!closingConnections.isEmpty()) {
             long now = System.nanoTime();
-            List.copyOf(ending).forEach(connection -> connection.cutWhenOverdue(now));
+            List.copyOf(closingConnections).forEach(connection -> connection.closeIfOverdue(now));
         }
-        if (acceptPauses && System.nanoTime() - acceptAgainNanos >= 0 && listening != null) {
-            acceptPauses = false;
+        if (acceptPaused && System.nanoTime() - acceptResumeNanos >= 0 && listening != null) {
+            acceptPaused = false;
             listening.key().interestOps(SelectionKey.OP_ACCEPT);
         }
     }
@@ -298,10 +298,10 @@ final class SelectorLoop implements Executor {
     private void ready(SelectionKey key) {
         if (key.attachment() instanceof SelectorConnection connection) {
             // A connection that the pipeline pauses keeps what was read from it.
-            boolean mayKeepMuch =
+            boolean allowsLargeRead =
                     keptBytes < settings.partialRequestBytes() / 8 || connection.keptBytes() > RECEIVE_BYTES;
-            connection.ready(receiveBuffer.clear().limit(mayKeepMuch ? RECEIVE_BYTES : SMALL_RECEIVE_BYTES));
-            boundKeptBytes();
+            connection.ready(receiveBuffer.clear().limit(allowsLargeRead ? RECEIVE_BYTES : SMALL_RECEIVE_BYTES));
+            enforceInputBudget();
         } else if (listening != null) {
             accept(listening);
         }
@@ -311,22 +311,22 @@ final class SelectorLoop implements Executor {
         try {
             SocketChannel channel = from.server().accept();
             if (channel != null) {
-                take(channel, from.handler());
+                openConnection(channel, from.handler());
             }
         } catch (IOException refused) {
             long now = System.nanoTime();
-            if (!refusalLogged || now - refusalLoggedNanos >= REFUSAL_PAUSE_NANOS) {
-                refusalLogged = true;
-                refusalLoggedNanos = now;
+            if (!acceptFailureLogged || now - acceptFailureLoggedNanos >= ACCEPT_LOG_INTERVAL_NANOS) {
+                acceptFailureLogged = true;
+                acceptFailureLoggedNanos = now;
                 LOG.warn("Cannot accept connections; retrying every second: {}", refused.toString());
             }
-            acceptPauses = true;
-            acceptAgainNanos = now + ACCEPT_PAUSE_NANOS;
+            acceptPaused = true;
+            acceptResumeNanos = now + ACCEPT_PAUSE_NANOS;
             from.key().interestOps(0);
         }
     }
 
-    private void take(SocketChannel channel, ConnectionHandler handler) throws IOException {
+    private void openConnection(SocketChannel channel, ConnectionHandler handler) throws IOException {
         SelectorConnection connection;
         try {
             connection = SelectorConnection.of(channel, selector, this);
@@ -342,19 +342,19 @@ final class SelectorLoop implements Executor {
     private void stopAccepting() throws IOException {
         if (listening != null) {
             listening.server().close();
-            acceptPauses = false;
+            acceptPaused = false;
         }
     }
 
-    private void letGo() {
+    private void closeAll() {
         // Stop accepting tasks after a failure too, because nothing would run them.
         closing = true;
-        List.copyOf(connections).forEach(SelectorConnection::cut);
+        List.copyOf(connections).forEach(SelectorConnection::closeSocket);
         try {
             stopAccepting();
             selector.close();
-        } catch (IOException nothingToLose) {
-            LOG.debug("Could not close the selector", nothingToLose);
+        } catch (IOException failure) {
+            LOG.debug("Could not close the selector", failure);
         }
     }
 }

@@ -32,35 +32,35 @@ final class SelectorTransport implements Transport {
     @Override
     public synchronized InetSocketAddress start(InetSocketAddress address, int backlog, ConnectionHandler handler) {
         Check.state(!closed && listening == null, "The transport is already listening");
-        SelectorLoop on = startedLoop();
+        SelectorLoop current = startedLoop();
         backlogMax = backlog < 0 ? BACKLOG : backlog;
         Bound bound = bind(address, backlogMax);
         listening = bound.address();
-        on.listen(bound.server(), handler);
+        current.listen(bound.server(), handler);
         return bound.address();
     }
 
     @Override
     public synchronized InetSocketAddress listenAt(InetSocketAddress address) {
-        SelectorLoop on = loop;
-        InetSocketAddress before = listening;
-        if (closed || on == null || before == null) {
+        SelectorLoop current = loop;
+        InetSocketAddress oldAddress = listening;
+        if (closed || current == null || oldAddress == null) {
             throw new IllegalStateException("Cannot change the address of a transport that is not listening");
         }
         Bound bound;
-        if (overlaps(before, address)) {
-            on.stopListening();
+        if (overlaps(oldAddress, address)) {
+            current.stopListening();
             try {
                 bound = bind(address, backlogMax);
             } catch (TransportException failure) {
-                on.listenAgain(bind(before, backlogMax).server());
+                current.listenAgain(bind(oldAddress, backlogMax).server());
                 throw failure;
             }
         } else {
             bound = bind(address, backlogMax);
-            on.stopListening();
+            current.stopListening();
         }
-        on.listenAgain(bound.server());
+        current.listenAgain(bound.server());
         listening = bound.address();
         return bound.address();
     }
@@ -98,34 +98,34 @@ final class SelectorTransport implements Transport {
 
     @Override
     public void execute(Runnable task) {
-        SelectorLoop on;
+        SelectorLoop current;
         synchronized (this) {
             if (closed) {
                 return;
             }
-            on = startedLoop();
+            current = startedLoop();
         }
-        on.execute(task);
+        current.execute(task);
     }
 
     private synchronized SelectorLoop startedLoop() {
-        SelectorLoop on = loop;
-        if (on == null) {
-            on = SelectorLoop.start(settings, threads);
-            loop = on;
+        SelectorLoop current = loop;
+        if (current == null) {
+            current = SelectorLoop.start(settings, threads);
+            loop = current;
         }
-        return on;
+        return current;
     }
 
     @Override
     public void close() {
-        SelectorLoop on;
+        SelectorLoop current;
         synchronized (this) {
             closed = true;
-            on = loop;
+            current = loop;
         }
-        if (on != null) {
-            on.close();
+        if (current != null) {
+            current.close();
         }
     }
 }

@@ -10,11 +10,11 @@ public final class Console {
     private Console() {}
 
     /** Returns a field that picocli injects before it calls a command. */
-    public static <T> T require(@Nullable T filledIn) {
-        if (filledIn == null) {
+    public static <T> T require(@Nullable T injected) {
+        if (injected == null) {
             throw new IllegalStateException("picocli fills in the fields before it calls");
         }
-        return filledIn;
+        return injected;
     }
 
     /** Returns why a member has failed, as a clause that is safe to print. */
@@ -22,8 +22,9 @@ public final class Console {
         return Escapes.unprintable(String.valueOf(failure.getMessage())).replaceFirst("[. ]+$", "");
     }
 
+    /** Prints the repairs that opening the storage made or, if it is read-only, the repairs that startup would make. */
     public static void printRepairs(DataLocation.Opened opened, PrintWriter out) {
-        if (opened.storage() != opened.files()) {
+        if (opened.isReadOnly()) {
             printPendingRepairs(opened.storage(), out);
             return;
         }

@@ -448,6 +448,11 @@ public record DataLocation(String text, Config config, Config server) {
             this(files, files, newcomers);
         }
 
+        /** Returns whether {@link #storage} is a view that leaves the files unchanged. */
+        boolean isReadOnly() {
+            return storage != files;
+        }
+
         public boolean isEmpty() {
             return storage.log().lastZxid() == 0 && storage.snapshots().zxids().isEmpty();
         }

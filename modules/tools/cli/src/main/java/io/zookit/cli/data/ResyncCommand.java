@@ -43,12 +43,7 @@ public final class ResyncCommand extends EnsembleCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        DataLocation data = DataLocation.parse(file, context());
-        data.requireDirectories();
-        data.requireStopped();
-        if (!data.hasFolder()) {
-            throw data.noData();
-        }
+        DataLocation data = requireStoppedData();
         IntegrityOptions options = IntegritySettings.of(data.config());
         if (!options.isMember()) {
             throw refusal(
@@ -68,22 +63,8 @@ public final class ResyncCommand extends EnsembleCommand {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
             StoredValues values = new StoredValues(repair.storage().values(), file);
-            target = check(ensemble, data.config(), values);
-            if (target.mayMissElection(values.highestEpoch())) {
-                awaitEndOfElection(data.config(), values.highestEpoch());
-                target = check(ensemble, data.config(), values);
-            }
-            if (!target.isConfirmed()) {
-                out().println(
-                                "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
-                                        + " Keep the old data until you have checked the new copy.");
-            }
-            location.obstacle().ifPresent(obstacle -> {
-                throw refusal("Cannot move the data to data.until-TIME: " + obstacle
-                        + ". Nothing was changed; see \"Corruption\" in the runbook.");
-            });
-            repair.resync(Math.min(values.highestEpoch(), target.epoch()), target.storedMembership(values.membership()))
-                    .forEach(folder -> out().println("The old data is kept in " + folder + "."));
+            target = findTarget(ensemble, data.config(), values);
+            moveData(repair, location, values, target);
         } finally {
             created.giveToOwners();
         }
@@ -91,14 +72,52 @@ public final class ResyncCommand extends EnsembleCommand {
         return ExitCodes.NORMAL;
     }
 
-    private ResyncTarget check(EnsembleAccess ensemble, Config config, StoredValues values)
+    private DataLocation requireStoppedData() {
+        DataLocation data = DataLocation.parse(file, context());
+        data.requireDirectories();
+        data.requireStopped();
+        if (!data.hasFolder()) {
+            throw data.noData();
+        }
+        return data;
+    }
+
+    /** Checks the ensemble. If an election may rely on this member, waits for it to end and checks again. */
+    private ResyncTarget findTarget(EnsembleAccess ensemble, Config config, StoredValues values)
+            throws InterruptedException {
+        ResyncTarget target = checkEnsemble(ensemble, config, values);
+        if (target.mayMissElection(values.highestEpoch())) {
+            awaitEndOfElection(config, values.highestEpoch());
+            target = checkEnsemble(ensemble, config, values);
+        }
+        if (!target.isConfirmed()) {
+            out().println(
+                            "Warning: the other voters have copied their data from one another, so their agreement does not prove that it is correct."
+                                    + " Keep the old data until you have checked the new copy.");
+        }
+        return target;
+    }
+
+    private void moveData(
+            DataRepair repair, DirectoryStorageLocation location, StoredValues values, ResyncTarget target) {
+        location.obstacle().ifPresent(obstacle -> {
+            throw refusal("Cannot move the data to data.until-TIME: " + obstacle
+                    + ". Nothing was changed; see \"Corruption\" in the runbook.");
+        });
+        repair.resync(Math.min(values.highestEpoch(), target.epoch()), target.storedMembership(values.membership()))
+                .forEach(folder -> out().println("The old data is kept in " + folder + "."));
+    }
+
+    private ResyncTarget checkEnsemble(EnsembleAccess ensemble, Config config, StoredValues values)
             throws InterruptedException {
         // Digests are compared only at a write, so those from before the last election prove nothing.
         EnsembleStatus status = ensemble.statusAfterWrites();
         String hint =
                 " If " + file + " lacks the client ports of the other members, specify their addresses with --server.";
-        requireLeader(status, servers == null && !isEnsembleNamed() ? hint : "");
-        if (servers == null && serverOptions().option().isEmpty() && isEnsembleNamed()) {
+        boolean namedByConfig = servers == null && !isEnsembleNamed();
+        requireLeader(status, namedByConfig ? hint : "");
+        boolean namedByEnvironment = servers == null && serverOptions().option().isEmpty() && isEnsembleNamed();
+        if (namedByEnvironment) {
             requireSameEnsemble(status, config, values);
         }
         return ResyncTarget.of(status, config);
