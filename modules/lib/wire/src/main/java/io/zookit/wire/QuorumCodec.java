@@ -331,11 +331,8 @@ public final class QuorumCodec {
             writeEmpty(writer, UP_TO_DATE, NO_ZXID);
         } else if (message instanceof QuorumMessage.SessionFencing fencing) {
             List<Integer> types = fencing.channelTypes();
-            writeHeader(
-                    writer,
-                    SESSION_FENCING,
-                    Zxid.of(fencing.previousEpoch(), 0),
-                    types.isEmpty() ? -1 : types.size() * 4);
+            int dataBytes = types.isEmpty() ? -1 : types.size() * Integer.BYTES;
+            writeHeader(writer, SESSION_FENCING, Zxid.of(fencing.previousEpoch(), 0), dataBytes);
             types.forEach(writer::writeInt);
             writeNoIds(writer);
         } else if (message instanceof QuorumMessage.MemberUpdate update) {
@@ -358,11 +355,8 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.RenewLeases renew) {
             writeSessions(writer, ChannelRequest.LEASES, NO_ZXID, renew.sessions());
         } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
-            writeHeader(
-                    writer,
-                    ChannelRequest.LEASES + 1,
-                    NO_ZXID,
-                    renewed.refused().size() * Long.BYTES);
+            int dataBytes = renewed.refused().size() * Long.BYTES;
+            writeHeader(writer, ChannelRequest.LEASES + 1, NO_ZXID, dataBytes);
             renewed.refused().forEach(writer::writeLong);
             writeNoIds(writer);
         } else if (message instanceof QuorumMessage.Unknown unknown) {

@@ -23,7 +23,7 @@ final class ServerLineParser {
             throw new MembershipFormatException(FORM);
         }
         List<ServerLine.Address> addresses = new ArrayList<>();
-        Set<Boolean> voterFlags = new HashSet<>();
+        Set<Boolean> roles = new HashSet<>();
         for (String address : split(sections.get(0), "\\|")) {
             List<String> fields = fields(address);
             if (fields.size() == 2) {
@@ -34,14 +34,13 @@ final class ServerLineParser {
             }
             addresses.add(new ServerLine.Address(fields.get(0), port(fields.get(1)), port(fields.get(2))));
             if (fields.size() == 4) {
-                voterFlags.add(isVoter(fields.get(3)));
+                roles.add(isVoter(fields.get(3)));
             }
         }
-        if (voterFlags.size() > 1) {
+        if (roles.size() > 1) {
             throw new MembershipFormatException("all addresses of a server must have the same role.");
         }
-        return new ServerLine(
-                id, addresses, !voterFlags.contains(false), clientText(sections, 1), clientText(sections, 2));
+        return new ServerLine(id, addresses, !roles.contains(false), clientText(sections, 1), clientText(sections, 2));
     }
 
     private static String clientText(List<String> sections, int index) {

@@ -95,8 +95,7 @@ record VoteRouter(LocalStorage storage, MembershipTracker members, Election elec
      * server accepts it if it is empty too, already has those server lines, or could otherwise never lead.
      */
     private boolean acceptsFromEmptyServer(Membership theirs) {
-        boolean isEmpty = storage.log().lastZxid() == 0;
-        return isEmpty || members.hasLinesOf(theirs) || isRequiredToLead(theirs);
+        return storage.log().lastZxid() == 0 || members.hasLinesOf(theirs) || isRequiredToLead(theirs);
     }
 
     /** Returns whether every quorum needs an empty voter with this membership. A leader admits no learner with a newer one. */

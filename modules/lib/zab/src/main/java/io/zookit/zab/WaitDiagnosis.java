@@ -123,9 +123,7 @@ final class WaitDiagnosis {
             return WaitReason.SHADOW_WITHOUT_LEADER.with(conflict.orElse(failure));
         }
         if (conflict.isPresent()) {
-            return (formQuorumOfOwnMembership(withLeader)
-                            ? WaitReason.CONFLICT_WITH_LEADER
-                            : WaitReason.CONFLICT_WITHOUT_LEADER)
+            return (formOwnQuorum(withLeader) ? WaitReason.CONFLICT_WITH_LEADER : WaitReason.CONFLICT_WITHOUT_LEADER)
                     .with(conflict.get());
         }
         if (missingVotes.isEmpty() && members.selfObserves() && retries.isElectionDelayed()) {
@@ -146,7 +144,7 @@ final class WaitDiagnosis {
     }
 
     /** Uses the membership of those voters, which is smaller than this server's after {@code force-quorum}. */
-    private boolean formQuorumOfOwnMembership(SortedSet<Long> voters) {
+    private boolean formOwnQuorum(SortedSet<Long> voters) {
         return voters.stream().anyMatch(id -> {
             VotedMembership theirs = election.peers().membershipOf(id);
             return (theirs == null ? members.active() : theirs.active())

@@ -148,14 +148,13 @@ final class ConsistentCutFinder {
         for (String path : paths) {
             if (!excluded.contains(path) && !selected.contains(path)) {
                 Entry entry = changed.find(path);
-                long znodeBytes = entry == null ? 0 : entry.estimatedBytes();
+                long size = entry == null ? 0 : entry.estimatedBytes();
                 pathChars += path.length();
-                boolean tooLong =
-                        sum + znodeBytes > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
+                boolean tooLong = sum + size > ROUND_BYTES_MAX || pathChars > BackupSource.MULTI_READ_PATH_CHARS_MAX;
                 if (selected.size() >= ROUND_ZNODES_MAX || (tooLong && !selected.isEmpty())) {
                     return sum;
                 }
-                sum += znodeBytes;
+                sum += size;
                 selected.add(path);
             }
         }
@@ -226,10 +225,10 @@ final class ConsistentCutFinder {
         long offset = spool.addLater(reading);
         // ACL changes trigger no event, so a newly read ACL is known to be valid for earlier zxids only if the ACL
         // version is still 0.
-        boolean aclHoldsForCandidates = cachedAcl != null || data.stat().aversion() == 0;
+        boolean aclIsValid = cachedAcl != null || data.stat().aversion() == 0;
         for (ConsistentCut cut : changed.candidates()) {
             if (cut.misses(path)) {
-                if (aclHoldsForCandidates
+                if (aclIsValid
                         && data.stat().czxid() <= cut.zxid()
                         && data.stat().mzxid() <= cut.zxid()) {
                     cut.found(path, new ZnodeState(State.PRESENT, offset));

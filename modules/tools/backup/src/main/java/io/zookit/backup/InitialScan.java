@@ -120,9 +120,8 @@ final class InitialScan {
             Names last = names.peek();
             if (last.remaining().hasNext()) {
                 return new LinkedPath(last.parent(), last.remaining().next());
-            } else {
-                names.pop();
             }
+            names.pop();
         }
         return null;
     }

@@ -190,18 +190,17 @@ public final class Election {
         sendNotification(serverId, round);
     }
 
-    private void sendNotification(long serverId, long electionRound, VoteFlag... flags) {
+    private void sendNotification(long serverId, long inRound, VoteFlag... flags) {
         byte[] text = voteText(flags).encode();
         linkMonitor.recordSent(serverId, clock.nowMillis());
         PeerState state = role.get().state();
         if (members.selfIsShadow()) {
             // Nothing that a member could count or adopt. Members respond to any notification of a non-voter.
-            effects.sendVote(serverId, ElectionNotification.inquiry(electionRound));
+            effects.sendVote(serverId, ElectionNotification.inquiry(inRound));
             return;
         }
         effects.sendVote(
-                serverId,
-                new ElectionNotification(state, vote.leader(), vote.zxid(), electionRound, vote.peerEpoch(), text));
+                serverId, new ElectionNotification(state, vote.leader(), vote.zxid(), inRound, vote.peerEpoch(), text));
     }
 
     /**

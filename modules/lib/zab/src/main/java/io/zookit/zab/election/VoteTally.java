@@ -20,7 +20,7 @@ final class VoteTally {
     private final Election election;
 
     /** The latest vote of each server in this round, whether it is looking or already has a leader. */
-    private final Map<Long, ReceivedVote> votesByServer = new TreeMap<>();
+    private final Map<Long, ReceivedVote> byServer = new TreeMap<>();
 
     /** Voters that neither vote for a candidate nor are candidates themselves in this round. */
     private final SortedSet<Long> abstaining = new TreeSet<>();
@@ -34,11 +34,11 @@ final class VoteTally {
     }
 
     void add(long serverId, ReceivedVote vote) {
-        votesByServer.put(serverId, vote);
+        byServer.put(serverId, vote);
     }
 
     void addAbstention(long serverId, boolean hasLostData) {
-        votesByServer.remove(serverId);
+        byServer.remove(serverId);
         abstaining.add(serverId);
         if (hasLostData) {
             withoutData.add(serverId);
@@ -53,17 +53,17 @@ final class VoteTally {
     }
 
     void clear() {
-        votesByServer.clear();
+        byServer.clear();
         abstaining.clear();
         withoutData.clear();
     }
 
     Map<Long, ReceivedVote> votes() {
-        return Collections.unmodifiableMap(votesByServer);
+        return Collections.unmodifiableMap(byServer);
     }
 
     boolean hasVoted(long serverId) {
-        return votesByServer.containsKey(serverId);
+        return byServer.containsKey(serverId);
     }
 
     boolean abstains(long serverId) {
@@ -76,8 +76,7 @@ final class VoteTally {
      */
     boolean needsNewVoters() {
         LongPredicate hasData = id -> id == members.self()
-                || (isLooking(id)
-                        && Objects.requireNonNull(votesByServer.get(id)).hasTransactions());
+                || (isLooking(id) && Objects.requireNonNull(byServer.get(id)).hasTransactions());
         return !members.activeQuorum().holds(hasData)
                 && members.newest() == members.active()
                 && MembershipRules.newVotersMayHelp(members.known(), hasData);
@@ -94,7 +93,7 @@ final class VoteTally {
 
     /** Returns whether a vote is requested from this server: by the candidate, or by a supporter if the candidate does not list it. */
     boolean isVoteRequestedFor(Vote vote) {
-        return votesByServer.entrySet().stream()
+        return byServer.entrySet().stream()
                 .filter(each -> each.getValue().has(VoteFlag.NEEDS_ABSTAINERS)
                         && each.getValue().leader() == vote.leader())
                 .anyMatch(each -> each.getKey() == vote.leader() || isNonVoterFor(vote.leader(), members.self()));
@@ -129,7 +128,7 @@ final class VoteTally {
     }
 
     private boolean isLooking(long voter) {
-        ReceivedVote received = votesByServer.get(voter);
+        ReceivedVote received = byServer.get(voter);
         return received != null && received.state() == PeerState.LOOKING;
     }
 
@@ -153,14 +152,14 @@ final class VoteTally {
      */
     boolean cannotReachQuorum(Vote vote) {
         return !members.quorum()
-                .holds(id -> (agrees(id, vote) || !votesByServer.containsKey(id)) && !election.onlyObserves(id));
+                .holds(id -> (agrees(id, vote) || !byServer.containsKey(id)) && !election.onlyObserves(id));
     }
 
     boolean agrees(long serverId, Vote vote) {
         if (serverId == members.self()) {
             return true;
         }
-        ReceivedVote received = votesByServer.get(serverId);
+        ReceivedVote received = byServer.get(serverId);
         return received != null
                 && received.leader() == vote.leader()
                 && received.zxid() == vote.zxid()
@@ -175,7 +174,7 @@ final class VoteTally {
         if (serverId == members.self()) {
             return election.vote().equals(vote);
         }
-        ReceivedVote other = votesByServer.get(serverId);
+        ReceivedVote other = byServer.get(serverId);
         return other != null
                 && other.leader() == received.leader()
                 && (other.state() != PeerState.LOOKING

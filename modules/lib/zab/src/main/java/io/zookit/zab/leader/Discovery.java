@@ -109,16 +109,15 @@ final class Discovery {
     /** @param serving whether the leader has reached the broadcast phase */
     void firstMessage(Learner learner, QuorumMessage message, boolean serving) {
         if (message instanceof QuorumMessage.FollowerInfo info) {
-            validateAndAdmit(learner, info.acceptedEpoch(), info.info(), false, serving);
+            tryAdmit(learner, info.acceptedEpoch(), info.info(), false, serving);
         } else if (message instanceof QuorumMessage.ObserverInfo info) {
-            validateAndAdmit(learner, info.acceptedEpoch(), info.info(), true, serving);
+            tryAdmit(learner, info.acceptedEpoch(), info.info(), true, serving);
         } else {
             learners.drop(learner, "did not start with FOLLOWERINFO or OBSERVERINFO");
         }
     }
 
-    private void validateAndAdmit(
-            Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer, boolean serving) {
+    private void tryAdmit(Learner learner, long acceptedEpoch, LearnerInfo info, boolean observer, boolean serving) {
         if (info.serverId() == members.self()) {
             learners.drop(learner, "claims the id of this server, " + info.serverId());
         } else if (info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION) {

@@ -43,7 +43,7 @@ final class EpochAcceptance {
     private final SortedSet<Long> acceptors = new TreeSet<>();
 
     /** The acceptors, and possibly the leader, whose history ends before the pending reconfiguration. */
-    private final SortedSet<Long> withoutReconfig = new TreeSet<>();
+    private final SortedSet<Long> behind = new TreeSet<>();
 
     /** Servers that have a newer history and are voters only in the proposed membership. */
     private final SortedSet<Long> ahead = new TreeSet<>();
@@ -60,7 +60,7 @@ final class EpochAcceptance {
 
     private void recordLastZxid(long serverId, long lastZxid) {
         if (lastZxid < reconfigZxid) {
-            withoutReconfig.add(serverId);
+            behind.add(serverId);
         }
     }
 
@@ -94,8 +94,7 @@ final class EpochAcceptance {
      */
     boolean cannotIgnoreHistoryOf(Learner learner) {
         return ahead.contains(learner.serverId())
-                && members.jointQuorum()
-                        .holds(id -> !withoutReconfig.contains(id) && (hasAccepted(id) || ahead.contains(id)));
+                && members.jointQuorum().holds(id -> !behind.contains(id) && (hasAccepted(id) || ahead.contains(id)));
     }
 
     /** Returns whether the leader may start synchronization. */
@@ -103,7 +102,7 @@ final class EpochAcceptance {
         if (members.quorum().holds(this::hasAccepted)) {
             return true;
         }
-        boolean mayBeCommitted = members.jointQuorum().holds(id -> !withoutReconfig.contains(id));
+        boolean mayBeCommitted = members.jointQuorum().holds(id -> !behind.contains(id));
         return !mayBeCommitted && members.quorum().holds(id -> hasAccepted(id) || ahead.contains(id));
     }
 

@@ -304,12 +304,10 @@ public final class Leading extends ActiveRole {
     }
 
     private void serveIfQuorum() {
-        boolean isDurableLocally = storage.epochs().durableCurrent() >= discovery.epoch()
+        boolean isDurable = storage.epochs().durableCurrent() >= discovery.epoch()
                 && storage.syncMark().isDurable()
                 && storage.log().durableZxid() >= initialLastZxid;
-        if (phase != Phase.SYNCHRONIZATION
-                || !isDurableLocally
-                || !members.quorum().holds(learners::hasHistory)) {
+        if (phase != Phase.SYNCHRONIZATION || !isDurable || !members.quorum().holds(learners::hasHistory)) {
             return;
         }
         phase = Phase.BROADCAST;

@@ -37,7 +37,7 @@ final class LeaderMonitor {
     private final HeartbeatTimer timer = new HeartbeatTimer();
 
     /** The time at which each voter last reported that it has also lost contact with the leader. */
-    private final Map<Long, Long> lostContactMillis = new HashMap<>();
+    private final Map<Long, Long> lostMillis = new HashMap<>();
 
     private long receivedMillis;
     private boolean suspects;
@@ -71,7 +71,7 @@ final class LeaderMonitor {
         if (suspects) {
             suspects = false;
             suspicionEndMillis = timer.activeMillis();
-            lostContactMillis.clear();
+            lostMillis.clear();
         }
     }
 
@@ -87,9 +87,9 @@ final class LeaderMonitor {
         if (sameLeader && serverId == leader) {
             received();
         } else if (suspects && (!sameLeader || vote.has(VoteFlag.LEADER_SILENT))) {
-            lostContactMillis.put(serverId, timer.activeMillis());
+            lostMillis.put(serverId, timer.activeMillis());
         } else {
-            lostContactMillis.remove(serverId);
+            lostMillis.remove(serverId);
         }
     }
 
@@ -122,8 +122,7 @@ final class LeaderMonitor {
         long oldest = timer.activeMillis() - timer.timeoutMillis();
         if (suspects
                 && members.quorum()
-                        .holds(id ->
-                                id == members.self() || lostContactMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
+                        .holds(id -> id == members.self() || lostMillis.getOrDefault(id, Long.MIN_VALUE) >= oldest)) {
             failed = true;
             link.abandon("the leader, server " + leader + ", has been silent for "
                     + Math.max(silenceMillis(), timer.timeoutMillis())

@@ -54,7 +54,9 @@ public final class LearnerRole extends ActiveRole {
     private final Handshake handshake;
     private final Acknowledgements acks;
 
-    /** Present on a follower with {@code observerMasterPort}. */
+    /**
+     * Present on a follower with {@code observerMasterPort}. Its links have positive ids, unlike those to a leader.
+     */
     private final @Nullable ObserverMaster master;
 
     /** Messages that arrived while the log was being truncated or replaced. */
@@ -240,7 +242,8 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void received(long from, QuorumMessage message) {
-        if (master != null && isObserverLink(from)) {
+        // A positive id is the link of an observer.
+        if (master != null && from > 0) {
             master.received(from, message);
         } else if (link.is(from) && link.isUp() && shadow.admits(message)) {
             handshake.recordLeaderActivity();
@@ -259,16 +262,11 @@ public final class LearnerRole extends ActiveRole {
 
     @Override
     public void receiving(long from) {
-        if (master != null && isObserverLink(from)) {
+        if (master != null && from > 0) {
             master.receiving(from);
         } else if (link.is(from) && link.isUp()) {
             handshake.recordLeaderActivity();
         }
-    }
-
-    /** Links that observers open have positive ids, unlike those to a leader. */
-    private static boolean isObserverLink(long id) {
-        return id > 0;
     }
 
     private void handle(QuorumMessage message) {

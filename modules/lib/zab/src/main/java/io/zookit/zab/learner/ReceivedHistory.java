@@ -125,10 +125,8 @@ final class ReceivedHistory {
             return false;
         }
         // Apache ZooKeeper starts to queue transactions before it determines the zxid of the snapshot.
-        if (zxid < snapshotZxid && storage.log().lastZxid() == snapshotZxid) {
-            return true;
-        }
-        if (zxid == storage.log().lastZxid()) {
+        boolean isInSnapshot = zxid < snapshotZxid && storage.log().lastZxid() == snapshotZxid;
+        if (isInSnapshot || zxid == storage.log().lastZxid()) {
             return true;
         }
         if (!Zxid.follows(zxid, storage.log().lastZxid())) {

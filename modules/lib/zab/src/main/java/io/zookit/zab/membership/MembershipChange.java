@@ -76,8 +76,7 @@ public record MembershipChange(
         }
         Membership next;
         try {
-            next = (members == null || members.isBlank() ? applyIncrementally(current) : parseComplete(members))
-                    .withVersion(zxid);
+            next = (members == null || members.isBlank() ? withChanges(current) : parseFull(members)).withVersion(zxid);
         } catch (MembershipFormatException e) {
             return refused(ErrorCode.BAD_ARGUMENTS, String.valueOf(e.getMessage()));
         }
@@ -102,13 +101,13 @@ public record MembershipChange(
     }
 
     /** Parses a complete new membership. */
-    private static Membership parseComplete(String text) {
+    private static Membership parseFull(String text) {
         Membership next = Membership.parse(text.replace(',', '\n'));
         checkEndpoints(next);
         return next;
     }
 
-    private Membership applyIncrementally(Membership current) {
+    private Membership withChanges(Membership current) {
         if (!current.groups().isEmpty()) {
             throw new MembershipFormatException(
                     "an ensemble with groups cannot be changed incrementally; specify the complete membership");

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  */
 public final class LocalLog {
     /** The storage operation in progress, other than appends. */
-    private enum Operation {
+    private enum Work {
         NONE,
         TRUNCATING,
         RELOADING,
@@ -54,7 +54,7 @@ public final class LocalLog {
     private long origin;
 
     private long firstWriteZxid;
-    private Operation operation = Operation.NONE;
+    private Work work = Work.NONE;
 
     LocalLog(ZabSettings.Limits limits, History stored, long origin, long firstWriteZxid, StorageEffects effects) {
         this.firstWriteZxid = firstWriteZxid;
@@ -104,7 +104,7 @@ public final class LocalLog {
     }
 
     public boolean isBusy() {
-        return operation != Operation.NONE;
+        return work != Work.NONE;
     }
 
     public History history() {
@@ -152,7 +152,7 @@ public final class LocalLog {
 
     /** Records that the log is durable up to a zxid. Returns whether the role must be notified of progress. */
     public boolean appended(long zxid) {
-        if (operation == Operation.INSTALLING) {
+        if (work == Work.INSTALLING) {
             // Record the durable zxid even during a snapshot installation: the snapshot may be abandoned, and the
             // storage will not report this append again.
             advanceDurable(zxid);
@@ -175,7 +175,7 @@ public final class LocalLog {
 
     public void truncate(long zxid) {
         Check.state(!isBusy(), "the log is already being truncated or replaced");
-        operation = Operation.TRUNCATING;
+        work = Work.TRUNCATING;
         effects.truncate(zxid);
     }
 
@@ -184,13 +184,13 @@ public final class LocalLog {
      */
     void discard(Runnable removal) {
         Check.state(!isBusy(), "the log is discarded while it is being truncated or replaced");
-        operation = Operation.TRUNCATING;
+        work = Work.TRUNCATING;
         origin = HistoryOrigin.UNKNOWN;
         removal.run();
     }
 
     public void truncated(long zxid) {
-        Check.state(operation == Operation.TRUNCATING, "the storage reports a truncation that was not requested");
+        Check.state(work == Work.TRUNCATING, "the storage reports a truncation that was not requested");
         Check.state(zxid <= lastZxid, "the log is longer after the truncation than before");
         base = history().upTo(zxid);
         lastZxid = zxid;
@@ -200,37 +200,34 @@ public final class LocalLog {
         if (firstWriteZxid > zxid || zxid == 0) {
             firstWriteZxid = FirstWrite.NO_ZXID;
         }
-        operation = Operation.RELOADING;
+        work = Work.RELOADING;
         effects.reload();
     }
 
     public void reloaded() {
-        Check.state(operation == Operation.RELOADING, "the storage reports a reload that was not requested");
-        operation = Operation.NONE;
+        Check.state(work == Work.RELOADING, "the storage reports a reload that was not requested");
+        work = Work.NONE;
     }
 
     public void beginInstallation() {
         Check.state(!isBusy(), "a snapshot is installed while the log is being truncated or replaced");
-        operation = Operation.INSTALLING;
+        work = Work.INSTALLING;
     }
 
     public void installed(long zxid, boolean hasWrites) {
-        Check.state(
-                operation == Operation.INSTALLING,
-                "the storage reports a snapshot installation that was not requested");
+        Check.state(work == Work.INSTALLING, "the storage reports a snapshot installation that was not requested");
         base = History.startingAt(zxid);
         firstWriteZxid = hasWrites ? zxid : FirstWrite.NO_ZXID;
         lastZxid = zxid;
         durableZxid = zxid;
         backlogBytes = 0;
         recent.restart(zxid);
-        operation = Operation.NONE;
+        work = Work.NONE;
     }
 
     public void abandoned() {
-        Check.state(
-                operation == Operation.INSTALLING, "the storage reports an abandoned snapshot that was not requested");
-        operation = Operation.NONE;
+        Check.state(work == Work.INSTALLING, "the storage reports an abandoned snapshot that was not requested");
+        work = Work.NONE;
     }
 
     /** Records that the on-disk log has been purged up to and including a zxid. */

@@ -220,10 +220,8 @@ public final class Learners {
 
     /** Returns whether a learner has reached the limit for the committed transactions that it has not received. */
     public boolean lags(Learner learner, long committedZxid) {
-        long limitBytes = lagBytesMax() + learner.allowanceBytes();
-        return learner.isLive()
-                && learner.unconfirmedBytes() > limitBytes
-                && learner.lagBytes(committedZxid) > limitBytes;
+        long max = lagBytesMax() + learner.allowanceBytes();
+        return learner.isLive() && learner.unconfirmedBytes() > max && learner.lagBytes(committedZxid) > max;
     }
 
     /** Returns whether a learner has been sent a transaction that alone exceeds the limit for its lag. */

@@ -58,7 +58,7 @@ public final class Synchronization {
     /** Starts synchronizing a learner that has accepted the epoch, unless it is an observer that must wait for others. */
     public void begin(Learner learner) {
         long committed = broadcast.committedZxid();
-        long logTxnsMax = needSnapshot.contains(learner.serverId())
+        long logMax = needSnapshot.contains(learner.serverId())
                 ? 0
                 : settings.limits().logSyncTransactionsMax();
         SyncPlan plan = SyncPlan.of(
@@ -68,17 +68,17 @@ public final class Synchronization {
                 log.recent().afterZxid(),
                 // Until a quorum has the history, send the log regardless of its length: no newer snapshot can be taken
                 // yet, and the quorum may need this learner.
-                broadcast.hasBegun() ? logTxnsMax : SyncPlan.WHOLE_LOG);
+                broadcast.hasBegun() ? logMax : SyncPlan.WHOLE_LOG);
         if (plan.truncate() && needsSnapshotToRollBack(learner, committed)) {
             if (broadcast.hasBegun() || !members.isVoter(learner.serverId())) {
-                plan = SyncPlan.snapshot(learner.lastZxid(), log.history().upTo(committed), logTxnsMax);
+                plan = SyncPlan.snapshot(learner.lastZxid(), log.history().upTo(committed), logMax);
             } else if (offerStoredSnapshot(learner)) {
                 return;
             }
         }
         boolean snapshot = plan.source() == SyncPlan.Source.SNAPSHOT;
         if (snapshot && learner.isNew() && broadcast.hasBegun()) {
-            plan = plan.forNewLearner(broadcast.epoch(), log.history().upTo(committed), logTxnsMax);
+            plan = plan.forNewLearner(broadcast.epoch(), log.history().upTo(committed), logMax);
         }
         if (learner.isObserver() && isAtLimit(snapshot)) {
             learner.throttle();

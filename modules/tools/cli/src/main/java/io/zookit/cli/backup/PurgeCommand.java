@@ -167,16 +167,15 @@ public final class PurgeCommand extends ToolCommand {
         MemberQuery.Kind kind = reclaim ? MemberQuery.Kind.RECLAIM : MemberQuery.Kind.PURGE;
         MemberQuery query = new MemberQuery(kind, reclaim ? 0 : retained);
         try {
-            Fields remaining = Fields.parse(jobs.run(id, query));
-            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !remaining.flag("configured_retention")) {
+            Fields kept = Fields.parse(jobs.run(id, query));
+            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !kept.flag("configured_retention")) {
                 reportIncomplete("Server " + id + " keeps all files, because it runs an earlier build."
                         + " Specify -n or --reclaim, which delete history.");
             }
-            if (remaining.flag("log_precedes_snapshot")) {
+            if (kept.flag("log_precedes_snapshot")) {
                 reportIncomplete((id == LOCAL ? "The server" : "Server " + id) + KEEPS_LOG_FILE);
             }
-            printRemaining(
-                    id == LOCAL ? "" : "server " + id + " ", remaining.list("snapshots"), remaining.text("log_from"));
+            printKept(id == LOCAL ? "" : "server " + id + " ", kept.list("snapshots"), kept.text("log_from"));
         } catch (QueryException failed) {
             reportIncomplete("Server " + id + " has not completed the purge: " + Console.reason(failed) + ".");
         }
@@ -210,7 +209,7 @@ public final class PurgeCommand extends ToolCommand {
             Optional<StorageArchive> archive = before.isEmpty() ? storage.archive() : Optional.empty();
             if (archive.isPresent()) {
                 // The file names of this storage do not show what is left.
-                printRemaining(archive.get().snapshots().zxids(), logFiles(storage));
+                printKept(archive.get().snapshots().zxids(), logFiles(storage));
             } else {
                 printChanges(before, data.files());
             }
@@ -223,7 +222,7 @@ public final class PurgeCommand extends ToolCommand {
         DateFormat time = DateFormat.getDateTimeInstance();
         before.keySet().removeAll(Set.copyOf(after));
         before.forEach((file, changed) -> out().println("Removing file: " + time.format(changed) + "\t" + file));
-        printRemaining(zxids(after, "snapshot."), zxids(after, "log."));
+        printKept(zxids(after, "snapshot."), zxids(after, "log."));
     }
 
     /** Returns a message if the log could not be deleted. */
@@ -272,18 +271,18 @@ public final class PurgeCommand extends ToolCommand {
             storage.log().purgeBefore(oldest + 1);
         }
         storage.inventory().ifPresent(StorageInventory::reclaimSpace);
-        printRemaining(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
+        printKept(storage.snapshots().zxids(), List.of(storage.log().firstZxid()));
         if (reclaim) {
             reportIncomplete(NO_SNAPSHOT + "the server is not running. Start it and repeat the command");
         }
     }
 
-    private void printRemaining(List<Long> snapshots, List<Long> log) {
+    private void printKept(List<Long> snapshots, List<Long> log) {
         String logFrom = log.isEmpty() ? "nowhere" : Zxid.text(Collections.min(log));
-        printRemaining("", snapshots.stream().map(Zxid::text).toList(), logFrom);
+        printKept("", snapshots.stream().map(Zxid::text).toList(), logFrom);
     }
 
-    private void printRemaining(String server, List<?> snapshots, String logFrom) {
+    private void printKept(String server, List<?> snapshots, String logFrom) {
         if (!quiet) {
             out().println(server + "left: snapshots " + snapshots + ", log from " + logFrom);
         }

@@ -27,11 +27,11 @@ public final class CreatedFiles {
 
     private final List<Root> roots;
     /** The paths that existed at the start, with their owners; empty if the file system has no owners. */
-    private final Map<Path, Optional<FileOwner>> initialOwners;
+    private final Map<Path, Optional<FileOwner>> existing;
 
-    private CreatedFiles(List<Root> roots, Map<Path, Optional<FileOwner>> initialOwners) {
+    private CreatedFiles(List<Root> roots, Map<Path, Optional<FileOwner>> existing) {
         this.roots = roots;
-        this.initialOwners = initialOwners;
+        this.existing = existing;
     }
 
     /**
@@ -59,9 +59,9 @@ public final class CreatedFiles {
     /** Starts to track new files in these directories, and any of their ancestors that do not exist yet. */
     public static CreatedFiles since(List<Path> directories) {
         List<Root> roots = directories.stream().map(Root::of).toList();
-        Map<Path, Optional<FileOwner>> initialOwners = new HashMap<>();
-        roots.forEach(root -> root.all().forEach(path -> initialOwners.put(path, FileOwner.of(path))));
-        return new CreatedFiles(roots, initialOwners);
+        Map<Path, Optional<FileOwner>> existing = new HashMap<>();
+        roots.forEach(root -> root.all().forEach(path -> existing.put(path, FileOwner.of(path))));
+        return new CreatedFiles(roots, existing);
     }
 
     /**
@@ -76,7 +76,7 @@ public final class CreatedFiles {
             // A directory is listed before its contents.
             for (Path path : root.all()) {
                 Path directory = path.resolveSibling("");
-                Optional<FileOwner> previousOwner = initialOwners.get(path);
+                Optional<FileOwner> previousOwner = existing.get(path);
                 if (behindNewLinks.contains(directory) || (previousOwner == null && Files.isSymbolicLink(path))) {
                     // The tool may run as root, so it must not follow a symbolic link that appeared while it ran.
                     behindNewLinks.add(path);
@@ -105,7 +105,7 @@ public final class CreatedFiles {
         remove(folders.stream()
                 .map(folder -> folder.toAbsolutePath().normalize())
                 .filter(folder ->
-                        !initialOwners.containsKey(folder) && all(folder, 1).size() == 1)
+                        !existing.containsKey(folder) && all(folder, 1).size() == 1)
                 .toList());
     }
 
@@ -133,7 +133,7 @@ public final class CreatedFiles {
         List<Path> created = new ArrayList<>();
         for (Root root : roots) {
             for (Path each : root.all()) {
-                if (!initialOwners.containsKey(each) && !created.contains(each)) {
+                if (!existing.containsKey(each) && !created.contains(each)) {
                     created.add(each);
                 }
             }

@@ -191,7 +191,12 @@ public final class EnsembleAccess {
     private final class SessionLookup implements MembershipLookup {
         @Override
         public Optional<Identity> identify(Endpoint server) {
-            return lookUp(server);
+            Lookup known = cachedLookups.get(server);
+            if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
+                known = new Lookup(System.nanoTime(), readMembership(server));
+                cachedLookups.put(server, known);
+            }
+            return known.result();
         }
 
         /** Only a certificate problem explains why a member rejects this tool. Any other report would hide the rejection. */
@@ -217,15 +222,6 @@ public final class EnsembleAccess {
             Thread.currentThread().interrupt();
             return Optional.empty();
         }
-    }
-
-    private Optional<MembershipLookup.Identity> lookUp(Endpoint server) {
-        Lookup known = cachedLookups.get(server);
-        if (known == null || System.nanoTime() - known.nanos() >= lifetimeNanos(known)) {
-            known = new Lookup(System.nanoTime(), readMembership(server));
-            cachedLookups.put(server, known);
-        }
-        return known.result();
     }
 
     private long lifetimeNanos(Lookup lookup) {

@@ -121,18 +121,14 @@ final class KeyPage {
                 ? " Any value but the default fails startup, because " + key.reason() + "."
                 : "";
         String property = key.propertyName();
-        String propertyNote = property.equals(key.name())
+        String spelling = property.equals(key.name())
                 ? " No prefix."
                 : property.isEmpty() && !KeyCatalogue.isOwn(key.name()) ? " File only." : "";
-        return describeOnce(key.name(), key.meaning())
-                + unit(key)
-                + refusal
-                + (key.isOurs() ? " Zookit only." : "")
-                + propertyNote;
+        return once(key.name(), key.meaning()) + unit(key) + refusal + (key.isOurs() ? " Zookit only." : "") + spelling;
     }
 
     /** Returns a description, or a reference to the first key that has it. Each TLS port has the same keys. */
-    private String describeOnce(String name, String description) {
+    private String once(String name, String description) {
         String first = firstByDescription.putIfAbsent(description, name);
         return first == null ? description : "Like " + code(first) + ".";
     }
@@ -160,7 +156,7 @@ final class KeyPage {
                 addRow(
                         code(name),
                         code(Objects.requireNonNullElse(setting.defaultValue(), "")),
-                        describeOnce(name, setting.description()) + also);
+                        once(name, setting.description()) + also);
             }
         }
         List<String> without = plugins.stream()

@@ -45,8 +45,7 @@ record ShadowDirectory(Path path) {
                     + "|(ssl\\.quorum|quorum\\.auth|kerberos|sasl|security|java\\.security|enforce\\.auth|(Digest|SASL)AuthenticationProvider)\\..*");
 
     /** The keys of plugins that could use the data, the ports or the monitoring of a member. */
-    private static final Pattern MEMBER_RESOURCES =
-            Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
+    private static final Pattern EXTERNAL = Pattern.compile("(plugin\\.)?(storage|consensus|metrics|management).*");
 
     private static final Pattern CLIENT_TLS = Pattern.compile("(ssl|X509AuthenticationProvider)\\..*");
 
@@ -119,7 +118,7 @@ record ShadowDirectory(Path path) {
         // settings are not inherited.
         List<String> codecs = StorageSelection.codecs(ensemble);
         Predicate<String> isKept = key -> INHERITED.matcher(key).matches()
-                || (plugins.containsKey(key) && !MEMBER_RESOURCES.matcher(key).matches())
+                || (plugins.containsKey(key) && !EXTERNAL.matcher(key).matches())
                 || (secure && CLIENT_TLS.matcher(key).matches())
                 || codecs.stream().anyMatch(codec -> key.startsWith("storage." + codec + "."));
         entries.keySet().removeIf(isKept.negate());

@@ -227,14 +227,12 @@ final class Conversion {
         }
         // A snapshot must contain only committed data, but the log of a member may end with proposals that the next
         // leader discards. Only a standalone server writes in epoch 0.
-        long lastLoggedZxid = source.log().lastZxid();
+        long logEnd = source.log().lastZxid();
         RecoveredState state = RecoveredState.committed(
                 source,
-                Zxid.epoch(lastLoggedZxid) == 0
-                        ? lastLoggedZxid
-                        : new StoredValues(source.values(), source.location()).commitFloor());
-        out.println("read " + Zxid.text(Math.max(state.zxid(), lastLoggedZxid)) + " from " + source.location());
-        if (lastLoggedZxid == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
+                Zxid.epoch(logEnd) == 0 ? logEnd : new StoredValues(source.values(), source.location()).commitFloor());
+        out.println("read " + Zxid.text(Math.max(state.zxid(), logEnd)) + " from " + source.location());
+        if (logEnd == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
             out.println("note: the source has no transaction log in "
                     + origin.config().dataLogDir());
         }
@@ -293,14 +291,12 @@ final class Conversion {
         for (Path directory : target.directories()) {
             Optional<FileOwner> owner = FileOwner.ofDirectory(directory);
             Optional<FileOwner> before = FileOwner.ofDirectory(origin.config().dataDir());
-            boolean becomesRootOwned = owner.filter(FileOwner::isRoot).isPresent()
+            boolean toRoot = owner.filter(FileOwner::isRoot).isPresent()
                     && !before.map(FileOwner::isRoot).orElse(true);
-            if (!ownersAssigned || becomesRootOwned) {
+            if (!ownersAssigned || toRoot) {
                 out.println("note: some files in " + directory
                         + " are not owned by the server's user. Before startup, run: chown -R "
-                        + (becomesRootOwned ? before : owner)
-                                .map(FileOwner::toString)
-                                .orElse("") + " \"" + directory + "\"");
+                        + (toRoot ? before : owner).map(FileOwner::toString).orElse("") + " \"" + directory + "\"");
             }
         }
     }

@@ -33,9 +33,9 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
                     origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }
         StorageOwnership ownership = target.ownership();
-        StoredExtent sourceExtent = StoredExtent.of(source);
+        StoredExtent own = StoredExtent.of(source);
         if (target.hasFolder()) {
-            check(sourceExtent, target, false);
+            check(own, target, false);
         }
         Config config = target.config();
         for (String storage : DirectoryInventory.scan(config).othersWithData(target.storage())) {
@@ -43,13 +43,13 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
                 DataLocation other = new DataLocation(
                         storage + ":" + config.dataDir(),
                         StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir()));
-                check(sourceExtent, other, inPlace && ownership.exclusiveOwner().isEmpty());
+                check(own, other, inPlace && ownership.exclusiveOwner().isEmpty());
             }
         }
     }
 
     /** @param isLeftover whether the conversion of an earlier release may have left the data, which then needs no option */
-    private void check(StoredExtent sourceExtent, DataLocation old, boolean isLeftover) throws IOException {
+    private void check(StoredExtent own, DataLocation old, boolean isLeftover) throws IOException {
         StoredExtent other;
         try {
             if (!old.holdsData(context)) {
@@ -66,7 +66,7 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
             boolean isDamaged = unreadable instanceof StorageException failure && failure.isDamage();
             // Unreadable data is set aside only if it is an outdated leftover, or corrupt and --set-aside is given. It
             // is never set aside for a source that was already converted.
-            if (sourceExtent.givenAway() || !(isOutdated || (setAside && isDamaged))) {
+            if (own.givenAway() || !(isOutdated || (setAside && isDamaged))) {
                 throw unreadable;
             }
             return;
@@ -74,11 +74,10 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
         if (!setAside && !isLeftover) {
             throw old.notEmpty();
         }
-        if (origin.isBeside(target) && isNewer(other, sourceExtent)) {
-            throw new ToolException(
-                    old.text() + " (" + other + ") has newer data than " + origin.text() + " (" + sourceExtent
-                            + "); nothing was changed. To lose the newer data, first move " + old.folders()
-                            + " to another directory");
+        if (origin.isBeside(target) && isNewer(other, own)) {
+            throw new ToolException(old.text() + " (" + other + ") has newer data than " + origin.text() + " (" + own
+                    + "); nothing was changed. To lose the newer data, first move " + old.folders()
+                    + " to another directory");
         }
     }
 
@@ -86,12 +85,10 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
      * Returns whether the other copy of the data is newer. Of unrelated histories, only the times can be compared. Otherwise the operator's choice of
      * the source applies if each copy is newer in some respect.
      */
-    private boolean isNewer(StoredExtent other, StoredExtent sourceExtent) throws IOException {
+    private boolean isNewer(StoredExtent other, StoredExtent own) throws IOException {
         if (target.ownership().exclusiveOwner().isPresent()) {
-            return other.timeMillis() == 0
-                    ? other.zxid() > sourceExtent.zxid()
-                    : other.timeMillis() > sourceExtent.timeMillis();
+            return other.timeMillis() == 0 ? other.zxid() > own.zxid() : other.timeMillis() > own.timeMillis();
         }
-        return sourceExtent.isOlderThan(other) && !(setAside && other.isOlderThan(sourceExtent));
+        return own.isOlderThan(other) && !(setAside && other.isOlderThan(own));
     }
 }

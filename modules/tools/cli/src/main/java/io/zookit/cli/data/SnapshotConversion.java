@@ -70,11 +70,11 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
             for (long zxid : storage.snapshots().zxids()) {
                 Path original = file(place, zxid);
                 try {
-                    Conversion.StateSummary summary =
+                    Conversion.StateSummary sum =
                             write(storage, zxid, copy.storage().snapshots());
-                    summary.verify(copy.storage(), zxid);
+                    sum.verify(copy.storage(), zxid);
                     replace(original, file(temporary, zxid));
-                    out.println("converted " + original + " to " + format + ": " + summary);
+                    out.println("converted " + original + " to " + format + ": " + sum);
                 } catch (CorruptStorageException | UnreadableStorageException | BrokenSnapshotException corrupt) {
                     out.println("skipped " + original + ": " + corrupt.getMessage());
                     complete = false;

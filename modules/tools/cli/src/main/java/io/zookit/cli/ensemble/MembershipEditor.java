@@ -165,8 +165,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         long id = line.id();
         out.println("Waiting for server " + id + " to catch up. The new membership needs it for a quorum.");
         out.flush();
-        Predicate<EnsembleStatus> ready =
-                now -> force ? isFollower(now, id) : isFollower(now, id) && hasCaughtUp(now, id);
+        Predicate<EnsembleStatus> ready = now -> force ? follows(now, id) : follows(now, id) && hasCaughtUp(now, id);
         EnsembleStatus status = ensemble.awaitWith(address, timeout, ready);
         if (!ready.test(status)) {
             throw refusal("Server " + id + " has not caught up within " + timeout.toSeconds()
@@ -191,8 +190,8 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                 before,
                 StagedVoter.stage(config(before), requireMember(before, id)),
                 "Server " + id + " is rejoining as a follower with weight 0.");
-        EnsembleStatus status = ensemble.await(timeout, now -> isFollower(now, id));
-        if (!isFollower(status, id)
+        EnsembleStatus status = ensemble.await(timeout, now -> follows(now, id));
+        if (!follows(status, id)
                 || !config(status).lines().equals(config(before).lines())) {
             throw refusal("Server " + id + " has not rejoined, or the membership was changed concurrently. "
                     + EnsembleCommand.describe(status) + " Run \"member promote\" again, or \"member remove\".");
@@ -200,7 +199,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
         return apply(status, result, "Promoted server " + id + " to a voter.");
     }
 
-    private static boolean isFollower(EnsembleStatus status, long id) {
+    private static boolean follows(EnsembleStatus status, long id) {
         return status.member(id)
                 .filter(member -> "follower".equals(member.report().text(Field.ROLE)))
                 .isPresent();
@@ -237,8 +236,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
     }
 
     /** Commits a membership, and returns the status once the ensemble serves with it. */
-    EnsembleStatus apply(EnsembleStatus before, EnsembleConfig next, String successMessage)
-            throws InterruptedException {
+    EnsembleStatus apply(EnsembleStatus before, EnsembleConfig next, String message) throws InterruptedException {
         EnsembleConfig config = config(before);
         Set<Long> serving = servingAfter(before, config, next);
         Long leader = before.leader().map(Member::id).orElse(null);
@@ -262,7 +260,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
             confirmed = sendReconfig(before, next);
         }
         if (confirmed) {
-            out.println(successMessage);
+            out.println(message);
             out.flush();
         }
         Predicate<EnsembleStatus> recovered = now -> isNewer(now, config)
@@ -278,7 +276,7 @@ record MembershipEditor(EnsembleAccess ensemble, Duration timeout, boolean force
                     || !found.servers().keySet().equals(next.servers().keySet())) {
                 throw refusal("The connection was lost, and the change has not taken effect so far. Check the status.");
             }
-            out.println(successMessage);
+            out.println(message);
         }
         // --force is also for members that the tool cannot query.
         if (!recovered.test(after) && !(force && after.health() == EnsembleStatus.Health.UNKNOWN)) {

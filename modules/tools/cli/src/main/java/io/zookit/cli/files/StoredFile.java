@@ -89,15 +89,12 @@ record StoredFile(Path path, String storage, String folder) {
      * @param prefix the file name prefix, {@code log} or {@code snapshot}
      */
     <T> T read(String prefix, ToolContext context, Function<Storage, T> reading) throws IOException {
-        Path tempDirectory = Files.createTempDirectory("zookit-file");
+        Path temp = Files.createTempDirectory("zookit-file");
         try {
-            Path copy = Files.createDirectory(tempDirectory.resolve(folder)).resolve(name(prefix));
+            Path copy = Files.createDirectory(temp.resolve(folder)).resolve(name(prefix));
             // Windows allows symbolic links only to privileged users.
             if (prefix.equals("snapshot")
-                    && tempDirectory
-                            .getFileSystem()
-                            .supportedFileAttributeViews()
-                            .contains("posix")) {
+                    && temp.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.createSymbolicLink(copy, path.toRealPath());
             } else {
                 // Copy log files instead of linking them, because opening the storage truncates an incomplete last
@@ -105,15 +102,15 @@ record StoredFile(Path path, String storage, String folder) {
                 Files.copy(path, copy);
             }
             try (DataLocation.Opened opened =
-                    DataLocation.parse(storage + ":" + tempDirectory, context).read(context)) {
+                    DataLocation.parse(storage + ":" + temp, context).read(context)) {
                 return reading.apply(opened.storage());
             }
         } catch (StorageException | BrokenSnapshotException unusable) {
             String reason = String.valueOf(unusable.getMessage())
-                    .replace(tempDirectory + tempDirectory.getFileSystem().getSeparator(), "");
+                    .replace(temp + temp.getFileSystem().getSeparator(), "");
             throw new ToolException(path + ": " + reason, ExitCodes.FINDINGS);
         } finally {
-            Directories.delete(tempDirectory);
+            Directories.delete(temp);
         }
     }
 

@@ -88,8 +88,8 @@ final class EnsembleHistory implements AutoCloseable {
         }
     }
 
-    private <T> T query(QuerySession querySession, Function<HistoryQueries, T> query) {
-        RemoteHistory history = history(querySession, member, Long.MAX_VALUE);
+    private <T> T query(QuerySession queries, Function<HistoryQueries, T> query) {
+        RemoteHistory history = history(queries, member, Long.MAX_VALUE);
         try {
             T result = query.apply(history);
             history.warnings().forEach(warning -> err.println("warning: " + HistoryText.printable(warning)));
@@ -102,7 +102,7 @@ final class EnsembleHistory implements AutoCloseable {
             }
             err.println(Console.reason(failure) + ".");
             use(fallbacks.remove());
-            return query(querySession, query);
+            return query(queries, query);
         }
     }
 
@@ -111,15 +111,15 @@ final class EnsembleHistory implements AutoCloseable {
         return lags;
     }
 
-    private void choose(QuerySession querySession, List<Long> members) {
+    private void choose(QuerySession queries, List<Long> members) {
         member = members.get(0);
         if (members.size() == 1) {
-            lags = history(querySession, member, Long.MAX_VALUE).lags();
+            lags = history(queries, member, Long.MAX_VALUE).lags();
             return;
         }
         List<Candidate> candidates = new ArrayList<>();
         for (long each : members) {
-            RemoteHistory history = history(querySession, each, PROBE_MILLIS);
+            RemoteHistory history = history(queries, each, PROBE_MILLIS);
             try {
                 candidates.add(new Candidate(each, history.lags(), history.range()));
             } catch (QueryException | HistoryException failed) {
@@ -151,12 +151,11 @@ final class EnsembleHistory implements AutoCloseable {
         err.flush();
     }
 
-    private static RemoteHistory history(QuerySession querySession, long serverId, long timeoutMillis) {
+    private static RemoteHistory history(QuerySession queries, long serverId, long timeoutMillis) {
         return new RemoteHistory(
                 (path, request) -> {
                     try {
-                        return querySession
-                                .jobs()
+                        return queries.jobs()
                                 .run(
                                         serverId,
                                         new MemberQuery(MemberQuery.Kind.HISTORY, 0, path, request),
