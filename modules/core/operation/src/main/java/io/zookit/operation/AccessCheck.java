@@ -39,7 +39,9 @@ public final class AccessCheck {
      */
     private static final int EXPANSION_UNITS = 32;
 
-    private static final int ENTRY_ALLOWANCE_UNITS = 128;
+    
+/** The work that each checked ACL entry adds to the limit. A check that costs more than this is cached. */
+private static final int ENTRY_ALLOWANCE_UNITS = 128;
     private static final long UNITS_MAX = 10_000_000;
     private static final int LOGGED_CHARACTERS_MAX = 200;
 
@@ -47,7 +49,7 @@ public final class AccessCheck {
     private final LimitListener listener;
     private long unitsLeft = UNITS_MAX;
     private long unitsSpent;
-    private boolean reported;
+    private boolean limitReported;
     private boolean denialReported;
     /** Whether an {@link AccessMatcher} has applied to the current evaluation, whose result thus cannot be cached. */
     private boolean matcherApplied;
@@ -60,7 +62,7 @@ public final class AccessCheck {
      * The cached results of expensive checks, by ACL. Each value is a bit set with two bits per permission value:
      * "checked" and "granted".
      */
-    private @Nullable IdentityHashMap<List<Acl>, Long> results;
+    private @Nullable IdentityHashMap<List<Acl>, Long> cachedResults;
 
     /**
      * Starts the checks of one request of one client.
@@ -86,7 +88,7 @@ public final class AccessCheck {
         if (!access.dependsOnRequest()) {
             return aclAllows(acl, permission, null, identities);
         }
-        return allowsAny(path, acl, permission, newAcl, identities, true);
+        return allowsAny(path, acl, permission, newAcl, identities, /* reportsDenial= */ true);
     }
 
     /** Like {@link #allows}, for a permission whose absence only changes the response, and so is not a denial. */
@@ -94,7 +96,7 @@ public final class AccessCheck {
         if (!access.dependsOnRequest()) {
             return aclAllows(acl, permission, null, identities);
         }
-        return allowsAny(path, acl, permission, List.of(), identities, false);
+        return allowsAny(path, acl, permission, List.of(), identities, /* reportsDenial= */ false);
     }
 
     /** Checks only an ACL, for a path that is not known yet. The change itself needs the complete check. */
@@ -123,7 +125,7 @@ public final class AccessCheck {
 
     /** Returns whether the ACL and the authorizers agree on at least one of the permissions. */
     private boolean allowsAny(
-            String requested, List<Acl> acl, int permissions, List<Acl> newAcl, List<Id> identities, boolean reports) {
+            String requested, List<Acl> acl, int permissions, List<Acl> newAcl, List<Id> identities, boolean reportsDenial) {
         if (access.isUnrestricted(acl) || isSuper(identities)) {
             return true;
         }
@@ -146,7 +148,7 @@ public final class AccessCheck {
                 denial = denial == null ? () -> describeDenial(plugin, request, identities) : denial;
             }
         }
-        if (denial != null && reports && !denialReported) {
+        if (denial != null && reportsDenial && !denialReported) {
             denialReported = true;
             listener.exceeded(Limit.AUTHORIZATION, denial);
         }
@@ -182,11 +184,11 @@ public final class AccessCheck {
         if (exhausted) {
             return false;
         }
-        long checked = 1L << permission;
-        long granted = checked << Integer.SIZE;
-        long known = results == null ? 0 : results.getOrDefault(acl, 0L);
-        if ((known & checked) != 0) {
-            return (known & granted) != 0;
+        long checkedBit = 1L << permission;
+        long grantedBit = checkedBit << Integer.SIZE;
+        long cached = cachedResults == null ? 0 : cachedResults.getOrDefault(acl, 0L);
+        if ((cached & checkedBit) != 0) {
+            return (cached & grantedBit) != 0;
         }
         long spentBefore = unitsSpent;
         long leftBefore = unitsLeft;
@@ -199,10 +201,10 @@ public final class AccessCheck {
             return allowed && !exhausted;
         }
         if (unitsSpent - spentBefore > ENTRY_ALLOWANCE_UNITS) {
-            if (results == null) {
-                results = new IdentityHashMap<>();
+            if (cachedResults == null) {
+                cachedResults = new IdentityHashMap<>();
             }
-            results.put(acl, known | checked | (allowed ? granted : 0));
+            cachedResults.put(acl, cached | checkedBit | (allowed ? grantedBit : 0));
         }
         return allowed;
     }
@@ -262,7 +264,9 @@ public final class AccessCheck {
         return spend(EXPANSION_UNITS + identity.id().length() / MATCH_UNITS);
     }
 
-    private boolean spend(long units) {
+    
+/** Deducts work from the limit. Returns false if too little is left, and reports that once. */
+private boolean spend(long units) {
         if (units <= unitsLeft) {
             unitsLeft -= units;
             unitsSpent += units;
@@ -271,8 +275,8 @@ public final class AccessCheck {
         // Count a check that exceeded the work limit as expensive, so that its result is cached and the ACL is not
         // scanned again.
         unitsSpent += ENTRY_ALLOWANCE_UNITS;
-        if (!reported) {
-            reported = true;
+        if (!limitReported) {
+            limitReported = true;
             listener.exceeded(
                     Limit.ACL_WORK,
                     () ->

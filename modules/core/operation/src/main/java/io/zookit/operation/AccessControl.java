@@ -31,22 +31,22 @@ public final class AccessControl {
     private final Map<String, Authorizer> authorizers;
     private final boolean hasAuthorizers;
     private final boolean dependsOnRequest;
-    private final boolean skip;
+    private final boolean skipAcl;
 
     /**
      * Creates an access checker.
      *
      * @param schemes the configured schemes by name; each denies access if its plugin fails
      * @param authorizers the authorization plugins by id; each denies access if it fails
-     * @param skip whether every ACL grants everything, as set by {@code skipACL}; the authorizers still apply
+     * @param skipAcl whether every ACL grants everything, as set by {@code skipACL}; the authorizers still apply
      */
-    public AccessControl(Map<String, AuthScheme> schemes, Map<String, Authorizer> authorizers, boolean skip) {
+    public AccessControl(Map<String, AuthScheme> schemes, Map<String, Authorizer> authorizers, boolean skipAcl) {
         this.schemes = Map.copyOf(schemes);
         schemes.forEach((name, scheme) -> scheme.accessMatcher().ifPresent(matcher -> matchers.put(name, matcher)));
         this.authorizers = new LinkedHashMap<>(authorizers);
         this.hasAuthorizers = !authorizers.isEmpty();
         this.dependsOnRequest = hasAuthorizers || !matchers.isEmpty();
-        this.skip = skip;
+        this.skipAcl = skipAcl;
     }
 
     /**
@@ -127,7 +127,7 @@ public final class AccessControl {
      * every client can change the ACL of the config znode, so only a superuser may.
      */
     boolean mayOperate(List<Acl> configAcl, List<Id> identities) {
-        return skip ? isSuper(identities) : allows(ZnodePath.CONFIG, configAcl, Permissions.WRITE, identities);
+        return skipAcl ? isSuper(identities) : allows(ZnodePath.CONFIG, configAcl, Permissions.WRITE, identities);
     }
 
     private AccessCheck singleCheck() {
@@ -136,7 +136,7 @@ public final class AccessControl {
 
     /** Returns whether an ACL allows everything to everyone, without inspecting its entries. */
     boolean isOpen(List<Acl> acl) {
-        return acl == Acl.OPEN_UNSAFE || skip || acl.isEmpty();
+        return acl == Acl.OPEN_UNSAFE || skipAcl || acl.isEmpty();
     }
 
     /** Returns whether one of the identities is the superuser. */
@@ -162,15 +162,15 @@ public final class AccessControl {
      * @return the ACL to store, or {@code null} if the requested one is invalid (INVALID_ACL)
      */
     @Nullable
-    List<Acl> complete(List<Acl> wished, List<Id> identities, AccessCheck check) {
-        if (wished == Acl.OPEN_UNSAFE || wished.equals(Acl.OPEN_UNSAFE)) {
+    List<Acl> complete(List<Acl> requested, List<Id> identities, AccessCheck check) {
+        if (requested == Acl.OPEN_UNSAFE || requested.equals(Acl.OPEN_UNSAFE)) {
             return Acl.OPEN_UNSAFE;
         }
         // As the client protocol specifies, duplicates are removed only among the requested entries. Duplicates that
         // result from expanding an auth entry are kept.
         List<Acl> completed = new ArrayList<>();
         Set<Acl> seen = new TreeSet<>(AclOrder::compare);
-        for (Acl entry : wished) {
+        for (Acl entry : requested) {
             if (!seen.add(entry)) {
                 continue;
             }
@@ -189,13 +189,13 @@ public final class AccessControl {
             return List.of(entry);
         }
         if (entry.id().scheme().equals(AUTH_SCHEME)) {
-            return proved(entry.permissions(), identities, check);
+            return expandAuthEntry(entry.permissions(), identities, check);
         }
         AuthScheme scheme = schemes.get(entry.id().scheme());
         return scheme != null && scheme.valid(entry.id().id()) ? List.of(entry) : List.of();
     }
 
-    private List<Acl> proved(int permissions, List<Id> identities, AccessCheck check) {
+    private List<Acl> expandAuthEntry(int permissions, List<Id> identities, AccessCheck check) {
         List<Acl> entries = new ArrayList<>();
         for (Id identity : identities) {
             if (!check.mayExpand(identity)) {

@@ -134,7 +134,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         return prepare(
-                request, mode, mode.isSequential() ? sequential(path, parent, context) : path, acl, parent, context);
+                request, mode, mode.isSequential() ? sequentialPath(path, parent, context) : path, acl, parent, context);
     }
 
     private Txn prepare(
@@ -151,9 +151,9 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         if (!QuotaValues.allows(path, request.data())) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS);
         }
-        ErrorCode excess = excess(request, mode, path, context);
-        if (excess != ErrorCode.OK) {
-            return Rejection.of(excess);
+        ErrorCode limitError = limitError(request, mode, path, context);
+        if (limitError != ErrorCode.OK) {
+            return Rejection.of(limitError);
         }
         return new Txn.Create(
                 txnType(mode),
@@ -174,13 +174,15 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         return mode != null && mode.isSequential() ? path + suffix(0) : path;
     }
 
-    private static ErrorCode excess(Create request, CreateMode mode, String path, PrepareContext context) {
+    
+/** Checks the quotas, and then the session's limit on ephemeral znodes. */
+private static ErrorCode limitError(Create request, CreateMode mode, String path, PrepareContext context) {
         byte[] data = request.data();
-        ErrorCode byQuota = context.limits().quota(context.pending(), path, 1, data == null ? 0 : data.length);
-        return byQuota == ErrorCode.OK && mode.isEphemeral()
+        ErrorCode quotaError = context.limits().quota(context.pending(), path, 1, data == null ? 0 : data.length);
+        return quotaError == ErrorCode.OK && mode.isEphemeral()
                 ? context.limits()
                         .mayOwnOneMore(context.pending(), context.header().sessionId())
-                : byQuota;
+                : quotaError;
     }
 
     /**
@@ -212,7 +214,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         return mode != null && mode.isEphemeral() && code != OpCode.CREATE_CONTAINER;
     }
 
-    private static String sequential(String path, PendingZnode parent, PrepareContext context) {
+    private static String sequentialPath(String path, PendingZnode parent, PrepareContext context) {
         PendingTree pending = context.pending();
         String parentPath = path.substring(0, Math.max(path.lastIndexOf('/'), 1));
         int number = pending.nextSequence(parentPath, parent, taken -> pending.find(path + suffix(taken)) != null);

@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
 final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
     private static final int PART_HEADER_BYTES = 9;
 
-    private final Map<OpCode, WriteOperation<?>> parts;
+    private final Map<OpCode, WriteOperation<?>> partOperations;
     private final Extensions extensions;
 
     /**
      * Creates the operation.
      *
-     * @param parts the operations that are allowed within a multi
+     * @param partOperations the operations that are allowed within a multi
      */
-    MultiOperation(Map<OpCode, WriteOperation<?>> parts, Extensions extensions) {
+    MultiOperation(Map<OpCode, WriteOperation<?>> partOperations, Extensions extensions) {
         this.extensions = extensions;
-        this.parts = Map.copyOf(parts);
+        this.partOperations = Map.copyOf(partOperations);
     }
 
     /**
@@ -95,7 +95,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
 
     @Override
     public Multi decode(JuteReader body) {
-        List<Part<?>> read = new ArrayList<>();
+        List<Part<?>> decoded = new ArrayList<>();
         boolean extended = false;
         int standardBytes = 0;
         MultiHeader header;
@@ -103,22 +103,22 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
             OpCode code = OpCode.ofCode(header.type());
             ExtensionWriteOperation extension = code == null ? extensions.write(header.type()) : null;
             if (extension != null) {
-                read.add(Part.read(extension, body));
+                decoded.add(Part.read(extension, body));
                 extended = true;
                 continue;
             }
             int before = body.remaining();
-            WriteOperation<?> operation = code == null ? null : parts.get(code);
+            WriteOperation<?> operation = code == null ? null : partOperations.get(code);
             if (operation == null) {
                 throw new WireFormatException("operation " + header.type() + " cannot be part of a multi");
             }
-            read.add(RestoreExtension.resolve(
+            decoded.add(RestoreExtension.resolve(
                     operation instanceof CreateOperation create
                             ? createPart(create, body)
                             : Part.read(operation, body)));
             standardBytes += PART_HEADER_BYTES + before - body.remaining();
         }
-        return new Multi(List.copyOf(read), extended, standardBytes);
+        return new Multi(List.copyOf(decoded), extended, standardBytes);
     }
 
     private Part<?> createPart(CreateOperation operation, JuteReader body) {
@@ -127,7 +127,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
         if (code == operation.code()) {
             return new Part<>(operation, request);
         }
-        return new Part<>((CreateOperation) Objects.requireNonNull(parts.get(code)), request.withoutTtl());
+        return new Part<>((CreateOperation) Objects.requireNonNull(partOperations.get(code)), request.withoutTtl());
     }
 
     @Override
@@ -252,7 +252,7 @@ final class MultiOperation implements WriteOperation<MultiOperation.Multi> {
                     default -> part.type();
                 };
         MultiHeader.result(resultType).write(response);
-        WriteOperation<?> operation = parts.get(part.type());
+        WriteOperation<?> operation = partOperations.get(part.type());
         if (operation != null) {
             operation.writeResponse(part, response);
         }

@@ -42,10 +42,10 @@ public record RequestLimits(
      * persistent one, which counts as two watches, so this check allows the limit to be exceeded by one.
      */
     ErrorCode mayWatchAgain(WatchTable<Caller> watches, String path, WatcherType type, Caller caller) {
-        long has = watches.watchCount(caller);
+        long current = watches.watchCount(caller);
         boolean fits = watchesPerConnection == 0
-                || has < watchesPerConnection
-                || has + watches.watchesMore(path, caller, type) <= watchesPerConnection + 1L;
+                || current < watchesPerConnection
+                || current + watches.watchesMore(path, caller, type) <= watchesPerConnection + 1L;
         return fits ? checkWatchBytes(watches, path, type, caller) : tooManyWatches(caller);
     }
 
@@ -117,30 +117,30 @@ public record RequestLimits(
      * @param bytesAdded the change in data size, which may be negative
      */
     ErrorCode quota(PendingTree pending, String path, int countAdded, long bytesAdded) {
-        QuotaUsage use = pending.quota(path);
-        if (use == null) {
+        QuotaUsage usage = pending.quota(path);
+        if (usage == null) {
             return ErrorCode.OK;
         }
-        QuotaValues limits = use.limits();
+        QuotaValues limits = usage.limits();
         ErrorCode byCount = countAdded == 0
                 ? ErrorCode.OK
-                : check(use.path(), "count", use.count() + countAdded, limits.count(), limits.countHardLimit());
+                : checkQuotaLimit(usage.path(), "count", usage.count() + countAdded, limits.count(), limits.countHardLimit());
         if (byCount != ErrorCode.OK || bytesAdded == 0) {
             return byCount;
         }
-        return check(use.path(), "bytes", use.bytes() + bytesAdded, limits.bytes(), limits.byteHardLimit());
+        return checkQuotaLimit(usage.path(), "bytes", usage.bytes() + bytesAdded, limits.bytes(), limits.byteHardLimit());
     }
 
-    private ErrorCode check(String path, String unit, long wanted, long soft, long hard) {
+    private ErrorCode checkQuotaLimit(String path, String unit, long resulting, long soft, long hard) {
         boolean isHard = hard != QuotaValues.NONE;
         long allowed = isHard ? hard : soft;
-        if (allowed <= QuotaValues.NONE || wanted <= allowed) {
+        if (allowed <= QuotaValues.NONE || resulting <= allowed) {
             return ErrorCode.OK;
         }
         boolean refused = isHard && enforceQuota;
         listener.exceeded(
                 refused ? Limit.HARD_QUOTA : Limit.QUOTA,
-                () -> "quota of " + path + " exceeded: " + unit + " " + wanted + ", " + (isHard ? "hard" : "soft")
+                () -> "quota of " + path + " exceeded: " + unit + " " + resulting + ", " + (isHard ? "hard" : "soft")
                         + " limit " + allowed + (refused ? "; refused" : "; allowed"));
         if (refused) {
             listener.quotaRefused(path);

@@ -36,7 +36,7 @@ final class RestoreExtension {
 
     /** Returns the replacement for a decoded part of a multiRead, or the part itself if its path is not reserved. */
     static MultiReadOperation.Part resolve(MultiReadOperation.Part part) {
-        String path = below(RestorePaths.RAW, part.request().path());
+        String path = stripPrefix(RestorePaths.RAW, part.request().path());
         return path == null || part.operation().code() != OpCode.GET_DATA
                 ? part
                 : new MultiReadOperation.Part(new RawRead(part.operation()), new PathRequest(path, false));
@@ -45,9 +45,9 @@ final class RestoreExtension {
     /** Returns the replacement for a decoded part of a multi, or the part itself if its path is not reserved. */
     static MultiOperation.Part<?> resolve(MultiOperation.Part<?> part) {
         if (part.request() instanceof SetData set && part.operation() instanceof SetDataOperation operation) {
-            String path = below(RestorePaths.VERSION, set.path());
+            String path = stripPrefix(RestorePaths.VERSION, set.path());
             if (path != null) {
-                return replaced(
+                return replacementPart(
                         operation,
                         new SetData(path, set.data(), ANY_VERSION),
                         // Tools detect this path by the error for a negative version, which changes nothing.
@@ -57,20 +57,20 @@ final class RestoreExtension {
                         (request, context) -> raiseVersion(operation, request, set.version(), context));
             }
         } else if (part.request() instanceof Create create && part.operation() instanceof CreateOperation operation) {
-            String path = below(RestorePaths.COUNTER, create.path());
+            String path = stripPrefix(RestorePaths.COUNTER, create.path());
             if (path != null) {
-                Create real = new Create(path, null, create.acl(), create.flags(), create.ttlMillis());
-                return replaced(
+                Create targetCreate = new Create(path, null, create.acl(), create.flags(), create.ttlMillis());
+                return replacementPart(
                         operation,
-                        real,
-                        (access, identities) -> operation.isAuthorized(real, access, identities)
+                        targetCreate,
+                        (access, identities) -> operation.isAuthorized(targetCreate, access, identities)
                                 && access.isAuthorized(ZnodePath.parent(path), Permissions.ADMIN, identities),
-                        (request, context) -> raiseCounter(operation, request, number(create.data()), context));
+                        (request, context) -> raiseCounter(operation, request, decodeCounter(create.data()), context));
             }
         } else if (part.request() instanceof CheckVersion check
                 && part.operation() instanceof CheckOperation operation) {
             if (RestorePaths.EPOCH.equals(check.path())) {
-                return replaced(
+                return replacementPart(
                         operation,
                         check,
                         (access, identities) -> check.version() <= 0
@@ -78,9 +78,9 @@ final class RestoreExtension {
                                 || access.isAuthorized(ZnodePath.ROOT, Permissions.ADMIN, identities),
                         RestoreExtension::raiseEpoch);
             }
-            String path = below(RestorePaths.CREATED, check.path());
+            String path = stripPrefix(RestorePaths.CREATED, check.path());
             if (path != null) {
-                return replaced(
+                return replacementPart(
                         operation,
                         new CheckVersion(path, ANY_VERSION),
                         (access, identities) -> access.isAuthorized(path, Permissions.READ, identities),
@@ -90,7 +90,9 @@ final class RestoreExtension {
         return part;
     }
 
-    private static @Nullable String below(String prefix, @Nullable String path) {
+    
+/** Returns the real path that follows a reserved prefix, or {@code null} if the path is not below the prefix. */
+private static @Nullable String stripPrefix(String prefix, @Nullable String path) {
         if (path == null || !path.startsWith(prefix)) {
             return null;
         }
@@ -101,14 +103,14 @@ final class RestoreExtension {
     }
 
     /** Returns the number in a request's data, or a negative value if there is no valid one. */
-    private static int number(byte @Nullable [] data) {
+    private static int decodeCounter(byte @Nullable [] data) {
         return data == null || data.length != Integer.BYTES
                 ? -1
                 : ByteBuffer.wrap(data).getInt();
     }
 
-    private static Txn raiseVersion(SetDataOperation operation, SetData request, int wanted, PrepareContext context) {
-        if (wanted < 0) {
+    private static Txn raiseVersion(SetDataOperation operation, SetData request, int minimum, PrepareContext context) {
+        if (minimum < 0) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS);
         }
         Txn txn = operation.prepare(request, context);
@@ -119,11 +121,11 @@ final class RestoreExtension {
         if (node == null || !context.allows(set.path(), node.acl(), Permissions.ADMIN)) {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
-        return new Txn.SetData(set.type(), set.path(), set.data(), Math.max(set.version(), wanted));
+        return new Txn.SetData(set.type(), set.path(), set.data(), Math.max(set.version(), minimum));
     }
 
-    private static Txn raiseCounter(CreateOperation operation, Create request, int wanted, PrepareContext context) {
-        if (wanted < 0) {
+    private static Txn raiseCounter(CreateOperation operation, Create request, int minimum, PrepareContext context) {
+        if (minimum < 0) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS);
         }
         Txn txn = operation.prepare(request, context);
@@ -141,10 +143,12 @@ final class RestoreExtension {
                 create.acl(),
                 create.ephemeral(),
                 create.ttlMillis(),
-                Math.max(create.parentCversion(), wanted));
+                Math.max(create.parentCversion(), minimum));
     }
 
-    private static Txn checkCreation(
+    
+/** Prepares a check that the low 32 bits of a znode's czxid have the expected value. */
+private static Txn checkCreation(
             CheckOperation operation, CheckVersion request, int expected, PrepareContext context) {
         Txn txn = operation.prepare(request, context);
         if (!(txn instanceof Txn.Check check)) {
@@ -155,17 +159,17 @@ final class RestoreExtension {
     }
 
     private static Txn raiseEpoch(CheckVersion request, PrepareContext context) {
-        int wanted = request.version();
-        if (wanted < 0 || wanted > RestorePaths.EPOCH_MAX) {
+        int minimum = request.version();
+        if (minimum < 0 || minimum > RestorePaths.EPOCH_MAX) {
             return Rejection.of(ErrorCode.BAD_ARGUMENTS);
         }
-        if (wanted > Zxid.epoch(context.header().zxid())) {
+        if (minimum > Zxid.epoch(context.header().zxid())) {
             if (!mayRaiseEpoch(context)) {
                 return Rejection.of(ErrorCode.NO_AUTH);
             }
-            context.pending().requireEpoch(wanted);
+            context.pending().requireEpoch(minimum);
         }
-        return new Txn.Check(RestorePaths.EPOCH, wanted);
+        return new Txn.Check(RestorePaths.EPOCH, minimum);
     }
 
     /**
@@ -182,7 +186,7 @@ final class RestoreExtension {
         return root != null && root.childCount() == 1 && context.allows(ZnodePath.ROOT, root.acl(), Permissions.ADMIN);
     }
 
-    private static <R extends RequestBody> MultiOperation.Part<R> replaced(
+    private static <R extends RequestBody> MultiOperation.Part<R> replacementPart(
             WriteOperation<R> standard,
             R request,
             BiPredicate<AccessCheck, List<Id>> authorization,

@@ -137,7 +137,8 @@ public final class WatchReplay {
     /** Copies the remaining watches to the server's table. Returns false if they exceed a watch limit. */
     public boolean activate(ReadContext context) {
         List<String> all = watches.paths(context.caller());
-        for (WatchCatchUp kind : EnumSet.complementOf(EnumSet.of(WatchCatchUp.EXIST))) {
+        // The table stores exist watches as data watches.
+for (WatchCatchUp kind : EnumSet.complementOf(EnumSet.of(WatchCatchUp.EXIST))) {
             List<String> paths = all.stream()
                     .filter(path -> watches.contains(path, context.caller(), kind.type()))
                     .toList();

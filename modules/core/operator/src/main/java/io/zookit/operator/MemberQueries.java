@@ -35,7 +35,7 @@ public final class MemberQueries implements QueryControl, TimedTask {
     private static final Logger LOG = LoggerFactory.getLogger(MemberQueries.class);
     private static final int QUERIES_MAX = 32;
     private static final int RESULT_BYTES_MAX = 512 << 10;
-    private static final int RESULT_MILLIS = 10_000;
+    private static final int RESULT_RETENTION_MILLIS = 10_000;
 
     /** @param sessionId the only session that may fetch the result, or 0 */
     private record Pending(CompletableFuture<byte[]> result, long startMillis, long sessionId) {}
@@ -200,14 +200,14 @@ public final class MemberQueries implements QueryControl, TimedTask {
                                     failure(
                                             "it did not respond; it may be down or overloaded, or run Apache ZooKeeper or an earlier build")));
         }
-        while (deadline(unfetched, RESULT_MILLIS) <= nowMillis) {
+        while (deadline(unfetched, RESULT_RETENTION_MILLIS) <= nowMillis) {
             removeOldest(unfetched);
         }
     }
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return Math.min(deadline(relayed, MemberMailbox.EXPIRY_MILLIS), deadline(unfetched, RESULT_MILLIS));
+        return Math.min(deadline(relayed, MemberMailbox.EXPIRY_MILLIS), deadline(unfetched, RESULT_RETENTION_MILLIS));
     }
 
     private static long deadline(Map<Long, Pending> queries, int lifetimeMillis) {

@@ -73,11 +73,12 @@ record MemberStatusReport(
                     .set(Field.DRAINING, facts.isDraining())
                     .set(Field.TRANSFER, ensemble.lastTransfer());
         }
-        Map<String, List<Double>> measured = options.runtime().plugins();
-        status.set(Field.CLIENT_REVOCATIONS, revocations(measured, "client_revocations"))
-                .set(Field.QUORUM_REVOCATIONS, revocations(measured, "quorum_revocations"));
-        MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
-        addDetails(facts, measured, details);
+        Map<String, List<Double>> pluginMetrics = options.runtime().plugins();
+        status.set(Field.CLIENT_REVOCATIONS, revocations(pluginMetrics, "client_revocations"))
+                .set(Field.QUORUM_REVOCATIONS, revocations(pluginMetrics, "quorum_revocations"));
+        // A caller who may not see the details still gets the conditions that follow from them, so they go to a separate builder.
+MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
+        addDetails(facts, pluginMetrics, details);
         return status.conditions(details.build()).build();
     }
 
@@ -97,16 +98,16 @@ record MemberStatusReport(
         }
     }
 
-    private void addDetails(PipelineFacts facts, Map<String, List<Double>> measured, MemberStatus.Builder status) {
+    private void addDetails(PipelineFacts facts, Map<String, List<Double>> pluginMetrics, MemberStatus.Builder status) {
         EnsembleMemberFacts ensemble = facts.ensemble();
         DataState data = facts.dataState();
         long disk = diskSpace.bytesBeforeFloor();
         status.set(Field.DISK_HEADROOM_BYTES, disk == Long.MAX_VALUE || data.awaitsRepair() ? null : disk);
-        status.set(Field.CERTIFICATE_SECONDS, seconds(measured, "certificate_days_left"))
-                .set(Field.QUORUM_CERTIFICATE_SECONDS, seconds(measured, "quorum_certificate_days_left"))
-                .set(Field.RENEWAL_SECONDS, seconds(measured, "certificate_renewal_days_left"))
-                .set(Field.CERTIFICATE_PROBLEM, flag(measured, "certificate_problems"))
-                .set(Field.QUORUM_CERTIFICATE_REJECTED, flag(measured, "quorum_certificate_rejected"));
+        status.set(Field.CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_days_left"))
+                .set(Field.QUORUM_CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "quorum_certificate_days_left"))
+                .set(Field.RENEWAL_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_renewal_days_left"))
+                .set(Field.CERTIFICATE_PROBLEM, trueIfAnyPositive(pluginMetrics, "certificate_problems"))
+                .set(Field.QUORUM_CERTIFICATE_REJECTED, trueIfAnyPositive(pluginMetrics, "quorum_certificate_rejected"));
         List<String> warnings = options.runtime().pluginWarnings().stream()
                 .map(text -> text.replaceFirst("\\.$", ""))
                 .toList();
@@ -116,8 +117,8 @@ record MemberStatusReport(
         facts.snapshots().historySeconds().ifPresent(seconds -> status.set(Field.HISTORY_SECONDS, seconds));
         status.set(Field.PURGE_FAILING, facts.snapshots().isPurgeFailing() ? true : null);
         status.plugins(options.runtime().activePlugins())
-                .set(Field.CONSOLE_HTTP_ADDRESS, adminAddress(measured, "console_http_port"))
-                .set(Field.CONSOLE_HTTPS_ADDRESS, adminAddress(measured, "console_https_port"));
+                .set(Field.CONSOLE_HTTP_ADDRESS, adminAddress(pluginMetrics, "console_http_port"))
+                .set(Field.CONSOLE_HTTPS_ADDRESS, adminAddress(pluginMetrics, "console_https_port"));
         long heapLimit = heap.dataLimitBytes();
         if (heapLimit != 0) {
             status.set(Field.HEAP_HEADROOM_BYTES, heap.ownHeadroomBytes()).set(Field.HEAP_LIMIT_BYTES, heapLimit);
@@ -129,32 +130,32 @@ record MemberStatusReport(
         }
     }
 
-    private @Nullable Endpoint adminAddress(Map<String, List<Double>> measured, String portMetric) {
-        List<Double> port = measured.get(portMetric);
+    private @Nullable Endpoint adminAddress(Map<String, List<Double>> pluginMetrics, String portMetric) {
+        List<Double> port = pluginMetrics.get(portMetric);
         return port == null
                 ? null
                 : new Endpoint(options.runtime().adminHost(), port.get(0).intValue());
     }
 
     /** Converts the lowest value of a metric in days. Returns {@code null} if no plugin has measured it. */
-    private static @Nullable Long seconds(Map<String, List<Double>> measured, String metric) {
-        return measured.getOrDefault(metric, List.of()).stream()
+    private static @Nullable Long minDaysAsSeconds(Map<String, List<Double>> pluginMetrics, String metric) {
+        return pluginMetrics.getOrDefault(metric, List.of()).stream()
                 .min(Double::compare)
                 .map(days -> Math.round(days * TimeUnit.DAYS.toSeconds(1)))
                 .orElse(null);
     }
 
-    private static @Nullable String revocations(Map<String, List<Double>> measured, String name) {
-        List<Double> count = measured.get(name);
-        List<Double> fingerprint = measured.get(name + "_fingerprint");
+    private static @Nullable String revocations(Map<String, List<Double>> pluginMetrics, String name) {
+        List<Double> count = pluginMetrics.get(name);
+        List<Double> fingerprint = pluginMetrics.get(name + "_fingerprint");
         return count == null || fingerprint == null
                 ? null
                 : count.get(0).longValue() + ","
                         + Long.toHexString(fingerprint.get(0).longValue());
     }
 
-    private static @Nullable String flag(Map<String, List<Double>> measured, String metric) {
-        return measured.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? "true" : null;
+    private static @Nullable String trueIfAnyPositive(Map<String, List<Double>> pluginMetrics, String metric) {
+        return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? "true" : null;
     }
 
     private static boolean isClient(ClientConnection connection) {

@@ -42,21 +42,25 @@ public final class Purger {
     private final LongPredicate releaseLog;
 
     /** Held during a purge; guards the verifier. */
-    private final Object purging = new Object();
+    private final Object purgeLock = new Object();
 
     private final SnapshotVerifier verifier;
     private final HistoryStart historyStart;
     private final AtomicLong deletionFailures = new AtomicLong();
     private final AtomicLong reclaimFailures = new AtomicLong();
 
-    private volatile boolean failing;
+    
+/** Whether a failure has been logged, and no run has succeeded since. */
+private volatile boolean failing;
 
     /** The number of periodic runs that need not look at the files. */
     private final AtomicInteger runsToSkip = new AtomicInteger();
 
     private final Worker worker = new Worker();
     private volatile boolean suspended;
-    private volatile boolean postponed;
+    
+/** Whether the last purge was skipped or did not complete, so that it must be repeated. */
+private volatile boolean postponed;
     private volatile long floorBytes;
     private volatile long nextSnapshotBytes;
     private volatile long newestSnapshotBytes;
@@ -79,14 +83,16 @@ public final class Purger {
 
     /** Starts the periodic work. */
     public void start(JobRunner workers) {
-        worker.start(workers, "purge", this::work);
+        worker.start(workers, "purge", this::periodicRun);
     }
 
-    private long work() {
-        if (runsToSkip.getAndUpdate(runs -> Math.max(0, runs - 1)) > 0 && !failing && (suspended || !postponed)) {
+    private long periodicRun() {
+        boolean maySkip = runsToSkip.getAndUpdate(runs -> Math.max(0, runs - 1)) > 0;
+boolean needsRetry = failing || (!suspended && postponed);
+if (maySkip && !needsRetry) {
             attempt(this::reclaimSpace);
         } else {
-            run(false);
+            purgeAndReport(/* afterSnapshot= */ false);
         }
         return INTERVAL_MILLIS;
     }
@@ -115,7 +121,7 @@ public final class Purger {
 
     /** Purges on the calling thread, which has just completed a snapshot. */
     void afterSnapshot() {
-        run(true);
+        purgeAndReport(/* afterSnapshot= */ true);
     }
 
     /**
@@ -124,7 +130,7 @@ public final class Purger {
      * @throws CancellationException if purging is suspended
      */
     public void purgeNow(int count) {
-        synchronized (purging) {
+        synchronized (purgeLock) {
             // The remaining snapshots may become the only copy of the data, so an earlier check is not enough.
             verifier.forget();
             purgeByCount(count);
@@ -135,7 +141,7 @@ public final class Purger {
 
     /** Applies the policy on the calling thread.  */
     public void purgeNow() {
-        synchronized (purging) {
+        synchronized (purgeLock) {
             if (policy.snapshots() > 0) {
                 purge(true);
             }
@@ -144,10 +150,10 @@ public final class Purger {
         reclaimSpace();
     }
 
-    private void run(boolean afterSnapshot) {
+    private void purgeAndReport(boolean afterSnapshot) {
         // A purge that fails may have deleted something, or may need the space of earlier deletions.
         boolean purged = attempt(() -> {
-            synchronized (purging) {
+            synchronized (purgeLock) {
                 if (afterSnapshot) {
                     verifier.retryCorrupt();
                     failing = false;
@@ -259,11 +265,12 @@ public final class Purger {
             files.logBytes().putIfAbsent(files.snapshots().lastKey() + 1, 0L);
         }
         List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
-        PurgePlan draft = plan(files, volumes);
-        if (!afterSnapshot && draft.freedBytes() == 0) {
+        // Verification reads whole snapshots, so a first plan shows whether there is anything to delete.
+PurgePlan unverifiedPlan = plan(files, volumes);
+        if (!afterSnapshot && unverifiedPlan.freedBytes() == 0) {
             return;
         }
-        if (draft.isForced() && draft.freedBytes() > 0) {
+        if (unverifiedPlan.isForced() && unverifiedPlan.freedBytes() > 0) {
             // The remaining snapshot may become the only copy of the data, so an earlier check is not enough.
             verifier.forget();
         }
@@ -325,7 +332,7 @@ public final class Purger {
     /** Aborts a purge in progress, waits for its end, and prevents purges until {@link #resume} is called. */
     public void suspend() {
         suspended = true;
-        synchronized (purging) {
+        synchronized (purgeLock) {
             // While purging is suspended, a leader's snapshot may replace one that could not be read.
             verifier.retryCorrupt();
         }

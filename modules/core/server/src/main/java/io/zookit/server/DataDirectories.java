@@ -36,7 +36,7 @@ final class DataDirectories {
      * Subdirectories that do not indicate stored data: {@code lost+found} exists on a new volume, and {@code logs}
      * holds the server's log output if the installation is read-only.
      */
-    private static final Set<String> NO_STORAGE = Set.of("lost+found", "logs");
+    private static final Set<String> NON_STORAGE_NAMES = Set.of("lost+found", "logs");
 
     private DataDirectories() {}
 
@@ -83,17 +83,21 @@ final class DataDirectories {
                     + (directory.equals(config.dataDir()) ? "dataDir." : "dataLogDir."));
         }
         if (!config.dataDirAutocreate()
-                && keepsFiles(config)
-                && !holdsFolders(config, inventory, directory)
-                && (StorageOwnership.isStandard(StorageSelection.name(config))
-                        || !Files.exists(directory.resolve(StorageOwnership.FILE)))) {
+                && usesFiles(config)
+                && !hasStorageDirectory(config, inventory, directory)
+                && !isClaimedByPlugin(config, directory)) {
             throw new DataDirectoryException(directory.toAbsolutePath()
                     + " contains no storage directory, and datadir.autocreate=false. The volume may not be mounted. "
                     + remedy(config));
         }
     }
 
-    /** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
+    /** Returns whether a third-party storage is selected and the directory has an ownership record. Such a storage may need no subdirectory. */
+private static boolean isClaimedByPlugin(Config config, Path directory) {
+return !StorageOwnership.isStandard(StorageSelection.name(config)) && Files.exists(directory.resolve(StorageOwnership.FILE));
+}
+
+/** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
     private static String remedy(Config config) {
         String folders = Stream.of(config.dataDir(), config.dataLogDir())
                 .distinct()
@@ -120,7 +124,7 @@ final class DataDirectories {
                 + ". Correct dataDir, or its parent's mode.");
     }
 
-    private static boolean keepsFiles(Config config) {
+    private static boolean usesFiles(Config config) {
         return !StorageSelection.name(config).equals(IN_MEMORY);
     }
 
@@ -128,21 +132,21 @@ final class DataDirectories {
      * Returns whether a directory has a subdirectory for any storage plugin. The selected plugin may change between
      * starts.
      */
-    private static boolean holdsFolders(Config config, DirectoryInventory inventory, Path directory) {
+    private static boolean hasStorageDirectory(Config config, DirectoryInventory inventory, Path directory) {
         // The server's own marker must not let a standalone server start empty.
-        boolean isMarked = config.mode() == Mode.STANDALONE
+        boolean hasOnlyMarker = config.mode() == Mode.STANDALONE
                 && RollbackMarker.find(directory.resolve(StoredData.APACHE_FOLDER))
                         .isPresent()
                 && Files.notExists(MapdbLayout.inside(directory))
                 && !StorageSelection.name(config).equals(StoredData.FILES);
         return inventory.entries().stream()
                 .filter(entry -> directory.resolve(entry.getFileName()).equals(entry) && Files.isDirectory(entry))
-                .filter(entry -> !(isMarked && entry.endsWith(StoredData.APACHE_FOLDER)))
+                .filter(entry -> !(hasOnlyMarker && entry.endsWith(StoredData.APACHE_FOLDER)))
                 .map(entry -> String.valueOf(entry.getFileName()))
                 .anyMatch(name -> !name.startsWith(".")
-                        && !NO_STORAGE.contains(name)
+                        && !NON_STORAGE_NAMES.contains(name)
                         && !name.equals(DataSwap.STAGING)
-                        && !(isMarked && SetAsideDirectories.isName(name)));
+                        && !(hasOnlyMarker && SetAsideDirectories.isName(name)));
     }
 
     private static void create(Path directory) {
@@ -184,7 +188,7 @@ final class DataDirectories {
     /** Updates the {@link RollbackMarker}. A full disk must not keep the server from starting. */
     static void updateRollbackMarker(Config config) {
         try {
-            if (keepsFiles(config) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
+            if (usesFiles(config) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
                 RollbackMarker.update(config);
             }
         } catch (IOException unwritable) {

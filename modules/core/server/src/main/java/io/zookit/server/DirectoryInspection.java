@@ -99,29 +99,31 @@ final class DirectoryInspection {
             ConvertedSource.check(config, this::load);
         }
         if (state instanceof DirectoryState.LegacyPair) {
-            return inspectPair(isCheck);
+            return inspectLegacyPair(isCheck);
         }
         return state instanceof DirectoryState.LogLost ? List.of() : warnings();
     }
 
-    private List<String> inspectPair(boolean isCheck) throws IOException {
-        try (Storage files = load(StorageSelection.withoutWrappers(config))) {
+    
+/** Compares the zxids of the storages, because the file names do not show which of them is current. */
+private List<String> inspectLegacyPair(boolean isCheck) throws IOException {
+        try (Storage storage = load(StorageSelection.withoutWrappers(config))) {
             // Opening a storage of an unknown layout may create or change files.
             boolean staysClosed =
-                    isCheck && files.paths().isEmpty() && files.readOnlyView().isEmpty();
+                    isCheck && storage.paths().isEmpty() && storage.readOnlyView().isEmpty();
             boolean isUnused = staysClosed
                     ? inventory.pathsOf(selected).isEmpty()
                             && !inventory.recorded().contains(selected)
-                    : !files.paths().isEmpty() && files.paths().stream().noneMatch(Files::exists);
+                    : !storage.paths().isEmpty() && storage.paths().stream().noneMatch(Files::exists);
             if (isUnused) {
-                refuseStandardData();
-                refuse(comparison.newerThanEmpty(files.location()));
+                refuseIfOtherHasData();
+                refuseIfAnyNewer(comparison.newerThanEmpty(storage.location()));
                 return List.of();
             }
             if (staysClosed) {
                 return notCompared("the storage engine " + selected + " has no read-only view");
             }
-            return compare(files) ? warnings() : List.of();
+            return verifyIsCurrent(storage) ? warnings() : List.of();
         } catch (StorageException failure) {
             if (!isCheck) {
                 throw failure;
@@ -134,18 +136,18 @@ final class DirectoryInspection {
         return List.of("the data of the storage engines below dataDir was not compared: " + reason);
     }
 
-    /** Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
-    private boolean compare(Storage files) throws IOException {
+    /** Throws if another storage has newer data. Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
+    private boolean verifyIsCurrent(Storage storage) throws IOException {
         IntegrityOptions options = IntegritySettings.of(config);
-        try (InspectedData data = InspectedData.unlocked(files, options)) {
+        try (InspectedData data = InspectedData.unlocked(storage, options)) {
             if (!data.lostState().isEmpty()
                     || (options.isMember() && data.values().isIncomplete())) {
                 return false;
             }
             if (data.isEmpty()) {
-                refuseStandardData();
+                refuseIfOtherHasData();
             }
-            refuse(comparison.newerThan(data.requireStorage()));
+            refuseIfAnyNewer(comparison.newerThan(data.requireStorage()));
         } catch (CorruptStorageException | UnreadableStorageException reportedByRecovery) {
             return false;
         }
@@ -158,14 +160,14 @@ final class DirectoryInspection {
     }
 
     /** Called if the selected storage is empty. */
-    private void refuseStandardData() throws IOException {
+    private void refuseIfOtherHasData() throws IOException {
         Optional<DirectoryState.Refused> refused = DirectoryState.ifEmpty(inventory, selected);
         if (refused.isPresent()) {
             throw refusals.of(refused.get());
         }
     }
 
-    private static void refuse(List<String> newer) {
+    private static void refuseIfAnyNewer(List<String> newer) {
         if (!newer.isEmpty()) {
             throw new DataDirectoryException(
                     String.join("\n", newer) + ". This server would serve the older data, so it does not start.");
@@ -174,31 +176,31 @@ final class DirectoryInspection {
 
     private List<String> warnings() throws IOException {
         List<String> warnings = new ArrayList<>(UnencodedData.warnings(config));
-        Path apache = config.dataDir().resolve(StoredData.APACHE_FOLDER);
+        Path apacheFolder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         List<FolderContent> folders = inventory.foldersOf(StoredData.FILES);
         // Apache ZooKeeper does not record where its log is. This is no error, because a restored snapshot has no log
         // either.
-        boolean lacksLog = folders.stream().anyMatch(folder -> folder.path().equals(apache) && folder.hasData())
+        boolean lacksLog = folders.stream().anyMatch(folder -> folder.path().equals(apacheFolder) && folder.hasData())
                 && folders.stream().noneMatch(folder -> !folder.isReadable() || folder.hasLog() || folder.hasValues());
         if (selected.equals(StoredData.FILES) && lacksLog) {
             warnings.add(
-                    apache + " has snapshots, but " + config.dataLogDir()
+                    apacheFolder + " has snapshots, but " + config.dataLogDir()
                             + " has no transaction log, so any writes after the newest snapshot are missing."
                             + " If ZooKeeper had a separate dataLogDir, set that key or mount its volume before clients connect");
         }
         if (!inventory.isOutsideApacheFolder(selected)) {
             return warnings;
         }
-        List<Path> old = inventory.withData().contains(StoredData.FILES)
+        List<Path> oldApacheData = inventory.withData().contains(StoredData.FILES)
                 ? inventory.pathsOf(StoredData.FILES)
                 : new SetAsideDirectories(config).apacheCopies();
-        if (!old.isEmpty()) {
-            warnings.add(apache + " is no longer updated, because the storage engine is " + selected
+        if (!oldApacheData.isEmpty()) {
+            warnings.add(apacheFolder + " is no longer updated, because the storage engine is " + selected
                     + ". A backup job that copies it does not save the current data."
-                    + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + old
+                    + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + oldApacheData
                     + " away; a rollback does not need them");
         } else {
-            warnings.add("the data is in " + refusals.foldersOf(selected) + ", so copying " + apache
+            warnings.add("the data is in " + refusals.foldersOf(selected) + ", so copying " + apacheFolder
                     + " saves nothing, and deleting it resets nothing. "
                     + (selected.equals(StoredData.MAPDB)
                             ? "To change that, see \"Changing the layout\" in docs/reference/data-directories.md"

@@ -24,34 +24,34 @@ import org.slf4j.LoggerFactory;
 final class InProcessConnection {
     private static final Logger LOG = LoggerFactory.getLogger(InProcessConnection.class);
     /** The number of unconsumed inbound bytes above which an end's own output is no longer delivered. */
-    private static final long LEFT_BYTES_MAX = 64 * 1024;
+    private static final long UNREAD_BYTES_MAX = 64 * 1024;
 
     private final PeerFacts peer;
     private final ConnectionHandler pipeline;
-    private final Executor home;
-    private final Consumer<InProcessConnection> ended;
+    private final Executor executor;
+    private final Consumer<InProcessConnection> onClosed;
     private final End client;
     private final End server;
     // Accessed only by the transport's thread, or by the closing thread after the transport's thread has ended.
-    private boolean gone;
+    private boolean closed;
 
     /**
      * @param pipeline the server's handler for the connection
-     * @param answers the client's receiver
-     * @param home runs tasks in order on one thread
-     * @param ended called when the connection has closed
+     * @param clientReceiver the client's receiver
+     * @param executor runs tasks in order on one thread
+     * @param onClosed called when the connection has closed
      */
     InProcessConnection(
             PeerFacts peer,
             ConnectionHandler pipeline,
-            ByteReceiver answers,
-            Executor home,
-            Consumer<InProcessConnection> ended) {
+            ByteReceiver clientReceiver,
+            Executor executor,
+            Consumer<InProcessConnection> onClosed) {
         this.peer = peer;
         this.pipeline = pipeline;
-        this.home = home;
-        this.ended = ended;
-        this.client = new End(answers);
+        this.executor = executor;
+        this.onClosed = onClosed;
+        this.client = new End(clientReceiver);
         this.server = new End(null);
     }
 
@@ -62,8 +62,8 @@ final class InProcessConnection {
 
     /** Registers the connection with the server. Bytes sent after this call are delivered after the registration. */
     void open() {
-        home.execute(() -> {
-            if (!gone) {
+        executor.execute(() -> {
+            if (!closed) {
                 guarded(() -> server.receiver = pipeline.opened(server));
             }
         });
@@ -71,11 +71,11 @@ final class InProcessConnection {
 
     /** Closes both ends. Call on the transport's thread, or after that thread has ended. */
     void end() {
-        if (gone) {
+        if (closed) {
             return;
         }
-        gone = true;
-        ended.accept(this);
+        closed = true;
+        onClosed.accept(this);
         server.notifyClosed();
         client.notifyClosed();
     }
@@ -100,11 +100,13 @@ final class InProcessConnection {
         private final Deque<ByteBuffer> incoming = new ArrayDeque<>();
 
         private long incomingBytes;
-        private boolean offerScheduled;
+        private boolean deliveryScheduled;
         private volatile boolean closing;
         // The remaining fields are accessed only by the transport's thread.
-        private boolean stopped;
-        private boolean heldBack;
+        private boolean readingPaused;
+        
+/** Whether delivery to this end waits for the other end, the sender, to read its own input. */
+private boolean blockedByBackpressure;
 
         End(@Nullable ByteReceiver receiver) {
             this.receiver = receiver;
@@ -122,7 +124,7 @@ final class InProcessConnection {
         @Override
         public void send(ByteBuffer bytes) {
             if (!closing && bytes.hasRemaining()) {
-                other().take(ByteBuffer.allocate(bytes.remaining())
+                other().enqueue(ByteBuffer.allocate(bytes.remaining())
                         .put(bytes.duplicate())
                         .flip());
             }
@@ -131,29 +133,29 @@ final class InProcessConnection {
         @Override
         public void sendUnchanging(ByteBuffer bytes) {
             if (!closing && bytes.hasRemaining()) {
-                other().take(bytes.slice());
+                other().enqueue(bytes.slice());
             }
         }
 
-        private void take(ByteBuffer bytes) {
+        private void enqueue(ByteBuffer bytes) {
             boolean mustSchedule;
             synchronized (incoming) {
                 incoming.add(bytes);
                 incomingBytes += bytes.remaining();
-                mustSchedule = !offerScheduled;
-                offerScheduled = true;
+                mustSchedule = !deliveryScheduled;
+                deliveryScheduled = true;
             }
             if (mustSchedule) {
-                home.execute(this::offer);
+                executor.execute(this::deliver);
             }
         }
 
         @Override
         public long pendingBytes() {
-            return other().leftBytes();
+            return other().unreadBytes();
         }
 
-        private long leftBytes() {
+        private long unreadBytes() {
             synchronized (incoming) {
                 return incomingBytes;
             }
@@ -161,63 +163,65 @@ final class InProcessConnection {
 
         @Override
         public void resumeReading() {
-            home.execute(() -> {
-                stopped = false;
-                offer();
+            executor.execute(() -> {
+                readingPaused = false;
+                deliver();
             });
         }
 
-        private void offer() {
+        private void deliver() {
             synchronized (incoming) {
-                offerScheduled = false;
+                deliveryScheduled = false;
             }
-            heldBack = other().leftBytes() > LEFT_BYTES_MAX;
-            if (!gone && !closing && !stopped && !heldBack) {
-                guarded(this::offerAll);
+            blockedByBackpressure = other().unreadBytes() > UNREAD_BYTES_MAX;
+            if (!closed && !closing && !readingPaused && !blockedByBackpressure) {
+                guarded(this::deliverAll);
             }
         }
 
-        private void offerAll() {
-            ByteReceiver to = receiver;
-            if (to == null || leftBytes() == 0) {
+        private void deliverAll() {
+            ByteReceiver target = receiver;
+            if (target == null || unreadBytes() == 0) {
                 return;
             }
-            boolean wasMuch = leftBytes() > LEFT_BYTES_MAX;
-            ByteBuffer rest = ByteBuffer.allocate(0);
-            for (long left = leftBytes(); left > 0 && !stopped; ) {
-                ByteBuffer next = takeSome();
-                left -= next.remaining();
-                rest = join(rest, next);
-                int before = rest.remaining();
-                stopped = !to.received(rest);
-                consumed(before - rest.remaining());
+            boolean wasAboveLimit = unreadBytes() > UNREAD_BYTES_MAX;
+            ByteBuffer unconsumed = ByteBuffer.allocate(0);
+            for (long pending = unreadBytes(); pending > 0 && !readingPaused; ) {
+                ByteBuffer next = takeNextChunk();
+                pending -= next.remaining();
+                unconsumed = join(unconsumed, next);
+                int before = unconsumed.remaining();
+                readingPaused = !target.received(unconsumed);
+                consumed(before - unconsumed.remaining());
             }
-            leave(rest);
+            putBack(unconsumed);
             if (this == server) {
                 pipeline.batchEnded();
             }
-            if (wasMuch && leftBytes() <= LEFT_BYTES_MAX) {
-                other().wasTaken();
+            if (wasAboveLimit && unreadBytes() <= UNREAD_BYTES_MAX) {
+                other().onOutputConsumed();
             }
         }
 
-        private void wasTaken() {
-            ByteReceiver from = receiver;
-            if (from != null) {
-                from.taken();
+        
+/** Called when the other end has read enough of what this end sent. Resumes a delivery that backpressure has blocked. */
+private void onOutputConsumed() {
+            ByteReceiver target = receiver;
+            if (target != null) {
+                target.taken();
             }
-            if (heldBack) {
-                offer();
+            if (blockedByBackpressure) {
+                deliver();
             }
         }
 
         /** Joins the first small buffers. A large one is returned as it is, so that the receiver can discard it without a copy. */
-        private ByteBuffer takeSome() {
+        private ByteBuffer takeNextChunk() {
             synchronized (incoming) {
                 ByteBuffer first = incoming.remove();
                 int length = first.remaining();
                 for (ByteBuffer next : incoming) {
-                    if ((long) length + next.remaining() > LEFT_BYTES_MAX) {
+                    if ((long) length + next.remaining() > UNREAD_BYTES_MAX) {
                         break;
                     }
                     length += next.remaining();
@@ -248,10 +252,10 @@ final class InProcessConnection {
             }
         }
 
-        private void leave(ByteBuffer rest) {
-            if (rest.hasRemaining()) {
+        private void putBack(ByteBuffer unconsumed) {
+            if (unconsumed.hasRemaining()) {
                 synchronized (incoming) {
-                    incoming.addFirst(rest);
+                    incoming.addFirst(unconsumed);
                 }
             }
         }
@@ -260,8 +264,8 @@ final class InProcessConnection {
         public void close() {
             if (!closing) {
                 closing = true;
-                home.execute(() -> {
-                    other().offer();
+                executor.execute(() -> {
+                    other().deliver();
                     end();
                 });
             }
@@ -269,10 +273,10 @@ final class InProcessConnection {
 
         private void notifyClosed() {
             closing = true;
-            ByteReceiver to = receiver;
-            if (to != null) {
+            ByteReceiver target = receiver;
+            if (target != null) {
                 try {
-                    to.closed();
+                    target.closed();
                 } catch (RuntimeException | Error failure) {
                     LOG.warn("Error while closing the in-process connection from {}", peer.remoteAddress(), failure);
                 }

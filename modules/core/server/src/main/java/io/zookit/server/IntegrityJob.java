@@ -54,14 +54,14 @@ final class IntegrityJob implements JobRunner.Job {
     private final Consumer<StorageException> onDirectoryReplaced;
     private final Runnable onDamageGone;
     private final long intervalMillis;
-    private final boolean adaptive;
+    private final boolean isIntervalAdaptive;
 
     private volatile boolean stopped;
     private long nextSaveMillis;
     private long zxidAtLastSave;
-    private long nextCheckMillis;
+    private long nextScrubMillis;
     private long sliceEndMillis;
-    private int failures;
+    private int consecutiveFailures;
     private long nextRecheckMillis = Long.MIN_VALUE;
 
     /** Each of the two callbacks ends the job, and must stop the server on another thread. */
@@ -84,9 +84,9 @@ final class IntegrityJob implements JobRunner.Job {
         }
         this.scrubber = new Scrubber(repair, node.operators().administration::rewriteSnapshot, this::checkAborted);
         this.intervalMillis = TimeUnit.SECONDS.toMillis(StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.number(config));
-        this.adaptive = !StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.isSet(config);
+        this.isIntervalAdaptive = !StorageKey.REPAIR_CHECK_INTERVAL_SECONDS.isSet(config);
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
-        this.nextCheckMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
+        this.nextScrubMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
         this.neededFiles = new NeededFiles(config);
     }
 
@@ -105,20 +105,20 @@ final class IntegrityJob implements JobRunner.Job {
 
     @Override
     public long work() {
-        saveIfDue();
+        savePositionIfDue();
         renewFiles();
         if (!stopped && repair.state().awaitsRepair() && clock.monotonicMillis() >= nextRecheckMillis) {
-            recheck();
+            recheckDamagedFiles();
         }
-        if (clock.monotonicMillis() >= nextCheckMillis) {
-            check();
+        if (clock.monotonicMillis() >= nextScrubMillis) {
+            scrub();
         }
         return stopped
                 ? JobRunner.OVER
-                : Math.max(1, Math.min(nextSaveMillis, nextCheckMillis) - clock.monotonicMillis());
+                : Math.max(1, Math.min(nextSaveMillis, nextScrubMillis) - clock.monotonicMillis());
     }
 
-    private void saveIfDue() {
+    private void savePositionIfDue() {
         if (clock.monotonicMillis() >= nextSaveMillis && hasSameDirectories()) {
             repair.savePosition(node.isStandalone());
             preallocateIfIdle();
@@ -148,7 +148,9 @@ final class IntegrityJob implements JobRunner.Job {
         }
     }
 
-    private boolean hasSameDirectories() {
+    
+/** Returns whether the data directories are still those that were opened. If not, stops the job and reports the replacement. */
+private boolean hasSameDirectories() {
         try {
             location.requireSameDirectories(repair.state().awaitsRepair());
             return true;
@@ -161,7 +163,7 @@ final class IntegrityJob implements JobRunner.Job {
         }
     }
 
-    private void recheck() {
+    private void recheckDamagedFiles() {
         boolean isFirst = nextRecheckMillis == Long.MIN_VALUE;
         long beganMillis = clock.monotonicMillis();
         try {
@@ -182,33 +184,33 @@ final class IntegrityJob implements JobRunner.Job {
         nextRecheckMillis = nowMillis + Math.max(RECHECK_MILLIS, RECHECK_IDLE_FACTOR * (nowMillis - beganMillis));
     }
 
-    private void check() {
+    private void scrub() {
         long beganMillis = clock.monotonicMillis();
         sliceEndMillis = beganMillis + SLICE_MILLIS;
-        long restMillis = intervalMillis;
+        long delayMillis = intervalMillis;
         try {
             checkAborted();
             if (!hasSameDirectories()) {
                 return;
             }
             location.restoreDirectories();
-            failures = scrubber.run(this::throttle) ? 0 : Math.min(failures + 1, DOUBLINGS_MAX);
-            restMillis <<= failures;
-            if (adaptive && repair.state() == DataState.OK) {
-                restMillis = Math.max(restMillis, IDLE_FACTOR * (clock.monotonicMillis() - beganMillis));
+            consecutiveFailures = scrubber.run(this::throttle) ? 0 : Math.min(consecutiveFailures + 1, DOUBLINGS_MAX);
+            delayMillis <<= consecutiveFailures;
+            if (isIntervalAdaptive && repair.state() == DataState.OK) {
+                delayMillis = Math.max(delayMillis, IDLE_FACTOR * (clock.monotonicMillis() - beganMillis));
             }
         } catch (CancellationException aborted) {
             LOG.debug("The check of the stored files is postponed: {}", aborted.getMessage());
         } catch (RuntimeException failure) {
-            LOG.warn("The check of the stored files failed; retrying in {} ms", restMillis, failure);
+            LOG.warn("The check of the stored files failed; retrying in {} ms", delayMillis, failure);
         }
-        nextCheckMillis = clock.monotonicMillis() + restMillis;
+        nextScrubMillis = clock.monotonicMillis() + delayMillis;
     }
 
     private void throttle() {
         checkAborted();
         if (clock.monotonicMillis() >= sliceEndMillis) {
-            saveIfDue();
+            savePositionIfDue();
             renewFiles();
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
             sliceEndMillis = clock.monotonicMillis() + SLICE_MILLIS;

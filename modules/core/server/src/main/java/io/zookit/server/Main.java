@@ -52,23 +52,23 @@ public final class Main {
         ServerCommandLine invocation;
         try {
             invocation = ServerCommandLine.read(args);
-        } catch (IllegalArgumentException wrong) {
-            return misused(wrong.getMessage() + System.lineSeparator());
+        } catch (IllegalArgumentException invalid) {
+            return printUsageError(invalid.getMessage() + System.lineSeparator());
         }
         try {
-            return carryOut(invocation);
+            return dispatch(invocation);
         } catch (IOException | RuntimeException failure) {
             System.err.println(text(failure));
             return exitCode(failure);
         }
     }
 
-    private static int misused(String reason) {
+    private static int printUsageError(String reason) {
         System.err.print(reason + ServerCommandLine.USAGE);
         return EXIT_INVALID;
     }
 
-    private static int carryOut(ServerCommandLine invocation) throws IOException {
+    private static int dispatch(ServerCommandLine invocation) throws IOException {
         String command = invocation.fourLetterCommand();
         if (invocation.isHelpRequested()) {
             System.out.print(ServerCommandLine.USAGE);
@@ -81,7 +81,7 @@ public final class Main {
         } else if (invocation.isPluginListRequested()) {
             listPlugins(invocation);
         } else if (invocation.arguments().isEmpty()) {
-            return misused("");
+            return printUsageError("");
         } else {
             start(invocation);
         }
@@ -126,11 +126,11 @@ public final class Main {
      * one, whose message alone rarely identifies the cause.
      */
     static String text(Exception failure) {
-        boolean unforeseen = failure instanceof RuntimeException
+        boolean unexpected = failure instanceof RuntimeException
                 && !(failure instanceof ServerFailedException)
-                && !isRefusal(failure)
-                && !isAboutData(failure);
-        if (!unforeseen) {
+                && !isStartupRejection(failure)
+                && !isDataFailure(failure);
+        if (!unexpected) {
             return String.valueOf(failure.getMessage());
         }
         StringWriter trace = new StringWriter();
@@ -140,19 +140,19 @@ public final class Main {
 
     /** Returns the exit code for a failure. A service manager restarts the server only after {@link #EXIT_FAILED}. */
     static int exitCode(Exception failure) {
-        if (isRefusal(failure)) {
-            return isOfSurroundings(failure) ? EXIT_FAILED : EXIT_INVALID;
+        if (isStartupRejection(failure)) {
+            return isTransient(failure) ? EXIT_FAILED : EXIT_INVALID;
         }
-        return isAboutData(failure) ? EXIT_NO_DATA_ACCESS : EXIT_FAILED;
+        return isDataFailure(failure) ? EXIT_NO_DATA_ACCESS : EXIT_FAILED;
     }
 
-    private static boolean isRefusal(Exception failure) {
+    private static boolean isStartupRejection(Exception failure) {
         return failure instanceof StartException
                 || failure instanceof SettingException
                 || failure instanceof TransportException;
     }
 
-    private static boolean isAboutData(Exception failure) {
+    private static boolean isDataFailure(Exception failure) {
         return failure instanceof DataDirectoryException || failure instanceof StorageException;
     }
 
@@ -160,7 +160,7 @@ public final class Main {
      * Returns whether the failure may be transient because DNS, a network address, a port or another server was not
      * available yet. A missing file is treated as a configuration error.
      */
-    private static boolean isOfSurroundings(Exception failure) {
+    private static boolean isTransient(Exception failure) {
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
             boolean file = cause instanceof FileSystemException || cause instanceof FileNotFoundException;
             if (cause instanceof IOException && !file) {

@@ -45,10 +45,10 @@ final class NeededFiles {
     /** File systems use a coarse clock, and a file that is written after a renewal must not appear older. */
     private static final long CLOCK_LAG_MILLIS = 20;
 
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long LIST_INTERVAL_MILLIS = 1_000;
 
     /** Limits the cost of listing a directory with thousands of files. */
-    private static final long PAUSE_MILLIS_PER_FILE = 5;
+    private static final long LIST_INTERVAL_MILLIS_PER_FILE = 5;
 
     private final Config config;
     private final String format;
@@ -70,9 +70,8 @@ final class NeededFiles {
 
     /** Does nothing for a third-party storage, whose files are unknown. A failure is logged once. */
     void renewIfDue(long lastZxid, long wallMillis) {
-        if (!StorageOwnership.isStandard(format)
-                || Math.abs(wallMillis - listedMillis) < PAUSE_MILLIS + listedFiles * PAUSE_MILLIS_PER_FILE
-                || (lastZxid == listedZxid && folderTimes().equals(listedFolderTimes))) {
+        boolean isTooSoon = Math.abs(wallMillis - listedMillis) < LIST_INTERVAL_MILLIS + listedFiles * LIST_INTERVAL_MILLIS_PER_FILE;
+if (!StorageOwnership.isStandard(format) || isTooSoon || isUnchangedSinceListing(lastZxid)) {
             return;
         }
         listedMillis = wallMillis;
@@ -80,20 +79,20 @@ final class NeededFiles {
         listedFolderTimes = folderTimes();
         try {
             List<File> files =
-                    list().stream().map(Path::toFile).filter(File::exists).toList();
+                    listNeeded().stream().map(Path::toFile).filter(File::exists).toList();
             Optional<File> snapshot = files.stream()
                     .filter(file -> file.getName().startsWith("snapshot.") && StoredData.zxidOf(file.getName()) >= 0)
                     .findFirst();
-            // The storage files takes snapshots when ZooKeeper does, so only the other files must keep up.
+            // The "files" storage takes snapshots when ZooKeeper does, so its other files only need the time of each new snapshot.
             boolean followsSnapshot = format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot);
             // A snapshot that was being synced during a renewal appears older than its predecessor.
             if (isDue(files, lastZxid, wallMillis)
-                    || (followsSnapshot && timeOf(snapshot) < timeOf(previousSnapshot))) {
+                    || (followsSnapshot && modifiedMillis(snapshot) < modifiedMillis(previousSnapshot))) {
                 renewedZxid = lastZxid;
                 renewedMillis = wallMillis;
                 renew(files, wallMillis);
             } else if (followsSnapshot) {
-                renew(files, timeOf(snapshot));
+                renew(files, modifiedMillis(snapshot));
             }
             previousSnapshot = snapshot;
         } catch (IOException | UncheckedIOException failure) {
@@ -101,7 +100,11 @@ final class NeededFiles {
         }
     }
 
-    private static long timeOf(Optional<File> file) {
+    private boolean isUnchangedSinceListing(long lastZxid) {
+return lastZxid == listedZxid && folderTimes().equals(listedFolderTimes);
+}
+
+private static long modifiedMillis(Optional<File> file) {
         return file.map(File::lastModified).orElse(0L);
     }
 
@@ -119,7 +122,9 @@ final class NeededFiles {
         return renewedZxid < 0 || hasNewEpoch || (isOld && !format.equals(StoredData.FILES));
     }
 
-    private void renew(List<File> files, long wallMillis) {
+    
+/** Gives the files ascending modification times, one millisecond apart, that end shortly before the given time. Never decreases a time. */
+private void renew(List<File> files, long wallMillis) {
         long millis = wallMillis - CLOCK_LAG_MILLIS - files.size();
         for (File file : files) {
             millis++;
@@ -141,7 +146,7 @@ final class NeededFiles {
     }
 
     /** Returns the files in the order of their new times, which ends with the epochs, the snapshot and its log. */
-    private List<Path> list() throws IOException {
+    private List<Path> listNeeded() throws IOException {
         List<Path> needed = new ArrayList<>(List.of(RollbackMarker.in(config.dataDir())));
         List<Path> entries = new ArrayList<>();
         folders.clear();
@@ -155,11 +160,11 @@ final class NeededFiles {
             Directories.names(folder).forEach(name -> entries.add(folder.resolve(name)));
         }
         listedFiles = entries.size();
-        needed.addAll(neededOf(entries));
+        needed.addAll(selectNeeded(entries));
         return needed;
     }
 
-    private static List<Path> neededOf(List<Path> entries) {
+    private static List<Path> selectNeeded(List<Path> entries) {
         NavigableMap<Long, Path> snapshots = new TreeMap<>();
         NavigableMap<Long, Path> logs = new TreeMap<>();
         List<Path> needed = new ArrayList<>();

@@ -42,7 +42,7 @@ public final class ZookitServer implements AutoCloseable {
     private static final long ROLE_POLL_MILLIS = 10;
     private static final long FULL_VOLUME_BYTES = 1 << 20;
 
-    /** What outlives a {@link #restart}. */
+    /** The resources from {@link #closeFirst}, which outlive a {@link #restart}. */
     private final ClosingStack attachments = new ClosingStack();
 
     private volatile RunningServer running;
@@ -53,7 +53,7 @@ public final class ZookitServer implements AutoCloseable {
     private final List<Path> directories;
 
     /** The failure that stopped the server, or null if there was none. */
-    private volatile @Nullable Throwable reason;
+    private volatile @Nullable Throwable fatalFailure;
 
     /** Guarded by {@link #stopped}, like the next field. */
     private boolean closing;
@@ -92,17 +92,17 @@ public final class ZookitServer implements AutoCloseable {
             return server;
         } catch (RuntimeException | Error failure) {
             // Read this before closing anything, because closing may cause further failures.
-            Throwable reason = server.reason;
-            if (reason == null) {
+            Throwable fatalFailure = server.reason;
+            if (fatalFailure == null) {
                 server.logStartupFailure(failure);
             }
             server.audit.serverFailedToStart();
             server.closeAfter(failure);
-            if (reason == null) {
+            if (fatalFailure == null) {
                 throw failure;
             }
             // Startup failed only because an earlier failure was already shutting the server down.
-            throw new ServerFailedException(reason);
+            throw new ServerFailedException(fatalFailure);
         }
     }
 
@@ -248,7 +248,7 @@ public final class ZookitServer implements AutoCloseable {
      */
     private void logStartupFailure(Throwable failure) {
         if (!(failure instanceof StartException)) {
-            blamed(failure).ifPresent(plugin -> LOG.error("Startup failed{}: {}", plugin, failure.toString()));
+            describeCause(failure).ifPresent(plugin -> LOG.error("Startup failed{}: {}", plugin, failure.toString()));
         }
     }
 
@@ -256,7 +256,7 @@ public final class ZookitServer implements AutoCloseable {
      * Returns a phrase that names the cause of a failure if it is a plugin or a lack of memory. In a log
      * message, the phrase follows the word "failed".
      */
-    private Optional<String> blamed(Throwable failure) {
+    private Optional<String> describeCause(Throwable failure) {
         if (failure instanceof OutOfMemoryError || failure.getCause() instanceof OutOfMemoryError) {
             // The allocation that fails is rarely the one that has used up the memory.
             return Optional.of(" because the JVM is out of memory");
@@ -268,14 +268,14 @@ public final class ZookitServer implements AutoCloseable {
 
     /** Handles a fatal failure. The server acknowledges nothing further, and a new thread closes all components. */
     private void fail(String where, Throwable cause) {
-        reason = cause;
+        fatalFailure = cause;
         synchronized (stopped) {
             closing = true;
         }
         LOG.error(
                 "{} failed{}; stopping the server to avoid acknowledging writes that could be lost",
                 where,
-                blamed(cause).orElse(""),
+                describeCause(cause).orElse(""),
                 cause);
         try {
             new NamedThreads(name, "stop").newThread(() -> stopAfter(cause)).start();
@@ -301,11 +301,11 @@ public final class ZookitServer implements AutoCloseable {
         running.ends("the server stopped because of a failure", false);
         try {
             closeRunning();
-        } catch (RuntimeException | Error further) {
+        } catch (RuntimeException | Error closeFailure) {
             // A storage may rethrow its first failure, and an exception cannot be added to itself as a suppressed
             // exception.
-            if (further != cause) {
-                cause.addSuppressed(further);
+            if (closeFailure != cause) {
+                cause.addSuppressed(closeFailure);
             }
         } finally {
             stopped.completeExceptionally(cause);

@@ -32,25 +32,27 @@ import org.slf4j.LoggerFactory;
  */
 final class LockedStorage implements ForwardingStorage {
     private static final Logger LOG = LoggerFactory.getLogger(LockedStorage.class);
-    private static final String LOCK = StorageAdapters.LOCK_FILE;
+    private static final String LOCK_FILE = StorageAdapters.LOCK_FILE;
 
     /** Exists once a write has found damage. An engine may open and read such files, but fail again at the next write. */
-    private static final String DAMAGE = "zookit.damaged";
+    private static final String DAMAGE_FILE = "zookit.damaged";
 
-    private final Supplier<ByteStorage> engines;
+    private final Supplier<ByteStorage> engineFactory;
     private final Path data;
     private final Path log;
     private final ServerClock clock;
     private final FramedStorage wrapped;
     private final Deque<ExclusiveFileLock> locks = new ArrayDeque<>();
     private volatile List<EngineFiles> engineFiles = List.of();
-    private volatile @Nullable String loss;
+    
+/** Describes which files have disappeared while the storage was open; {@code null} if none have. */
+private volatile @Nullable String lossDescription;
     private volatile boolean sharesVolume = true;
     private volatile @Nullable IntactStore intactStore;
 
-    /** @param engines creates the further instances for an {@link IntactStore} */
-    LockedStorage(ByteStorage engine, Supplier<ByteStorage> engines, Path data, Path log, ServerClock clock) {
-        this.engines = engines;
+    /** @param engineFactory creates the further instances for an {@link IntactStore} */
+    LockedStorage(ByteStorage engine, Supplier<ByteStorage> engineFactory, Path data, Path log, ServerClock clock) {
+        this.engineFactory = engineFactory;
         this.data = data;
         this.log = log;
         this.clock = clock;
@@ -102,17 +104,17 @@ final class LockedStorage implements ForwardingStorage {
 
     private void verifyFiles() {
         if (hasLostFiles()) {
-            throw new CorruptStorageException(loss + " while the storage was open, so no write is durable");
+            throw new CorruptStorageException(lossDescription + " while the storage was open, so no write is durable");
         }
     }
 
     private boolean hasLostFiles() {
         for (EngineFiles files : engineFiles) {
-            if (loss == null) {
+            if (lossDescription == null) {
                 files.loss().ifPresent(this::recordLoss);
             }
         }
-        return loss != null;
+        return lossDescription != null;
     }
 
     private boolean isOnSameVolumes() {
@@ -123,29 +125,29 @@ final class LockedStorage implements ForwardingStorage {
      * Records that the data has disappeared. Without the record, the engine would start empty. If the data was only unmounted, the next mount hides
      * the record.
      */
-    private void recordLoss(String found) {
-        loss = found;
+    private void recordLoss(String description) {
+        lossDescription = description;
         if (isOnSameVolumes() || Files.notExists(data)) {
             recordDamage(new CorruptStorageException(
-                    found + ". A directory rescued-NUMBER in dataDir may have a current copy"));
+                    description + ". A directory rescued-NUMBER in dataDir may have a current copy"));
         }
     }
 
     /** Copies the data of the open engine to a new directory. Closing the engine would destroy what may be the only copy of the data. */
     private void rescue() {
         // A recursive deletion may have removed the first record too.
-        recordLoss(Objects.requireNonNull(loss));
+        recordLoss(Objects.requireNonNull(lossDescription));
         Path parent = data.toAbsolutePath().resolveSibling("");
         try {
             Path copy = Files.isDirectory(parent)
                     ? Files.createTempDirectory(parent, "rescued-")
                     : Files.createTempDirectory("zookit-rescued-");
             try (LockedStorage target = new LockedStorage(
-                    engines.get(), engines, copy.resolve(data.getFileName()), copy.resolve(log.getFileName()), clock)) {
+                    engineFactory.get(), engineFactory, copy.resolve(data.getFileName()), copy.resolve(log.getFileName()), clock)) {
                 target.open();
                 target.recordDamage(new CorruptStorageException("this copy is incomplete"));
                 wrapped.copyTo(target.wrapped);
-                Files.delete(target.data.resolve(DAMAGE));
+                Files.delete(target.data.resolve(DAMAGE_FILE));
                 Directories.force(target.data);
             } catch (RuntimeException | IOException failure) {
                 Directories.delete(copy);
@@ -154,13 +156,13 @@ final class LockedStorage implements ForwardingStorage {
             Directories.force(copy.resolveSibling(""));
             LOG.error(
                     "Lost storage files: {}. Copied the data to {}. On a standalone server, replace {} with the directories in it",
-                    loss,
+                    lossDescription,
                     copy,
                     location());
         } catch (RuntimeException | IOException failure) {
             LOG.error(
                     "Lost storage files: {}. Cannot copy the data: {}. On a standalone server, restore a backup",
-                    loss,
+                    lossDescription,
                     failure.toString());
         }
     }
@@ -171,24 +173,24 @@ final class LockedStorage implements ForwardingStorage {
         } catch (StorageException failure) {
             if (failure.isDamage() && wrapped.archive().isEmpty()) {
                 wrapped.close();
-                intactStore = IntactStore.open(engines, data, log, clock);
+                intactStore = IntactStore.open(engineFactory, data, log, clock);
             }
             throw failure;
         }
-        if (Files.exists(data.resolve(DAMAGE))) {
+        if (Files.exists(data.resolve(DAMAGE_FILE))) {
             throw new CorruptStorageException("the engine has found its files in " + location()
-                    + " corrupt during a write, or has lost them; see " + data.resolve(DAMAGE));
+                    + " corrupt during a write, or has lost them; see " + data.resolve(DAMAGE_FILE));
         }
     }
 
     private void recordDamage(CorruptStorageException damage) {
         try {
             for (Path directory : List.of(log, data)) {
-                if (loss != null && Files.notExists(directory)) {
+                if (lossDescription != null && Files.notExists(directory)) {
                     Directories.create(directory);
                 }
             }
-            Directories.replaceFile(data, DAMAGE, damage.getMessage() + "\n");
+            Directories.replaceFile(data, DAMAGE_FILE, damage.getMessage() + "\n");
         } catch (IOException failure) {
             LOG.error("Cannot record the corruption in {}: {}. A restart may not notice it", data, failure.toString());
         }
@@ -201,7 +203,7 @@ final class LockedStorage implements ForwardingStorage {
     }
 
     private void lock() {
-        if (Files.exists(data.resolve(LOCK)) && !Files.isDirectory(log)) {
+        if (Files.exists(data.resolve(LOCK_FILE)) && !Files.isDirectory(log)) {
             throw new StorageException(
                     "the log directory " + log + " is missing, although " + data
                             + " has been used. Correct dataLogDir, or mount its volume."
@@ -221,7 +223,7 @@ final class LockedStorage implements ForwardingStorage {
 
     /** See {@link StorageAdapters#isInUse}. A lock that this user may not take counts as free. */
     static boolean isLocked(Path directory) throws IOException {
-        try (Stream<Path> files = Files.find(directory, 2, (file, attributes) -> file.endsWith(LOCK))) {
+        try (Stream<Path> files = Files.find(directory, 2, (file, attributes) -> file.endsWith(LOCK_FILE))) {
             for (Path file : files.filter(Files::isWritable).toList()) {
                 try (ExclusiveFileLock lock = ExclusiveFileLock.tryLock(file)) {
                     if (lock == null) {
@@ -240,7 +242,7 @@ final class LockedStorage implements ForwardingStorage {
             // The values include the session secret, and the engine may put it into either directory.
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         }
-        ExclusiveFileLock lock = ExclusiveFileLock.tryLock(directory.resolve(LOCK));
+        ExclusiveFileLock lock = ExclusiveFileLock.tryLock(directory.resolve(LOCK_FILE));
         if (lock == null) {
             throw new StorageException(
                     directory + " is in use by another server; stop that server or configure another directory", null);

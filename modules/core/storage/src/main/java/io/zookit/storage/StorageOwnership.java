@@ -112,8 +112,8 @@ public final class StorageOwnership {
         }
     }
 
-    /** Changes this object, which must not have been published. */
-    private void write(String name, List<Path> declared) throws IOException {
+    /** Makes a storage the owner, and writes the record if it has changed. Modifies this object, so it must not be shared yet. */
+    private void recordOwner(String name, List<Path> declared) throws IOException {
         if (isVolatile(name)) {
             return;
         }
@@ -123,11 +123,7 @@ public final class StorageOwnership {
         if (!isStandard(name)) {
             entries.put(PATHS + name, String.join(SEPARATOR, topLevelNames(declared)));
         }
-        if (wasExclusive
-                || (DirectoryInventory.scan(this, name, id -> false, Set.of(name))
-                                .othersWithData(name)
-                                .isEmpty()
-                        && !paths(name).isEmpty())) {
+        if (wasExclusive || isOnlyStorageInUse(name)) {
             entries.put(EXCLUSIVE, name);
         } else if (before.isEmpty() && isStandard(name)) {
             // The directory stays as an earlier release has left it.
@@ -142,7 +138,12 @@ public final class StorageOwnership {
         }
     }
 
-    /** Returns the recorded owner, whether or not it still has files. */
+    private boolean isOnlyStorageInUse(String name) throws IOException {
+DirectoryInventory inventory = DirectoryInventory.scan(this, name, id -> false, Set.of(name));
+return inventory.othersWithData(name).isEmpty() && !paths(name).isEmpty();
+}
+
+/** Returns the recorded owner, whether or not it still has files. */
     public Optional<String> recordedOwner() {
         return Optional.ofNullable(entries.get(OWNER));
     }
@@ -200,7 +201,7 @@ public final class StorageOwnership {
         String owner = entries.get(OWNER);
         return owner == null
                         || isStandard(owner)
-                        || (!declared(owner).isEmpty() && paths(owner).isEmpty())
+                        || (!declaredNames(owner).isEmpty() && paths(owner).isEmpty())
                 ? Optional.empty()
                 : Optional.of(owner);
     }
@@ -233,36 +234,40 @@ public final class StorageOwnership {
         return paths;
     }
 
-    private boolean belongsTo(String storage, Path path) throws IOException {
+    
+/** Returns whether an entry belongs to a storage: by its recorded paths if it has any, and otherwise by naming conventions. */
+private boolean belongsTo(String storage, Path path) throws IOException {
         String name = String.valueOf(path.getFileName());
-        if (!declared(storage).isEmpty()) {
-            return declared(storage).contains(name);
+        if (!declaredNames(storage).isEmpty()) {
+            return declaredNames(storage).contains(name);
         }
-        if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
+        // A version-2 that contains mapdb-1 can belong to both standard storages.
+if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
             return storage.equals(StoredData.MAPDB)
                     || (storage.equals(StoredData.FILES)
                             && (recordedOwner().equals(Optional.of(storage))
                                     || FolderContent.of(path).isUsed()));
         }
-        String named = new StoredData(path, 0).storage();
-        if (isStandard(storage) || isStandard(named)) {
-            return named.equals(storage) && StoredData.isStandardFolder(path) && Files.isDirectory(path);
+        String storageOfFolder = new StoredData(path, 0).storage();
+        if (isStandard(storage) || isStandard(storageOfFolder)) {
+            return storageOfFolder.equals(storage) && StoredData.isStandardFolder(path) && Files.isDirectory(path);
         }
-        if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
+        // The lock file identifies a byte storage, which uses exactly these two directories.
+if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
             return name.equals(storage) || name.equals(storage + "-log");
         }
         // Tools append ".until-" to what they set aside.
         return (name.equals(storage) || name.startsWith(storage + "-") || name.startsWith(storage + "."))
                 && !name.contains(".until-")
-                && storages().stream().noneMatch(other -> declared(other).contains(name));
+                && storages().stream().noneMatch(other -> declaredNames(other).contains(name));
     }
 
     /** Returns whether the {@link #paths} of a storage are recorded, instead of being assumed from its id. */
     public boolean hasDeclaredPaths(String storage) {
-        return !declared(storage).isEmpty();
+        return !declaredNames(storage).isEmpty();
     }
 
-    private List<String> declared(String storage) {
+    private List<String> declaredNames(String storage) {
         String names = entries.getOrDefault(PATHS + storage, "");
         return names.isEmpty() ? List.of() : List.of(names.split(SEPARATOR, -1));
     }

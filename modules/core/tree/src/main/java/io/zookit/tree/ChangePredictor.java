@@ -44,7 +44,8 @@ final class ChangePredictor {
         if (parent == null) {
             return;
         }
-        if (existing != null) {
+        // As in DataTree.replayCreate, only the ACL and the cversion and pzxid of the parent change.
+if (existing != null) {
             putStat(
                     path,
                     existing,
@@ -60,25 +61,25 @@ final class ChangePredictor {
         changeChildren(pending.parentPath(), parent, 1, DataTree.cversionAfter(create, parent), header.zxid());
         byte[] data = create.data();
         byte[] bytes = data == null ? NO_BYTES : data;
-        PersistedStat stat = DataTree.statAtBirth(header, create);
+        PersistedStat stat = DataTree.initialStat(header, create);
         boolean ephemeral = tree.znodes().owners.isSession(stat.ephemeralOwner());
-        ChangedZnode now = new ChangedZnode(stat, ephemeral, create.acl(), bytes, data == null ? -1 : bytes.length);
-        now.packed = PackedLeaf.fits(path, bytes.length, stat);
-        putData(path, null, now);
+        ChangedZnode after = new ChangedZnode(stat, ephemeral, create.acl(), bytes, data == null ? -1 : bytes.length);
+        after.packed = PackedLeaf.fits(path, bytes.length, stat);
+        putData(path, null, after);
     }
 
     private void changeChildren(String path, @Nullable PendingZnode node, int added, int cversion, long zxid) {
         if (node == null) {
             return;
         }
-        boolean forward = cversion > node.cversion();
-        if (forward || added != 0) {
-            ChangedZnode now = new ChangedZnode(node, zxid)
+        boolean advancesCversion = cversion > node.cversion();
+        if (advancesCversion || added != 0) {
+            ChangedZnode after = new ChangedZnode(node, zxid)
                     .withChildren(
                             node.childCount() + added,
-                            forward ? cversion : node.cversion(),
-                            forward ? zxid : node.pzxid());
-            putStat(path, node, now);
+                            advancesCversion ? cversion : node.cversion(),
+                            advancesCversion ? zxid : node.pzxid());
+            putStat(path, node, after);
         }
     }
 
@@ -90,12 +91,12 @@ final class ChangePredictor {
         }
         Check.state(node == null || node.childCount() == 0, "a proposed deletion of a znode with children");
         if (node != null || zxid > parent.pzxid()) {
-            ChangedZnode now = new ChangedZnode(parent, zxid)
+            ChangedZnode after = new ChangedZnode(parent, zxid)
                     .withChildren(
                             parent.childCount() - (node == null ? 0 : 1),
                             parent.cversion(),
                             Math.max(zxid, parent.pzxid()));
-            putStat(pending.parentPath(), parent, now);
+            putStat(pending.parentPath(), parent, after);
         }
         if (node != null) {
             pending.put(path, node, new ChangedZnode(node, zxid).gone());
@@ -110,16 +111,16 @@ final class ChangePredictor {
         }
         byte[] data = set.data();
         byte[] bytes = data == null ? NO_BYTES : data;
-        ChangedZnode now = new ChangedZnode(node, header.zxid())
+        ChangedZnode after = new ChangedZnode(node, header.zxid())
                 .withData(bytes, data == null ? -1 : bytes.length, set.version(), header.timeMillis());
-        putData(path, node, now);
+        putData(path, node, after);
     }
 
     private void setAcl(TxnHeader header, Txn.SetAcl setAcl) {
         PendingZnode node = pending.find(setAcl.path());
         if (node != null) {
-            ChangedZnode now = new ChangedZnode(node, header.zxid()).withAcl(setAcl.acl(), setAcl.aversion());
-            putStat(setAcl.path(), node, now);
+            ChangedZnode after = new ChangedZnode(node, header.zxid()).withAcl(setAcl.acl(), setAcl.aversion());
+            putStat(setAcl.path(), node, after);
         }
     }
 
@@ -135,24 +136,24 @@ final class ChangePredictor {
         }
     }
 
-    private void putData(String path, @Nullable PendingZnode before, ChangedZnode now) {
+    private void putData(String path, @Nullable PendingZnode before, ChangedZnode after) {
         if (isInDigest(path)) {
-            now.digest = tree.znodes().nodeDigest.of(path, now);
+            after.digest = tree.znodes().nodeDigest.of(path, after);
         }
-        pending.put(path, before, now);
+        pending.put(path, before, after);
     }
 
-    private void putStat(String path, PendingZnode before, ChangedZnode now) {
+    private void putStat(String path, PendingZnode before, ChangedZnode after) {
         if (isInDigest(path)) {
-            now.digest = tree.znodes()
+            after.digest = tree.znodes()
                     .nodeDigest
                     .afterStatChange(
                             ChangedZnode.digest(before),
-                            before.pzxid() ^ now.pzxid(),
-                            before.cversion() ^ now.cversion(),
-                            before.aversion() ^ now.aversion());
+                            before.pzxid() ^ after.pzxid(),
+                            before.cversion() ^ after.cversion(),
+                            before.aversion() ^ after.aversion());
         }
-        pending.put(path, before, now);
+        pending.put(path, before, after);
     }
 
     private boolean isInDigest(String path) {

@@ -69,7 +69,7 @@ final class ChildPage {
         return slots.length;
     }
 
-    /** Adds the heap of this page, without its children, to a sum. */
+    /** Adds the heap of this page, without its children, to a sum. A {@code count} of -1 subtracts it. */
     void count(HeapUsage usage, int count) {
         usage.add(Part.CHILD_PAGE, count);
         usage.add(Part.CHILD_SLOT, (long) slots.length * count);
@@ -178,21 +178,21 @@ final class ChildPage {
 
     /** Adds a child. The child must be absent and the page must have a free slot. */
     void add(Znode child, int hash, HeapUsage usage) {
-        place(entry(hash, child), admit(child, usage));
+        insert(entry(hash, child), accountForObject(child, usage));
     }
 
     /** Adds a packed leaf by its address, like {@link #add}. */
     void addLeaf(long address, int hash) {
-        place(entry(hash, address), null);
+        insert(entry(hash, address), null);
     }
 
     /** Replaces a child with another representation of the same znode. */
     void replace(Znode child, Znode replacement, int hash, HeapUsage usage) {
-        set(indexOf(entry(hash, child), child), entry(hash, replacement), admit(replacement, usage));
+        set(indexOf(entry(hash, child), child), entry(hash, replacement), accountForObject(replacement, usage));
     }
 
-    /** Returns a child if it is an object, and counts the array that the first one needs. */
-    private @Nullable Znode admit(Znode child, HeapUsage usage) {
+    /** Returns the value to store in {@link #objects}: {@code null} for a packed leaf, or else the child. Counts that array if it is new. */
+    private @Nullable Znode accountForObject(Znode child, HeapUsage usage) {
         if (child instanceof PackedLeaf) {
             return null;
         }
@@ -216,7 +216,7 @@ final class ChildPage {
         }
     }
 
-    private void place(long entry, @Nullable Znode object) {
+    private void insert(long entry, @Nullable Znode object) {
         int mask = slots.length - 1;
         int index = hash(entry) & mask;
         while (slots[index] != FREE) {
@@ -284,7 +284,8 @@ final class ChildPage {
         for (int index = 0; index < slots.length; index++) {
             long entry = slots[index];
             if (entry != FREE) {
-                (entry << depth < 0 ? high : low).place(entry, object(index));
+                // The hash is in the leading bits, so the shift moves its next bit to the sign.
+(entry << depth < 0 ? high : low).place(entry, object(index));
             }
         }
         count(usage, -1);

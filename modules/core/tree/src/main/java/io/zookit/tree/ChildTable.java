@@ -113,7 +113,7 @@ final class ChildTable {
         return size;
     }
 
-    /** Adds the heap of this table, without its children, to a sum. */
+    /** Adds the heap of this table, without its children, to a sum. A {@code count} of -1 subtracts it. */
     void count(HeapUsage usage, int count) {
         usage.add(HeapUsage.Part.CHILD_TABLE, count);
         usage.addReferences(pages.length, count);
@@ -226,7 +226,7 @@ final class ChildTable {
         }
         ChildPage[] halves = page.split(usage);
         int count = 1 << (depth - page.depth);
-        int first = firstOf(hash, page.depth);
+        int first = firstPageIndex(hash, page.depth);
         for (int index = 0; index < count; index++) {
             pages[first + index] = halves[index < count / 2 ? 0 : 1];
         }
@@ -235,7 +235,7 @@ final class ChildTable {
     /** Merges a page with its sibling if they are small enough. Returns whether they are. */
     private boolean merge(int hash, ChildPage page, HeapUsage usage) {
         int count = 1 << (depth - page.depth + 1);
-        int first = firstOf(hash, page.depth - 1);
+        int first = firstPageIndex(hash, page.depth - 1);
         ChildPage low = pages[first];
         ChildPage high = pages[first + count / 2];
         if (low.depth != high.depth || !low.fitsWith(high)) {
@@ -250,7 +250,7 @@ final class ChildTable {
     }
 
     /** Returns the index of the first page whose hashes share the given number of leading bits with a hash. */
-    private int firstOf(int hash, int bits) {
+    private int firstPageIndex(int hash, int bits) {
         return (int) ((long) hash >>> (NameHash.BITS - bits)) << (depth - bits);
     }
 
@@ -270,12 +270,12 @@ final class ChildTable {
      * checked only when the table has few children relative to the array's length.
      */
     private void halvePages(HeapUsage usage) {
-        while (depth > 0 && size < pages.length * 8L && isEveryPageDouble()) {
+        while (depth > 0 && size < pages.length * 8L && isLastIndexBitUnused()) {
             resizePages(depth - 1, usage);
         }
     }
 
-    private boolean isEveryPageDouble() {
+    private boolean isLastIndexBitUnused() {
         for (int index = 0; index < pages.length; index += 2) {
             if (pages[index] != pages[index + 1]) {
                 return false;

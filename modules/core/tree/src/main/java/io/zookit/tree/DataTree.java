@@ -294,9 +294,9 @@ public final class DataTree implements TreeReader {
 
     private Outcome applySingle(TxnHeader header, Txn txn, TreeListener listener, ProposedChanges proposed) {
         if (txn instanceof Txn.SetData set) {
-            return setData(header, set, listener, proposed.meet(header.zxid(), set.path()));
+            return setData(header, set, listener, proposed.advanceTo(header.zxid(), set.path()));
         } else if (txn instanceof Txn.Create create) {
-            return create(header, create, listener, proposed.meet(header.zxid(), create.path()));
+            return create(header, create, listener, proposed.advanceTo(header.zxid(), create.path()));
         } else if (txn instanceof Txn.Delete delete) {
             ErrorCode error = delete(header, delete.path(), listener);
             return error == ErrorCode.OK
@@ -335,9 +335,9 @@ public final class DataTree implements TreeReader {
         versions.creating(header.zxid(), path);
         // Never decrease the parent's cversion or pzxid: during a replay, both values may already reflect a later
         // create.
-        moveChildFactsForward(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
+        advanceCversionAndPzxid(parent, path, parentLength, cversionAfter(create, parent), header.zxid());
         Znode node =
-                znodes.add(parent, path, create.data(), create.acl(), statAtBirth(header, create), digestOf(predicted));
+                znodes.add(parent, path, create.data(), create.acl(), initialStat(header, create), digestOf(predicted));
         Outcome outcome = Outcome.done(create, path, node.stat());
         znodes.quotas.created(path);
         if (create.type() == OpCode.CREATE_TTL) {
@@ -350,8 +350,10 @@ public final class DataTree implements TreeReader {
         return outcome;
     }
 
-    private static int digestOf(@Nullable ProposedChange predicted) {
-        return predicted == null ? 0 : predicted.now.digest;
+    
+/** Returns the znode's digest as computed for the proposal, or 0 if there is no prediction. */
+private static int digestOf(@Nullable ProposedChange predicted) {
+        return predicted == null ? 0 : predicted.after.digest;
     }
 
     /** Replays the creation of an existing znode. Only its ACL and the parent's cversion and pzxid are updated. */
@@ -359,13 +361,13 @@ public final class DataTree implements TreeReader {
             TxnHeader header, Txn.Create create, Znode existing, ZnodeObject parent, int parentLength) {
         String path = create.path();
         znodes.setAcl(existing, path, create.acl(), existing.aversion());
-        moveChildFactsForward(parent, path, parentLength, create.parentCversion(), header.zxid());
+        advanceCversionAndPzxid(parent, path, parentLength, create.parentCversion(), header.zxid());
         return Outcome.failed(create, path, ErrorCode.NODE_EXISTS);
     }
 
-    private void moveChildFactsForward(ZnodeObject parent, String path, int parentLength, int cversion, long zxid) {
+    private void advanceCversionAndPzxid(ZnodeObject parent, String path, int parentLength, int cversion, long zxid) {
         if (cversion > parent.cversion()) {
-            znodes.setChildFacts(parent, path, parentLength, cversion, zxid);
+            znodes.setCversionAndPzxid(parent, path, parentLength, cversion, zxid);
         }
     }
 
@@ -374,7 +376,7 @@ public final class DataTree implements TreeReader {
         return create.parentCversion() == -1 ? parent.cversion() + 1 : create.parentCversion();
     }
 
-    static PersistedStat statAtBirth(TxnHeader header, Txn.Create create) {
+    static PersistedStat initialStat(TxnHeader header, Txn.Create create) {
         long zxid = header.zxid();
         long time = header.timeMillis();
         return new PersistedStat(zxid, zxid, time, time, 0, 0, 0, owner(header, create), zxid);
@@ -401,7 +403,7 @@ public final class DataTree implements TreeReader {
         versions.changing(header.zxid(), parent, path, parentLength);
         // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent's state from before the deletion
         // and the parent's child list from after the deletion.
-        znodes.setChildFacts(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
+        znodes.setCversionAndPzxid(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
         Znode node = znodes.child(parent, path, slash + 1, path.length());
         if (node == null) {
             return ErrorCode.NO_NODE;
@@ -420,8 +422,9 @@ public final class DataTree implements TreeReader {
 
     private Outcome setData(
             TxnHeader header, Txn.SetData set, TreeListener listener, @Nullable ProposedChange predicted) {
-        Znode committed = predicted == null ? null : predicted.now.committed;
-        Znode node = committed == null || committed.mayHaveMoved() ? find(set.path()) : committed;
+        // Reuse the znode that was looked up for the proposal, unless that reference may be stale.
+Znode cached = predicted == null ? null : predicted.after.committed;
+Znode node = cached == null || cached.mayHaveMoved() ? find(set.path()) : cached;
         if (node == null) {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }

@@ -353,10 +353,10 @@ public final class PendingTree {
         clearCaches();
         appliedZxid = Math.max(appliedZxid, zxid);
         ProposedChange oldest = changes.oldest();
-        while (oldest != null && oldest.now.zxid <= zxid) {
+        while (oldest != null && oldest.after.zxid <= zxid) {
             changes.removeOldest();
             appliedChanges++;
-            changed.remove(oldest.path, oldest.now);
+            changed.remove(oldest.path, oldest.after);
             usage.remove(oldest, true);
             oldest = changes.oldest();
         }

@@ -23,11 +23,11 @@ final class PendingUsage {
         }
         if (change.createsEphemeral()) {
             createdEphemerals
-                    .computeIfAbsent(change.now.ephemeralOwner(), session -> new ArrayDeque<>())
+                    .computeIfAbsent(change.after.ephemeralOwner(), session -> new ArrayDeque<>())
                     .addLast(change.path);
         }
         if (change.deletesEphemeral()) {
-            deletedEphemerals.merge(change.now.ephemeralOwner(), 1, Integer::sum);
+            deletedEphemerals.merge(change.after.ephemeralOwner(), 1, Integer::sum);
         }
     }
 
@@ -41,7 +41,7 @@ final class PendingUsage {
             quotas.compute(quota.path(), (path, sum) -> (sum == null ? QuotaChange.NONE : sum).minus(quota));
         }
         if (change.createsEphemeral()) {
-            createdEphemerals.computeIfPresent(change.now.ephemeralOwner(), (session, paths) -> {
+            createdEphemerals.computeIfPresent(change.after.ephemeralOwner(), (session, paths) -> {
                 if (oldest) {
                     paths.removeFirst();
                 } else {
@@ -52,7 +52,7 @@ final class PendingUsage {
         }
         if (change.deletesEphemeral()) {
             deletedEphemerals.computeIfPresent(
-                    change.now.ephemeralOwner(), (session, count) -> count == 1 ? null : count - 1);
+                    change.after.ephemeralOwner(), (session, count) -> count == 1 ? null : count - 1);
         }
     }
 

@@ -9,7 +9,9 @@ final class ProposedChange {
     /** The prediction that this change replaced; {@code null} if there was none. */
     final @Nullable ChangedZnode former;
 
-    final ChangedZnode now;
+    
+/** The predicted state of the znode after this change. */
+final ChangedZnode after;
 
     /** The tree digest before this change. */
     final long formerDigest;
@@ -39,23 +41,23 @@ final class ProposedChange {
     ProposedChange(
             String path,
             @Nullable ChangedZnode former,
-            ChangedZnode now,
+            ChangedZnode after,
             long formerDigest,
             boolean creates,
             @Nullable QuotaChange quota) {
         this.path = path;
         this.former = former;
-        this.now = now;
+        this.after = after;
         this.formerDigest = formerDigest;
         this.creates = creates;
         this.quota = quota;
     }
 
     boolean createsEphemeral() {
-        return creates && now.isEphemeral();
+        return creates && after.isEphemeral();
     }
 
     boolean deletesEphemeral() {
-        return !now.exists && now.isEphemeral();
+        return !after.exists && after.isEphemeral();
     }
 }

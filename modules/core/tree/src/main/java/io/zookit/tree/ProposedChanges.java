@@ -10,7 +10,7 @@ final class ProposedChanges {
     private @Nullable ProposedChange oldest;
     private @Nullable ProposedChange newest;
     /** The first change whose transaction the committed tree has not applied yet; {@code null} if there is none. */
-    private @Nullable ProposedChange ahead;
+    private @Nullable ProposedChange nextUnapplied;
 
     private int size;
 
@@ -37,8 +37,8 @@ final class ProposedChanges {
             change.previous = last;
         }
         newest = change;
-        if (ahead == null) {
-            ahead = change;
+        if (nextUnapplied == null) {
+            nextUnapplied = change;
         }
         size++;
     }
@@ -56,8 +56,8 @@ final class ProposedChanges {
             newest.next = null;
             last.previous = null;
         }
-        if (ahead == last) {
-            ahead = null;
+        if (nextUnapplied == last) {
+            nextUnapplied = null;
         }
         size--;
         return last;
@@ -74,8 +74,8 @@ final class ProposedChanges {
         } else {
             oldest.previous = null;
         }
-        if (ahead == first) {
-            ahead = oldest;
+        if (nextUnapplied == first) {
+            nextUnapplied = oldest;
         }
         // Unlink the removed change. If it has been promoted to the old generation, its link would otherwise keep all
         // later changes from being garbage-collected.
@@ -86,7 +86,7 @@ final class ProposedChanges {
     void clear() {
         oldest = null;
         newest = null;
-        ahead = null;
+        nextUnapplied = null;
         size = 0;
     }
 
@@ -97,14 +97,14 @@ final class ProposedChanges {
      * @return the change, or {@code null} if this server did not propose the transaction
      */
     @Nullable
-    ProposedChange meet(long zxid, String path) {
-        ProposedChange change = ahead;
-        while (change != null && change.now.zxid <= zxid) {
-            ahead = change.next;
-            if (change.now.zxid == zxid && change.path == path) {
+    ProposedChange advanceTo(long zxid, String path) {
+        ProposedChange change = nextUnapplied;
+        while (change != null && change.after.zxid <= zxid) {
+            nextUnapplied = change.next;
+            if (change.after.zxid == zxid && change.path == path) {
                 return change;
             }
-            change = ahead;
+            change = nextUnapplied;
         }
         return null;
     }

@@ -522,7 +522,7 @@ final class ZnodeStore {
      *
      * @param path a string whose first {@code length} characters are the znode's path
      */
-    void setChildFacts(ZnodeObject node, String path, int length, int cversion, long pzxid) {
+    void setCversionAndPzxid(ZnodeObject node, String path, int length, int cversion, long pzxid) {
         if (cversion == node.cversion() && pzxid == node.pzxid()) {
             return;
         }

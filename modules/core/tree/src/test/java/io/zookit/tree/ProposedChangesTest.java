@@ -25,12 +25,12 @@ class ProposedChangesTest {
         add(2, "/parent");
         ProposedChange child = add(2, "/parent/b");
         ProposedChange last = add(3, "/a");
-        assertSame(first, changes.meet(1, "/a"));
-        assertSame(child, changes.meet(2, "/parent/b"));
-        assertNull(changes.meet(2, "/parent"), "it has gone by");
-        assertSame(last, changes.meet(3, last.path));
-        assertNull(changes.meet(4, "/a"));
-        assertSame(add(5, "/c"), changes.meet(5, "/c"));
+        assertSame(first, changes.advanceTo(1, "/a"));
+        assertSame(child, changes.advanceTo(2, "/parent/b"));
+        assertNull(changes.advanceTo(2, "/parent"), "it has gone by");
+        assertSame(last, changes.advanceTo(3, last.path));
+        assertNull(changes.advanceTo(4, "/a"));
+        assertSame(add(5, "/c"), changes.advanceTo(5, "/c"));
     }
 
     @Test
@@ -41,9 +41,9 @@ class ProposedChangesTest {
         assertSame(undone, changes.removeNewest());
         changes.removeOldest();
         assertEquals(1, changes.size());
-        assertNull(changes.meet(1, "/a"));
-        assertSame(second, changes.meet(2, "/b"));
-        assertNull(changes.meet(3, "/c"));
+        assertNull(changes.advanceTo(1, "/a"));
+        assertSame(second, changes.advanceTo(2, "/b"));
+        assertNull(changes.advanceTo(3, "/c"));
         changes.clear();
         assertNull(changes.oldest());
         assertNull(changes.removeNewest());

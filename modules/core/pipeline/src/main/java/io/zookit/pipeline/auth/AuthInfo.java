@@ -51,13 +51,13 @@ public final class AuthInfo {
     private final Map<Id, Authentication> authentications = new LinkedHashMap<>(2);
 
     /** The identities that have expired and were not renewed, oldest first, each with its {@link Authentication#user}. */
-    private final Map<Id, Id> lapsed = new LinkedHashMap<>(0);
+    private final Map<Id, Id> expiredIdentities = new LinkedHashMap<>(0);
 
     /** The schemes for which the client has sent expired credentials, and no valid ones since. */
-    private final Set<String> expiredSchemes = new HashSet<>(0);
+    private final Set<String> schemesOfExpiredLogins = new HashSet<>(0);
 
-    /** The schemes of {@link #lapsed}. */
-    private Set<String> lapsedSchemes = Set.of();
+    /** The schemes of {@link #expiredIdentities}. */
+    private Set<String> schemesOfExpiredIdentities = Set.of();
 
     /** The conditions under which the client must resend its credentials, oldest first. */
     private final List<BooleanSupplier> reauthentications = new ArrayList<>(0);
@@ -71,21 +71,24 @@ public final class AuthInfo {
     private static final class Authentication {
         private final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>(1);
 
-        /** The first identity of the latest login with this one, or {@code null} if that user has logged in again without it. */
+        /**
+ * The user to whom this identity belongs: the first identity of the latest login that included it. Null if that user has
+ * since logged in without this identity, so that no renewal is expected.
+ */
         private @Nullable Id user;
 
-        void add(BooleanSupplier lasts) {
+        void add(BooleanSupplier isValid) {
             if (checks.peekFirst() == PERMANENT) {
                 return;
             }
-            checks.removeIf(earlier -> lasts == PERMANENT || !earlier.getAsBoolean());
+            checks.removeIf(earlier -> isValid == PERMANENT || !earlier.getAsBoolean());
             if (checks.size() == CREDENTIALS_MAX) {
                 checks.removeLast();
             }
-            checks.addFirst(lasts);
+            checks.addFirst(isValid);
         }
 
-        boolean hasEnded() {
+        boolean hasExpired() {
             while (!checks.isEmpty() && !checks.getFirst().getAsBoolean()) {
                 checks.removeFirst();
             }
@@ -110,9 +113,9 @@ public final class AuthInfo {
      *
      * @return false, without adding anything, if there would be too many identities or they would be too long
      */
-    public boolean add(List<Id> proved, BooleanSupplier lasts) {
-        removeEnded();
-        List<Id> added = proved.stream()
+    public boolean add(List<Id> authenticated, BooleanSupplier isValid) {
+        removeExpired();
+        List<Id> added = authenticated.stream()
                 .filter(id -> !authentications.containsKey(id))
                 .distinct()
                 .toList();
@@ -120,23 +123,23 @@ public final class AuthInfo {
                 || characters(authentications.keySet()) + characters(added) > CHARACTERS_MAX) {
             return false;
         }
-        if (!proved.isEmpty()) {
-            renewed(proved.get(0));
+        if (!authenticated.isEmpty()) {
+            forgetEarlierLogin(authenticated.get(0));
         }
-        for (Id id : proved) {
+        for (Id id : authenticated) {
             Authentication authentication = authentications.computeIfAbsent(id, absent -> new Authentication());
-            authentication.add(lasts);
-            authentication.user = proved.get(0);
-            lapsed.remove(id);
-            expiredSchemes.remove(id.scheme());
+            authentication.add(isValid);
+            authentication.user = authenticated.get(0);
+            expiredIdentities.remove(id);
+            schemesOfExpiredLogins.remove(id.scheme());
         }
-        changed();
+        updateDerivedState();
         return true;
     }
 
     /** Stops waiting for a user's earlier identities, such as a group that the new credentials no longer have. */
-    private void renewed(Id user) {
-        lapsed.values().removeIf(user::equals);
+    private void forgetEarlierLogin(Id user) {
+        expiredIdentities.values().removeIf(user::equals);
         for (Authentication earlier : authentications.values()) {
             if (user.equals(earlier.user)) {
                 earlier.user = null;
@@ -147,7 +150,7 @@ public final class AuthInfo {
     /** Records that the client has sent expired credentials, as it does when it reconnects before a renewal. */
     public void addExpired(String scheme) {
         if (authentications.keySet().stream().noneMatch(id -> id.scheme().equals(scheme))) {
-            expiredSchemes.add(scheme);
+            schemesOfExpiredLogins.add(scheme);
         }
     }
 
@@ -172,7 +175,7 @@ public final class AuthInfo {
 
     /** Returns whether any credentials of the client have expired. */
     public boolean awaitsRenewal() {
-        return !lapsedSchemes.isEmpty() || !expiredSchemes.isEmpty();
+        return !schemesOfExpiredIdentities.isEmpty() || !schemesOfExpiredLogins.isEmpty();
     }
 
     /** Returns whether an ACL has an entry of a scheme in which the client's credentials have expired. */
@@ -182,34 +185,34 @@ public final class AuthInfo {
         }
         return acl.stream()
                 .map(entry -> entry.id().scheme())
-                .anyMatch(scheme -> lapsedSchemes.contains(scheme) || expiredSchemes.contains(scheme));
+                .anyMatch(scheme -> schemesOfExpiredIdentities.contains(scheme) || schemesOfExpiredLogins.contains(scheme));
     }
 
-    private void removeEnded() {
+    private void removeExpired() {
         int before = authentications.size();
         for (var entries = authentications.entrySet().iterator(); entries.hasNext(); ) {
             var entry = entries.next();
-            if (entry.getValue().hasEnded()) {
+            if (entry.getValue().hasExpired()) {
                 Id user = entry.getValue().user;
                 if (user != null) {
-                    lapsed.put(entry.getKey(), user);
+                    expiredIdentities.put(entry.getKey(), user);
                 }
                 entries.remove();
             }
         }
         if (authentications.size() < before) {
-            while (lapsed.size() > IDENTITIES_MAX) {
-                lapsed.remove(lapsed.keySet().iterator().next());
+            while (expiredIdentities.size() > IDENTITIES_MAX) {
+                expiredIdentities.remove(expiredIdentities.keySet().iterator().next());
             }
-            changed();
+            updateDerivedState();
         }
     }
 
-    private void changed() {
+    private void updateDerivedState() {
         identities = null;
-        lapsedSchemes = lapsed.keySet().stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
-        heapBytes = (long) IDENTITY_BYTES * (authentications.size() + lapsed.size())
-                + Character.BYTES * (characters(authentications.keySet()) + characters(lapsed.keySet()));
+        schemesOfExpiredIdentities = expiredIdentities.keySet().stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
+        heapBytes = (long) IDENTITY_BYTES * (authentications.size() + expiredIdentities.size())
+                + Character.BYTES * (characters(authentications.keySet()) + characters(expiredIdentities.keySet()));
         for (Authentication authentication : authentications.values()) {
             heapBytes += (long) CHECK_BYTES * authentication.checks.size();
         }
@@ -226,7 +229,7 @@ public final class AuthInfo {
 
     /** Returns the current identities that the client has authenticated in a scheme, without granted ones. */
     public List<Id> authenticated(String scheme) {
-        removeEnded();
+        removeExpired();
         return authentications.keySet().stream()
                 .filter(id -> id.scheme().equals(scheme))
                 .toList();
@@ -240,9 +243,9 @@ public final class AuthInfo {
 
     /** Returns the client's current identities. */
     public List<Id> identities() {
-        removeEnded();
+        removeExpired();
         if (identities == null) {
-            identities = known();
+            identities = computeIdentities();
         }
         return identities;
     }
@@ -251,11 +254,11 @@ public final class AuthInfo {
      * Recomputes the identities, including the granted ones, so that a granted identity disappears when the identity
      * for which it was granted expires.
      */
-    private List<Id> known() {
-        Set<Id> known = new LinkedHashSet<>(initial);
-        known.addAll(authentications.keySet());
-        List<Id> proved = List.copyOf(known);
-        grants.forEach(grant -> known.addAll(grant.grant(proved)));
-        return List.copyOf(known);
+    private List<Id> computeIdentities() {
+        Set<Id> all = new LinkedHashSet<>(initial);
+        all.addAll(authentications.keySet());
+        List<Id> authenticated = List.copyOf(all);
+        grants.forEach(grant -> all.addAll(grant.grant(authenticated)));
+        return List.copyOf(all);
     }
 }

@@ -56,15 +56,18 @@ public final class ClientConnection implements Caller, CommandClient {
     /** Created lazily, because most connections never authenticate. */
     private @Nullable AuthInfo authInfo;
 
-    private @Nullable HeldEvents held;
+    private @Nullable HeldEvents heldEvents;
 
-    /** The highest zxid of a response. */
+    /** The highest zxid that a response has reported to the client. */
     private long reportedZxid;
 
     private boolean needsExactZxids;
 
-    /** Enqueues the requests and logins that follow a slow login. Null at other times. */
-    private @Nullable ArrayDeque<Runnable> afterLogin;
+    /**
+ * The actions that enqueue the requests and logins received during a slow login, in order of arrival. They run when
+ * that login ends. Non-null exactly while a slow login is in progress.
+ */
+    private @Nullable ArrayDeque<Runnable> deferredUntilLogin;
 
     /** Created lazily, because most connections are idle. */
     private @Nullable ArrayDeque<InFlight> waiting;
@@ -122,50 +125,53 @@ public final class ClientConnection implements Caller, CommandClient {
         return activity;
     }
 
-    /** Resumes reading after a connect request or credentials have been accepted. */
+    /**
+ * Resumes reading after a connect request or credentials have been accepted. After a slow login, reading has already
+ * resumed, so this runs the deferred actions instead, until one of them starts the next login.
+ */
     public void acceptRequests() {
-        if (afterLogin == null) {
+        if (deferredUntilLogin == null) {
             input.phase(ConnectionInput.Phase.OPEN);
             transport.resumeReading();
             return;
         }
-        ArrayDeque<Runnable> rest = afterLogin;
-        afterLogin = null;
-        while (!hasSlowLogin() && !rest.isEmpty()) {
-            rest.remove().run();
+        ArrayDeque<Runnable> deferred = deferredUntilLogin;
+        deferredUntilLogin = null;
+        while (!hasSlowLogin() && !deferred.isEmpty()) {
+            deferred.remove().run();
         }
         if (hasSlowLogin()) {
-            afterLogin = rest;
+            deferredUntilLogin = deferred;
         }
     }
 
     /** Resumes reading while credentials are being verified, so that pings get responses. Other requests wait for {@link #acceptRequests}. */
     public void beginSlowLogin() {
-        if (!closed && afterLogin == null) {
+        if (!closed && deferredUntilLogin == null) {
             input.queueLogins();
             acceptRequests();
-            afterLogin = new ArrayDeque<>();
+            deferredUntilLogin = new ArrayDeque<>();
         }
     }
 
     /** Starts a login after the pending ones. The action also runs for an abandoned connection, so that it can release its memory. */
     public void enqueueLogin(Runnable start) {
-        if (afterLogin != null) {
-            afterLogin.add(() -> enqueueLogin(start));
+        if (deferredUntilLogin != null) {
+            deferredUntilLogin.add(() -> enqueueLogin(start));
             return;
         }
         abandoned |= closed;
-        afterLogin = abandoned ? null : new ArrayDeque<>();
+        deferredUntilLogin = abandoned ? null : new ArrayDeque<>();
         start.run();
     }
 
     public boolean hasSlowLogin() {
-        return afterLogin != null;
+        return deferredUntilLogin != null;
     }
 
     /** Abandons a closed connection whose slow login has not succeeded. Its requests are queued, and thus discarded. */
     public void abandonSlowLogin() {
-        if (afterLogin != null) {
+        if (deferredUntilLogin != null) {
             abandon();
             acceptRequests();
         }
@@ -185,8 +191,8 @@ public final class ClientConnection implements Caller, CommandClient {
      * Replaces the initial identities once the client's certificates are available. The transport thread calls this
      * before it decodes the first bytes, and therefore before the state thread processes any request.
      */
-    public void initialIdentities(List<Id> known) {
-        identities = known;
+    public void initialIdentities(List<Id> initial) {
+        identities = initial;
     }
 
     /** Returns when the connection was accepted, in milliseconds of the monotonic clock. */
@@ -241,8 +247,8 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Adds a received request to the queue. */
     public void enqueue(Request request) {
-        if (afterLogin != null && request.code() != OpCode.PING) {
-            afterLogin.add(() -> queue.add(request));
+        if (deferredUntilLogin != null && request.code() != OpCode.PING) {
+            deferredUntilLogin.add(() -> queue.add(request));
         } else if (mayOvertake(request)) {
             queue().addFirst(request);
         } else {
@@ -291,7 +297,7 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Returns whether watch events wait for the client to renew its credentials. */
     public boolean holdsEvents() {
-        return held != null && held.heapBytes() > 0;
+        return heldEvents != null && heldEvents.heapBytes() > 0;
     }
 
     /**
@@ -315,7 +321,9 @@ public final class ClientConnection implements Caller, CommandClient {
                 || ((code == OpCode.ADD_WATCH || code == OpCode.MULTI_READ) && isZookitClient());
     }
 
-    public void reported(long zxid) {
+    
+/** Records the zxid that was sent to the client; see {@link #reportableZxid}. */
+public void reported(long zxid) {
         reportedZxid = Math.max(reportedZxid, zxid);
     }
 
@@ -370,8 +378,8 @@ public final class ClientConnection implements Caller, CommandClient {
             authInfo.reauthenticateWhen(verdict.reauthenticateWhen());
         }
         if (authInfo.add(verdict.proved(), verdict.lasts())) {
-            if (held != null && !verdict.proved().isEmpty()) {
-                held.release(this, authInfo);
+            if (heldEvents != null && !verdict.proved().isEmpty()) {
+                heldEvents.release(this, authInfo);
             }
             return true;
         }
@@ -386,7 +394,7 @@ public final class ClientConnection implements Caller, CommandClient {
 
     /** Returns the heap of the authenticated identities, and of the events that wait for their renewal. */
     public long authenticatedBytes() {
-        return authInfo == null ? 0 : authInfo.heapBytes() + (held == null ? 0 : held.heapBytes());
+        return authInfo == null ? 0 : authInfo.heapBytes() + (heldEvents == null ? 0 : heldEvents.heapBytes());
     }
 
     /**
@@ -396,7 +404,7 @@ public final class ClientConnection implements Caller, CommandClient {
     public void releaseIdentitiesIfUnused(MemoryAccount account) {
         if (closed && memory.requestBytes() == 0) {
             authInfo = null;
-            held = null;
+            heldEvents = null;
             var unused = protocol.end(Closure.FINAL, "the connection is closed");
             account.chargeIdentities(memory, 0);
         }
@@ -415,11 +423,11 @@ public final class ClientConnection implements Caller, CommandClient {
         if (closed || abandoned || authInfo == null || !HeldEvents.renewalMayAllow(acl, authInfo, access)) {
             return;
         }
-        if (held == null) {
-            held = new HeldEvents(access);
+        if (heldEvents == null) {
+            heldEvents = new HeldEvents(access);
         }
-        if (!held.add(type, path, acl) || !replies.recharge(this)) {
-            held = null;
+        if (!heldEvents.add(type, path, acl) || !replies.recharge(this)) {
+            heldEvents = null;
             replies.abortForHeldEvents(this);
         }
         protocol.optionsChanged();
@@ -483,8 +491,8 @@ public final class ClientConnection implements Caller, CommandClient {
         return reservedBytes;
     }
 
-    void addReservedBytes(long more) {
-        reservedBytes += more;
+    void addReservedBytes(long bytes) {
+        reservedBytes += bytes;
     }
 
     /** Returns the metrics of this connection. */

@@ -45,7 +45,9 @@ public final class OutboundBufferTracker {
 
     private final MemoryAccount memory;
     private final LimitListener limits;
-    private final IdentityHashMap<byte[], Integer> shared = new IdentityHashMap<>();
+    
+/** The number of segments that refer to each shared array. The first is charged for the array, and the last releases it. */
+private final IdentityHashMap<byte[], Integer> sharedArrayReferences = new IdentityHashMap<>();
     private final Set<ClientConnection> tracked = new LinkedHashSet<>();
 
     /** The connections that have a backlog, and whose transport may be able to take some of it. */
@@ -98,19 +100,19 @@ public final class OutboundBufferTracker {
         if (connection.isClosed()) {
             return;
         }
-        UnreadOutput known = refresh(connection);
-        if (known == null && writer.size() <= LARGE_BYTES) {
+        UnreadOutput existing = refresh(connection);
+        if (existing == null && writer.size() <= LARGE_BYTES) {
             connection.transport().send(writer.toByteBuffer());
             if (connection.transport().pendingBytes() > LARGE_BYTES) {
                 track(connection);
             }
-        } else if (known == null || !known.closing) {
+        } else if (existing == null || !existing.closing) {
             UnreadOutput output = track(connection);
-            hold(
+            chargeParts(
                     output,
                     writer,
                     output.backlog.isEmpty() ? part -> transmit(connection, output, part) : output.backlog::add);
-            shedIfExhausted();
+            abortLargestWhileExhausted();
         }
     }
 
@@ -136,18 +138,18 @@ public final class OutboundBufferTracker {
         charge(output, segment);
         output.backlog.add(segment);
         sendable.add(connection);
-        shedIfExhausted();
+        abortLargestWhileExhausted();
     }
 
     /** Passes a bounded amount of the backlogs to the transport, one connection after another. */
     public void sendBacklogs() {
-        long left = BACKLOG_BYTES_PER_CYCLE;
-        while (left > 0 && !sendable.isEmpty()) {
+        long remainingBytes = BACKLOG_BYTES_PER_CYCLE;
+        while (remainingBytes > 0 && !sendable.isEmpty()) {
             ClientConnection next = sendable.iterator().next();
             sendable.remove(next);
             UnreadOutput output = refresh(next);
             if (output != null) {
-                left -= sendBacklog(next, output);
+                remainingBytes -= sendBacklog(next, output);
             }
         }
     }
@@ -165,7 +167,7 @@ public final class OutboundBufferTracker {
             Segment segment = output.backlog.remove();
             if (segment instanceof Events deferred) {
                 deferred.page().write(deferred.indexes(), events);
-                hold(output, events, part -> transmit(connection, output, part));
+                chargeParts(output, events, part -> transmit(connection, output, part));
                 events.clear();
                 release(output, deferred);
             } else {
@@ -178,7 +180,9 @@ public final class OutboundBufferTracker {
         return output.sentBytes - before;
     }
 
-    private void hold(UnreadOutput output, JuteWriter writer, Consumer<Bytes> consumer) {
+    
+/** Splits a writer's content into segments, charges each, and passes it on. Copies the parts whose array may change. */
+private void chargeParts(UnreadOutput output, JuteWriter writer, Consumer<Bytes> consumer) {
         writer.takeParts((source, offset, length, unchanging) -> {
             Bytes part = unchanging
                     ? new Bytes(source, offset, length, true)
@@ -258,7 +262,7 @@ public final class OutboundBufferTracker {
         }
     }
 
-    private void shedIfExhausted() {
+    private void abortLargestWhileExhausted() {
         if (memory.outputHeadroomBytes() >= 0) {
             return;
         }
@@ -310,14 +314,14 @@ public final class OutboundBufferTracker {
     }
 
     private void charge(UnreadOutput output, Segment segment) {
-        boolean first = !segment.shared() || shared.merge(segment.array(), 1, Integer::sum) == 1;
+        boolean first = !segment.shared() || sharedArrayReferences.merge(segment.array(), 1, Integer::sum) == 1;
         output.heldBytes += SEGMENT_BYTES + segment.array().length;
         memory.chargeOutput(SEGMENT_BYTES + (first ? segment.array().length : 0));
     }
 
     private void release(UnreadOutput output, Segment segment) {
         boolean last = !segment.shared()
-                || shared.computeIfPresent(segment.array(), (array, holders) -> holders == 1 ? null : holders - 1)
+                || sharedArrayReferences.computeIfPresent(segment.array(), (array, references) -> references == 1 ? null : references - 1)
                         == null;
         output.heldBytes -= SEGMENT_BYTES + segment.array().length;
         memory.chargeOutput(-(SEGMENT_BYTES + (last ? segment.array().length : 0)));

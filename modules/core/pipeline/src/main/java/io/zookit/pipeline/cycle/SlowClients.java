@@ -40,8 +40,8 @@ public final class SlowClients implements TimedTask {
     private final SessionTracker sessions;
     private final LimitListener limits;
     private long nextCheckMillis = Long.MIN_VALUE;
-    private long memoryGrants;
-    private long shedMillis = NEVER;
+    private long lastMemoryGrants;
+    private long disconnectAtMillis = NEVER;
 
     public SlowClients(
             OutboundBufferTracker unread,
@@ -64,8 +64,8 @@ public final class SlowClients implements TimedTask {
         while ((next = unread.nextDrained()) != null) {
             poll(next);
         }
-        if (!hasClients()) {
-            shedMillis = NEVER;
+        if (!hasClientsUnderBackpressure()) {
+            disconnectAtMillis = NEVER;
         } else if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + CHECK_INTERVAL_MILLIS;
             paused.forEachWaitingForMemory(connection -> checkPaused(connection, nowMillis));
@@ -95,7 +95,7 @@ public final class SlowClients implements TimedTask {
         }
     }
 
-    private boolean hasClients() {
+    private boolean hasClientsUnderBackpressure() {
         return unread.hasTrackedClients() || paused.anyWaitsForMemory();
     }
 
@@ -119,17 +119,19 @@ public final class SlowClients implements TimedTask {
         }
     }
 
-    private void checkStarvation(long nowMillis) {
-        boolean lacksOutput = conditions.anyWaitsForMemory() && conditions.memoryGrants() == memoryGrants;
-        memoryGrants = conditions.memoryGrants();
-        if (!lacksOutput && !paused.isStarvedBy(unread.trackedClients())) {
-            shedMillis = NEVER;
-        } else if (shedMillis == NEVER) {
-            shedMillis = nowMillis + STARVATION_MILLIS;
-        } else if (nowMillis >= shedMillis) {
+    
+/** Disconnects the slow reader that holds the most memory, once others have waited for memory for {@link #STARVATION_MILLIS} without getting any. */
+private void checkStarvation(long nowMillis) {
+        boolean isOutputStarved = conditions.anyWaitsForMemory() && conditions.memoryGrants() == lastMemoryGrants;
+        lastMemoryGrants = conditions.memoryGrants();
+        if (!isOutputStarved && !paused.isStarvedBy(unread.trackedClients())) {
+            disconnectAtMillis = NEVER;
+        } else if (disconnectAtMillis == NEVER) {
+            disconnectAtMillis = nowMillis + STARVATION_MILLIS;
+        } else if (nowMillis >= disconnectAtMillis) {
             unread.trackedClients().stream()
                     .filter(unread::mustReadFirst)
-                    .max(Comparator.comparingLong(each -> (lacksOutput ? unread.heldBytes(each) : 0)
+                    .max(Comparator.comparingLong(each -> (isOutputStarved ? unread.heldBytes(each) : 0)
                             + each.memory().requestBytes()))
                     .ifPresent(largest -> close(largest, "the client reads slowly, and others wait for its memory"));
         }
@@ -142,6 +144,6 @@ public final class SlowClients implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return hasClients() ? Math.max(nowMillis, nextCheckMillis) : NEVER;
+        return hasClientsUnderBackpressure() ? Math.max(nowMillis, nextCheckMillis) : NEVER;
     }
 }

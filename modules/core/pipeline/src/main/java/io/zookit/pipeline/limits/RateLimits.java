@@ -26,21 +26,23 @@ public final class RateLimits {
 
     private RateRules rules = RateRules.NONE;
     private boolean enforced;
-    private boolean none = true;
-    private final List<Limited> paths = new ArrayList<>();
-    private final Map<String, Limited> users = new HashMap<>();
-    private @Nullable RateRule eachUser;
-    private final Map<String, Limited> otherUsers = new LinkedHashMap<>(16, 0.75f, true) {
+    private boolean hasNoRules = true;
+    private final List<Limiter> paths = new ArrayList<>();
+    private final Map<String, Limiter> users = new HashMap<>();
+    private @Nullable RateRule wildcardRule;
+    private final Map<String, Limiter> wildcardUsers = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Limited> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Limiter> eldest) {
             return size() > USERS_MAX;
         }
     };
     private final UserNames names;
     private final RateReport report;
-    private final List<Limited> concerned = new ArrayList<>();
+    
+/** The limiters that apply to the current request. Reused to avoid allocation. */
+private final List<Limiter> applicable = new ArrayList<>();
 
     /**
      * Creates the limiter.
@@ -50,43 +52,43 @@ public final class RateLimits {
     public RateLimits(RateRules rules, UserNames names, RateReport report) {
         this.names = names;
         this.report = report;
-        use(rules);
+        applyRules(rules);
     }
 
     /** Replaces the rules. If they differ from the current ones, all rates are measured from the start. */
     public void rules(RateRules changed) {
         if (!changed.equals(rules)) {
-            use(changed);
+            applyRules(changed);
         }
     }
 
-    private void use(RateRules rules) {
+    private void applyRules(RateRules rules) {
         this.rules = rules;
         this.enforced = rules.enforced();
-        this.none = rules.isEmpty();
+        this.hasNoRules = rules.isEmpty();
         paths.clear();
         users.clear();
-        otherUsers.clear();
-        rules.paths().forEach(rule -> paths.add(new Limited(rule, rule.name(), Limit.PATH_RATE)));
-        RateRule each = null;
+        wildcardUsers.clear();
+        rules.paths().forEach(rule -> paths.add(new Limiter(rule, rule.name(), Limit.PATH_RATE)));
+        RateRule wildcard = null;
         for (RateRule rule : rules.users()) {
             if (rule.name().equals(RateRule.EACH)) {
-                each = rule;
+                wildcard = rule;
             } else {
-                users.put(rule.name(), new Limited(rule, rule.name(), Limit.USER_RATE));
+                users.put(rule.name(), new Limiter(rule, rule.name(), Limit.USER_RATE));
             }
         }
-        this.eachUser = each;
+        this.wildcardRule = wildcard;
     }
 
     /** The rate limiter of one path or user. */
-    private static final class Limited {
+    private static final class Limiter {
         private final RateRule rule;
         private final String name;
         private final Limit limit;
         private final RequestRate rate;
 
-        Limited(RateRule rule, String name, Limit limit) {
+        Limiter(RateRule rule, String name, Limit limit) {
             this.rule = rule;
             this.name = name;
             this.limit = limit;
@@ -101,7 +103,7 @@ public final class RateLimits {
      * @param identities the client's identities
      */
     public boolean refuses(@Nullable RequestBody request, List<Id> identities, long nowNanos) {
-        if (none) {
+        if (hasNoRules) {
             return false;
         }
         report.reportIfDue(nowNanos);
@@ -110,52 +112,52 @@ public final class RateLimits {
                 || AccessControl.isSuper(identities)) {
             return false;
         }
-        concerned.clear();
+        applicable.clear();
         for (int i = 0; i < paths.size(); i++) {
             if (isBelow(request, paths.get(i).name)) {
-                concerned.add(paths.get(i));
+                applicable.add(paths.get(i));
             }
         }
         addUsers(identities);
-        return decide(nowNanos);
+        return checkAndCount(nowNanos);
     }
 
-    private boolean decide(long nowNanos) {
-        boolean above = false;
-        for (int i = 0; i < concerned.size(); i++) {
-            Limited each = concerned.get(i);
-            if (!each.rate.allows(nowNanos)) {
-                above = true;
-                report.above(each.limit, each.rule, each.name, enforced, nowNanos);
+    private boolean checkAndCount(long nowNanos) {
+        boolean exceeded = false;
+        for (int i = 0; i < applicable.size(); i++) {
+            Limiter limiter = applicable.get(i);
+            if (!limiter.rate.allows(nowNanos)) {
+                exceeded = true;
+                report.above(limiter.limit, limiter.rule, limiter.name, enforced, nowNanos);
             }
         }
-        if (above && enforced) {
+        if (exceeded && enforced) {
             return true;
         }
-        for (int i = 0; i < concerned.size(); i++) {
-            if (concerned.get(i).rate.allows(nowNanos)) {
-                concerned.get(i).rate.take(nowNanos);
+        for (int i = 0; i < applicable.size(); i++) {
+            if (applicable.get(i).rate.allows(nowNanos)) {
+                applicable.get(i).rate.take(nowNanos);
             }
         }
         return false;
     }
 
-    private static boolean isBelow(RequestBody request, String top) {
+    private static boolean isBelow(RequestBody request, String root) {
         String path = request.path();
         if (path != null) {
-            return isBelow(path, top);
+            return isBelow(path, root);
         }
         for (RequestBody part : request.requests()) {
-            if (part.path() != null && isBelow(part.path(), top)) {
+            if (part.path() != null && isBelow(part.path(), root)) {
                 return true;
             }
         }
         return false;
     }
 
-    static boolean isBelow(String path, String top) {
-        return path.startsWith(top)
-                && (path.length() == top.length() || top.length() == 1 || path.charAt(top.length()) == '/');
+    static boolean isBelow(String path, String root) {
+        return path.startsWith(root)
+                && (path.length() == root.length() || root.length() == 1 || path.charAt(root.length()) == '/');
     }
 
     /**
@@ -168,17 +170,17 @@ public final class RateLimits {
                 addNamed(names.name(identity));
             }
         }
-        if (eachUser == null && !users.containsKey(UserNames.ANYONE)) {
+        if (wildcardRule == null && !users.containsKey(UserNames.ANYONE)) {
             return;
         }
         for (String name : names.of(identities)) {
             if (name.equals(UserNames.ANYONE)) {
                 addNamed(name);
             }
-            if (eachUser != null && !users.containsKey(name)) {
-                RateRule rule = eachUser;
-                concerned.add(
-                        otherUsers.computeIfAbsent(shortened(name), user -> new Limited(rule, user, Limit.USER_RATE)));
+            if (wildcardRule != null && !users.containsKey(name)) {
+                RateRule rule = wildcardRule;
+                applicable.add(
+                        wildcardUsers.computeIfAbsent(shortened(name), user -> new Limiter(rule, user, Limit.USER_RATE)));
             }
         }
     }
@@ -191,9 +193,9 @@ public final class RateLimits {
     }
 
     private void addNamed(String name) {
-        Limited named = users.get(name);
+        Limiter named = users.get(name);
         if (named != null) {
-            concerned.add(named);
+            applicable.add(named);
         }
     }
 }

@@ -124,8 +124,8 @@ public final class SessionTracker implements TimedTask {
     }
 
     /**
-     * Expires a revoked session when no client can rely on its last lease any longer, which takes 5/16 and 2/3 of the timeout. That is just before
-     * Curator gives up a session by itself. The ordinary expiry is rounded up to a tick, so Curator's next session would find the old znodes.
+     * Expires a revoked session after 63/64 of its timeout. No client can rely on its last lease by then, because that ends after 5/16 plus 2/3
+ * of the timeout, and Curator has not yet given up the session by itself. The ordinary expiry is rounded up to a tick, so Curator's next session would find the old znodes.
      */
     public void expireAfterLease(Session<ClientConnection> session) {
         int longestMillis = Math.max(session.loggedTimeoutMillis(), session.timeoutMillis());
@@ -210,12 +210,13 @@ public final class SessionTracker implements TimedTask {
     private void timedOut(long sessionId, long nowMillis, boolean serverWasPaused) {
         Session<ClientConnection> session = state.findSession(sessionId);
         ClientConnection client = session == null ? null : session.connection();
-        boolean mayHaveUnreadActivity =
+        // The client may be active although this server has not noticed: its input is not being read, or its learner was not polled.
+boolean mayHaveUnreadActivity =
                 client != null ? client.input().isPaused() : serverWasPaused && role.leads() && !role.isStandalone();
         if (session != null && mayHaveUnreadActivity) {
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);
         } else if (session != null && session.isLocal()) {
-            expire(session, "Local session");
+            markExpired(session, "Local session");
             state.localSessions().remove(sessionId);
             if (client != null) {
                 replies.close(client);
@@ -232,7 +233,7 @@ public final class SessionTracker implements TimedTask {
             if (session.isClosing() || expiry.deadlineMillis(sessionId) > nowMillis) {
                 return;
             }
-            expire(session, "Session");
+            markExpired(session, "Session");
         } else if (!hasDeletableOrphans(sessionId)) {
             return;
         }
@@ -257,7 +258,7 @@ public final class SessionTracker implements TimedTask {
         return !paths.isEmpty();
     }
 
-    private void expire(Session<ClientConnection> session, String kind) {
+    private void markExpired(Session<ClientConnection> session, String kind) {
         session.on(SessionEvent.EXPIRED);
         expiredSessions.increment();
         LOG.info("{} 0x{} expired after {} ms", kind, Long.toHexString(session.id()), session.timeoutMillis());

@@ -58,7 +58,7 @@ public final class Snapshots implements AutoCloseable {
     private final SnapshotBackpressure backpressure = new SnapshotBackpressure();
 
     /** Guards starting and suspending snapshots, since the thread that modifies the storage can suspend them. */
-    private final Object starting = new Object();
+    private final Object startLock = new Object();
 
     /** The zxid of the state when it was loaded from the storage, up to which everything is durable. */
     private long recoveredZxid;
@@ -72,8 +72,12 @@ public final class Snapshots implements AutoCloseable {
     /** The writer of the newest stored snapshot. It outlives the traversal. */
     private volatile @Nullable SnapshotWriteJob writeJob;
 
-    private @Nullable SnapshotRun run;
-    private @Nullable StreamRequest streamRequest;
+    
+/** The traversal in progress, which feeds either {@link #writeJob} or {@link #stream}. */
+private @Nullable SnapshotRun run;
+    
+/** A learner's request to read the snapshot from memory if none can be stored. */
+private @Nullable StreamRequest streamRequest;
     private boolean suspended;
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
 
@@ -271,16 +275,16 @@ public final class Snapshots implements AutoCloseable {
      */
     public void suspend() {
         SnapshotWriteJob current;
-        synchronized (starting) {
+        synchronized (startLock) {
             suspended = true;
             current = writeJob;
         }
         if (current != null) {
             current.abort();
         }
-        LearnerSnapshot sending = stream;
-        if (sending != null) {
-            sending.abort();
+        LearnerSnapshot currentStream = stream;
+        if (currentStream != null) {
+            currentStream.abort();
         }
         purger.suspend();
         if (current != null) {
@@ -290,7 +294,7 @@ public final class Snapshots implements AutoCloseable {
 
     /** Allows snapshots again. Called by the consensus thread. */
     public void resume() {
-        synchronized (starting) {
+        synchronized (startLock) {
             suspended = false;
         }
         purger.resume();
@@ -321,7 +325,7 @@ public final class Snapshots implements AutoCloseable {
                 statistics,
                 hooks.scheduleCycle(),
                 hooks.snapshotTaken());
-        if (!start(started)) {
+        if (!tryStartWriter(started)) {
             return;
         }
         LOG.debug("Starting a snapshot at zxid {}: {}", Zxid.text(zxid), reason);
@@ -335,7 +339,7 @@ public final class Snapshots implements AutoCloseable {
     /** Leaves the schedule of the stored snapshots unchanged, including a request for one. */
     private void beginStream(Consumer<StreamedSnapshot> receiver) {
         LearnerSnapshot started;
-        synchronized (starting) {
+        synchronized (startLock) {
             // Without a role, the tree may contain uncommitted transactions.
             if (suspended) {
                 return;
@@ -356,8 +360,9 @@ public final class Snapshots implements AutoCloseable {
         hooks.scheduleCycle().run();
     }
 
-    private boolean start(SnapshotWriteJob next) {
-        synchronized (starting) {
+    /** Starts the writer of a snapshot. Returns false if snapshots are suspended. */
+private boolean tryStartWriter(SnapshotWriteJob next) {
+        synchronized (startLock) {
             if (!suspended) {
                 next.start(workers);
                 writeJob = next;
@@ -391,7 +396,7 @@ public final class Snapshots implements AutoCloseable {
                 && !current.waitsForOutput()
                 && (nowMillis >= throttle.nextSliceMillis() || isUrgent(current))) {
             long beganNanos = clock.monotonicNanos();
-            slice(current, beganNanos);
+            traverseSlice(current, beganNanos);
             boolean overdue = schedule.reasonFromLog() != Reason.NONE;
             throttle.walked(clock.monotonicMillis(), clock.monotonicNanos() - beganNanos, overdue);
         }
@@ -414,12 +419,14 @@ public final class Snapshots implements AutoCloseable {
     public long nextDeadlineMillis(long nowMillis) {
         long resume =
                 run != null && nowMillis < throttle.nextSliceMillis() ? throttle.nextSliceMillis() : Long.MAX_VALUE;
-        LearnerSnapshot sending = stream;
-        long stall = sending == null ? Long.MAX_VALUE : sending.deadlineMillis();
-        return Math.min(Math.min(resume, stall), backpressure.deadlineMillis());
+        LearnerSnapshot currentStream = stream;
+        long stallMillis = currentStream == null ? Long.MAX_VALUE : currentStream.deadlineMillis();
+        return Math.min(Math.min(resume, stallMillis), backpressure.deadlineMillis());
     }
 
-    private void slice(SnapshotRun current, long beganNanos) {
+    
+/** Traverses the tree until it is complete, the output is full, or the time slice ends. The slice is longer while the traversal is behind schedule. */
+private void traverseSlice(SnapshotRun current, long beganNanos) {
         while (!current.waitsForOutput()) {
             if (current.step()) {
                 run = null;

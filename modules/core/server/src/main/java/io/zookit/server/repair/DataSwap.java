@@ -46,7 +46,8 @@ public final class DataSwap {
         this.roots = Directories.of(config);
     }
 
-    private record Journal(String command, String name, long writtenMillis, List<Path> old) {}
+    /** @param writtenMillis the time of the last write to the old data when the swap was committed */
+private record Journal(String command, String setAsideName, long writtenMillis, List<Path> oldEntries) {}
 
     /** Returns whether a swap has been committed, but not completed. */
     public static boolean isPending(Config config) {
@@ -72,7 +73,7 @@ public final class DataSwap {
     /** Returns the text with which the pending swap was committed: the name of a command, and any details after a space. */
     public String pendingCommand() {
         try {
-            return read().command();
+            return readJournal().command();
         } catch (IOException unreadable) {
             throw new StorageException(
                     "cannot read " + config.dataDir().resolve(JOURNAL) + ": " + unreadable, unreadable);
@@ -83,7 +84,7 @@ public final class DataSwap {
     public void commit(String command, long nowMillis) throws IOException {
         SetAsideDirectories aside = new SetAsideDirectories(config);
         Set<Path> paths = aside.paths();
-        List<Path> old = new ArrayList<>();
+        List<Path> oldEntries = new ArrayList<>();
         StringBuilder entries = new StringBuilder();
         for (Path root : roots) {
             for (Path path : Directories.list(root)) {
@@ -101,7 +102,7 @@ public final class DataSwap {
                 if (obstacle.isPresent()) {
                     throw new IOException(path + " cannot be moved to data.until-TIME: " + obstacle.get());
                 }
-                old.add(path);
+                oldEntries.add(path);
                 entries.append(roots.indexOf(root) + "/" + path.getFileName() + "\n");
             }
             Directories.force(root.resolve(STAGING));
@@ -110,23 +111,25 @@ public final class DataSwap {
                 config.dataDir(),
                 JOURNAL,
                 FORMAT + "\n" + command + "\n" + aside.newName(nowMillis) + "\n" + roots.size() + "\n"
-                        + writtenMillis(old) + "\n" + entries);
+                        + writtenMillis(oldEntries) + "\n" + entries);
     }
 
     /** Completes the committed swap, and returns the new places of the old data. */
     public List<Path> complete() throws IOException {
-        Journal journal = read();
+        Journal journal = readJournal();
         // A killed process may not have synced its last step.
         for (Path root : roots) {
             Directories.force(root);
         }
         requireUnchanged(journal);
-        for (Path path : remaining(journal)) {
+        // Set aside the old entries whose names the new data needs.
+for (Path path : remaining(journal)) {
             if (Files.exists(staged(path))) {
-                setAside(path, journal.name());
+                setAside(path, journal.setAsideName());
             }
         }
-        for (int index = roots.size() - 1; index >= 0; index--) {
+        // Install the new data, the log directory first, and then its ownership record.
+for (int index = roots.size() - 1; index >= 0; index--) {
             for (Path entry : Directories.list(roots.get(index).resolve(STAGING))) {
                 if (!entry.endsWith(StorageOwnership.FILE)) {
                     FolderMoves.install(entry, roots.get(index).resolve(entry.getFileName()));
@@ -138,21 +141,25 @@ public final class DataSwap {
             Files.move(staged(record), record, StandardCopyOption.ATOMIC_MOVE);
             Directories.force(config.dataDir());
         }
-        for (Path path : remaining(journal)) {
-            setAside(path, journal.name());
+        // Set aside the other old entries.
+for (Path path : remaining(journal)) {
+            setAside(path, journal.setAsideName());
         }
         RollbackMarker.update(config);
         Files.delete(config.dataDir().resolve(JOURNAL));
         Directories.force(config.dataDir());
         discard();
-        return journal.old().stream()
-                .flatMap(path -> FolderMoves.keptIn(path, journal.name()).stream())
+        return journal.oldEntries().stream()
+                .flatMap(path -> FolderMoves.keptIn(path, journal.setAsideName()).stream())
                 .toList();
     }
 
     /** Deletes the new data, unless the swap is committed. */
     public void discard() throws IOException {
-        for (Path root : isPending(config) ? List.<Path>of() : roots) {
+        if (isPending(config)) {
+return;
+}
+for (Path root : roots) {
             Directories.delete(root.resolve(STAGING));
         }
     }
@@ -168,17 +175,17 @@ public final class DataSwap {
 
     /** Returns the old entries that still have to be moved. An entry may have disappeared when its storage was closed. */
     private static List<Path> remaining(Journal journal) {
-        return journal.old().stream()
+        return journal.oldEntries().stream()
                 .filter(path -> Files.exists(path)
-                        && FolderMoves.keptIn(path, journal.name()).isEmpty())
+                        && FolderMoves.keptIn(path, journal.setAsideName()).isEmpty())
                 .toList();
     }
 
-    private void setAside(Path path, String name) throws IOException {
+    private void setAside(Path path, String setAsideName) throws IOException {
         if (RollbackMarker.in(config.dataDir()).startsWith(path)) {
             RollbackMarker.write(config.dataDir());
         }
-        FolderMoves.setAside(path, name);
+        FolderMoves.setAside(path, setAsideName);
     }
 
     private void requireUnchanged(Journal journal) throws IOException {
@@ -187,11 +194,11 @@ public final class DataSwap {
                 throw cannotContinue(root.resolve(STAGING) + " is missing, perhaps with its volume", journal);
             }
         }
-        for (Path path : journal.old()) {
+        for (Path path : journal.oldEntries()) {
             // Otherwise the new entry would later be taken for the old one.
             if (Files.notExists(path)
                     && Files.exists(staged(path))
-                    && FolderMoves.keptIn(path, journal.name()).isEmpty()) {
+                    && FolderMoves.keptIn(path, journal.setAsideName()).isEmpty()) {
                 throw cannotContinue(path + " is missing", journal);
             }
         }
@@ -208,17 +215,20 @@ public final class DataSwap {
         return new StorageException(
                 "cannot complete the interrupted command: " + reason
                         + ". To return to the old data, move the new data out of the data directories, move the content of any "
-                        + journal.name() + " back, and delete "
+                        + journal.setAsideName() + " back, and delete "
                         + config.dataDir().resolve(JOURNAL),
                 null);
     }
 
-    private static long writtenMillis(List<Path> paths) throws IOException {
+    
+/** Returns the latest modification time of the snapshots and log files of the standard storages, or 0. */
+private static long writtenMillis(List<Path> paths) throws IOException {
         long latest = 0;
         for (Path path : paths) {
-            for (Path folder : StoredData.isStandardFolder(path)
-                    ? List.of(path, path.resolve(MapdbLayout.FOLDER))
-                    : List.<Path>of()) {
+            if (!StoredData.isStandardFolder(path)) {
+continue;
+}
+for (Path folder : List.of(path, path.resolve(MapdbLayout.FOLDER))) {
                 for (Path file : Directories.list(folder)) {
                     if (StoredData.zxidOf(file) >= 0) {
                         latest =
@@ -230,7 +240,7 @@ public final class DataSwap {
         return latest;
     }
 
-    private Journal read() throws IOException {
+    private Journal readJournal() throws IOException {
         Path file = config.dataDir().resolve(JOURNAL);
         Matcher content = CONTENT.matcher(Files.readString(file));
         if (!content.matches()) {

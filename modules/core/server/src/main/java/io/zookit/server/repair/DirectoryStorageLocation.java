@@ -43,22 +43,22 @@ public final class DirectoryStorageLocation implements StorageLocation {
 
     private final Config config;
     private final ServerClock clock;
-    private final Supplier<Storage> storages;
-    private final SetAsideDirectories aside;
+    private final Supplier<Storage> storageFactory;
+    private final SetAsideDirectories setAsideDirectories;
     private final OriginFile origin;
 
     /** Null before {@link #watchDirectories}. */
     private @Nullable StorageFolders folders;
 
     /** When an attempt to set the data aside may be repeated, unless it has succeeded. */
-    private volatile long retryMillis = Long.MIN_VALUE;
+    private volatile long nextAttemptMillis = Long.MIN_VALUE;
 
-    /** @param storages creates an unopened storage for the configuration */
-    public DirectoryStorageLocation(Config config, ServerClock clock, Supplier<Storage> storages) {
+    /** @param storageFactory creates an unopened storage for the configuration */
+    public DirectoryStorageLocation(Config config, ServerClock clock, Supplier<Storage> storageFactory) {
         this.config = config;
         this.clock = clock;
-        this.storages = storages;
-        this.aside = new SetAsideDirectories(config);
+        this.storageFactory = storageFactory;
+        this.setAsideDirectories = new SetAsideDirectories(config);
         this.origin = new OriginFile(config.dataDir());
     }
 
@@ -124,7 +124,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
 
     @Override
     public Storage newStorage() {
-        return storages.get();
+        return storageFactory.get();
     }
 
     @Override
@@ -132,7 +132,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         long now = clock.wallMillis();
         try {
             // The upper bound allows for a clock that was set back.
-            return aside.countBetween(now - DAY_MILLIS, now + DAY_MILLIS)
+            return setAsideDirectories.countBetween(now - DAY_MILLIS, now + DAY_MILLIS)
                     >= StorageKey.REPAIR_MAX_PER_DAY.number(config);
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot count the earlier repairs in {}: {}", config.dataDir(), failure.toString());
@@ -143,18 +143,18 @@ public final class DirectoryStorageLocation implements StorageLocation {
     @Override
     public Optional<String> obstacle() {
         try {
-            if (clock.monotonicMillis() < retryMillis) {
+            if (clock.monotonicMillis() < nextAttemptMillis) {
                 return Optional.of("the files cannot be replaced");
             }
             if (!hasAllDirectories()) {
                 return Optional.of("a directory of its storage engine has disappeared, which requires a restart");
             }
-            if (aside.ownPaths().isEmpty()
+            if (setAsideDirectories.ownPaths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
-                    && aside.journal().isEmpty()) {
+                    && setAsideDirectories.journal().isEmpty()) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
             }
-            Optional<String> immovable = aside.obstacle();
+            Optional<String> immovable = setAsideDirectories.obstacle();
             return immovable.isPresent() ? immovable : lackOfSpace();
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot examine the data directories: {}", failure.toString());
@@ -168,14 +168,14 @@ public final class DirectoryStorageLocation implements StorageLocation {
      */
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
-        long copy = copyBytes(aside.ownPaths());
-        long logFile = IntegritySettings.logFileBytes(config);
+        long snapshotBytes = copyBytes(setAsideDirectories.ownPaths());
+        long logFileBytes = IntegritySettings.logFileBytes(config);
         // A storage preallocates a log file only if twice its size is free.
-        long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFile ? 0 : logFile;
+        long logBytes = config.dataLogDir().toFile().getUsableSpace() < 2 * logFileBytes ? 0 : logFileBytes;
         return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())
-                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + log + floor.bytes(copy))
-                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + floor.bytes(0))
-                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
+                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), snapshotBytes + logBytes + floor.bytes(snapshotBytes))
+                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), snapshotBytes + floor.bytes(0))
+                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), logBytes + floor.bytes(0)));
     }
 
     /**
@@ -220,21 +220,21 @@ public final class DirectoryStorageLocation implements StorageLocation {
 
     @Override
     public synchronized List<Path> setAside(Map<String, byte[]> keptValues) {
-        retryMillis = clock.monotonicMillis() + RETRY_MILLIS;
+        nextAttemptMillis = clock.monotonicMillis() + RETRY_MILLIS;
         if (folders != null) {
             folders.requireSame();
             folders.forgetFolders();
         }
         try {
-            String name = aside.journal().map(RepairJournal::subdirectory).orElse(aside.newName(clock.wallMillis()));
+            String name = setAsideDirectories.journal().map(RepairJournal::subdirectory).orElse(setAsideDirectories.newName(clock.wallMillis()));
             // Without its files, only the record shows which storage the member has.
             StorageOwnership.claimIfStandard(config);
             new RepairJournal(name, keptValues).write(config.dataDir());
             // The file would let the empty member vote.
             Files.deleteIfExists(config.dataDir().resolve("initialize"));
-            return aside.moveInto(name);
+            return setAsideDirectories.moveInto(name);
         } catch (IOException failure) {
-            throw failure(failure);
+            throw moveFailure(failure);
         }
     }
 
@@ -244,9 +244,9 @@ public final class DirectoryStorageLocation implements StorageLocation {
             // A killed process may not have synced its last step. A journal that reappeared would lower the
             // accepted epoch.
             Directories.force(config.dataDir());
-            return aside.journal().map(RepairJournal::values);
+            return setAsideDirectories.journal().map(RepairJournal::values);
         } catch (IOException failure) {
-            throw failure(failure);
+            throw moveFailure(failure);
         }
     }
 
@@ -254,14 +254,14 @@ public final class DirectoryStorageLocation implements StorageLocation {
     public synchronized void finishSetAside() {
         try {
             RepairJournal.delete(config.dataDir());
-            retryMillis = Long.MIN_VALUE;
+            nextAttemptMillis = Long.MIN_VALUE;
             watchDirectories();
         } catch (IOException failure) {
-            throw failure(failure);
+            throw moveFailure(failure);
         }
     }
 
-    private StorageException failure(IOException cause) {
+    private StorageException moveFailure(IOException cause) {
         return new StorageException(
                 "cannot move the data in " + config.dataDir() + " to data.until-TIME: " + cause, cause);
     }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  * mount point, stays in place and has its content moved. So does one with a {@link RollbackMarker}, which must never be missing.
  */
 final class FolderMoves {
-    private static final String UNFINISHED = ".tmp";
-    private static final Set<String> NO_DATA = Set.of(
+    private static final String UNFINISHED_SUFFIX = ".tmp";
+    private static final Set<String> NON_DATA_NAMES = Set.of(
             "lost+found",
             "lock",
             "lock.claim",
@@ -45,16 +45,16 @@ final class FolderMoves {
 
     /** Returns whether an entry is a lock, a marker, or part of the file system. */
     static boolean isNoData(Path entry) {
-        return NO_DATA.contains(name(entry));
+        return NON_DATA_NAMES.contains(fileName(entry));
     }
 
     /** Returns the entries of a directory that belong to its storage: the snapshots, the log, and then the rest. */
     static List<Path> content(Path folder) throws IOException {
         return Directories.list(folder).stream()
                 .filter(entry -> !isNoData(entry)
-                        && !name(entry).equals(".snapshot")
-                        && !name(entry).contains(SetAsideDirectories.MARK))
-                .sorted(Comparator.comparingInt(FolderMoves::rank).thenComparingLong(StoredData::zxidOf))
+                        && !fileName(entry).equals(".snapshot")
+                        && !fileName(entry).contains(SetAsideDirectories.MARK))
+                .sorted(Comparator.comparingInt(FolderMoves::moveOrder).thenComparingLong(StoredData::zxidOf))
                 .toList();
     }
 
@@ -68,11 +68,13 @@ final class FolderMoves {
         return Files.isDirectory(path);
     }
 
-    private static int rank(Path file) {
-        return StoredData.zxidOf(file) < 0 ? 2 : name(file).startsWith("log.") ? 1 : 0;
+    
+/** Returns 0 for a snapshot, 1 for a log file, and 2 for anything else. */
+private static int moveOrder(Path file) {
+        return StoredData.zxidOf(file) < 0 ? 2 : fileName(file).startsWith("log.") ? 1 : 0;
     }
 
-    private static String name(Path path) {
+    private static String fileName(Path path) {
         return String.valueOf(path.getFileName());
     }
 
@@ -83,15 +85,14 @@ final class FolderMoves {
     private static boolean canKeepOldData(Path path) {
         return Files.isDirectory(path)
                 && (StoredData.isStandardFolder(path)
-                        || name(path).contains("+")
+                        || fileName(path).contains("+")
                         || Files.exists(path.resolve(StorageAdapters.LOCK_FILE)));
     }
 
     /** Returns why a path cannot be set aside, as a phrase without paths. */
     static Optional<String> obstacle(Path path) throws IOException {
-        if (Stream.of(path, path.resolve(MapdbLayout.FOLDER))
-                        .anyMatch(folder -> Files.isDirectory(folder) && !Files.isWritable(folder))
-                || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
+        boolean isReadOnly = Stream.of(path, path.resolve(MapdbLayout.FOLDER)).anyMatch(folder -> Files.isDirectory(folder) && !Files.isWritable(folder));
+if (isReadOnly || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
             return Optional.of("the storage directory or its parent is not writable");
         }
         if (canKeepOldData(path) || !staysInPlace(path)) {
@@ -125,7 +126,7 @@ final class FolderMoves {
     /** Returns where a path has been set aside under a name, if that move is complete. */
     static Optional<Path> keptIn(Path path, String name) {
         return Stream.of(
-                        path.resolveSibling(name).resolve(name(path)),
+                        path.resolveSibling(name).resolve(fileName(path)),
                         path.resolve(name),
                         path.resolve(MapdbLayout.FOLDER).resolve(name))
                 .filter(kept -> Files.exists(kept, LinkOption.NOFOLLOW_LINKS))
@@ -136,47 +137,50 @@ final class FolderMoves {
     static boolean hasMovedContent(Path folder, String name) throws IOException {
         for (Path entry : Directories.list(folder.resolve(name))) {
             // An empty version-2 remains when an operator moves mapdb-1 back.
-            if (!name(entry).startsWith(StoredData.APACHE_FOLDER)
+            if (!fileName(entry).startsWith(StoredData.APACHE_FOLDER)
                     || !Directories.list(entry).isEmpty()) {
                 return true;
             }
         }
-        return !Directories.list(folder.resolve(name + UNFINISHED)).isEmpty();
+        return !Directories.list(folder.resolve(name + UNFINISHED_SUFFIX)).isEmpty();
     }
 
     /** Returns whether a move of a directory's content has been interrupted. */
     static boolean isUnfinished(Path folder, String name) {
-        return Files.exists(folder.resolve(name + UNFINISHED))
-                || Files.exists(folder.resolveSibling(name).resolve(name(folder) + UNFINISHED));
+        return Files.exists(folder.resolve(name + UNFINISHED_SUFFIX))
+                || Files.exists(folder.resolveSibling(name).resolve(fileName(folder) + UNFINISHED_SUFFIX));
     }
 
-    /** Moves a path into a new directory beside it, or else only its content, inside it if possible. Returns the new place. */
+    /**
+ * Moves a path into the sibling directory {@code name}, and returns its new location. If the path {@linkplain #staysInPlace must stay},
+ * only its content is moved: to the subdirectory {@code name} if its storage tolerates one, and otherwise to the sibling directory.
+ */
     static Path setAside(Path path, String name) throws IOException {
-        Path inner = path.resolve(MapdbLayout.FOLDER);
-        boolean isOnlyInner = path.endsWith(StoredData.APACHE_FOLDER)
-                && Files.isDirectory(inner)
+        Path mapdbFolder = path.resolve(MapdbLayout.FOLDER);
+        boolean holdsOnlyMapdb = path.endsWith(StoredData.APACHE_FOLDER)
+                && Files.isDirectory(mapdbFolder)
                 && new StoredData(path, 0).files().isEmpty();
-        if (isOnlyInner && staysInPlace(inner)) {
-            return setContentAside(inner, name);
+        if (holdsOnlyMapdb && staysInPlace(mapdbFolder)) {
+            return setContentAside(mapdbFolder, name);
         }
         if (staysInPlace(path)) {
             return setContentAside(path, name);
         }
         Path subdirectory = path.resolveSibling(name);
-        Path unfinished = subdirectory.resolve(name(path) + UNFINISHED);
+        Path unfinished = subdirectory.resolve(fileName(path) + UNFINISHED_SUFFIX);
         Directories.create(subdirectory);
         try {
             boolean isMarked = RollbackMarker.find(path).isPresent();
             if (isMarked) {
                 moveContent(path, unfinished);
             }
-            return rename(isMarked ? unfinished : path, subdirectory.resolve(name(path)));
+            return rename(isMarked ? unfinished : path, subdirectory.resolve(fileName(path)));
         } catch (IOException failure) {
             // An empty subdirectory would count as a repair.
             Stream.of(unfinished, subdirectory).map(Path::toFile).forEach(File::delete);
             // An overlay file system cannot rename the directories of its lower layer.
             if (failure instanceof AtomicMoveNotSupportedException && Files.isDirectory(path)) {
-                return setContentAside(isOnlyInner ? inner : path, name);
+                return setContentAside(holdsOnlyMapdb ? mapdbFolder : path, name);
             }
             throw failure;
         }
@@ -193,12 +197,12 @@ final class FolderMoves {
         }
         // Other directories beside mapdb-1 are the operator's.
         boolean isGuarded = Files.exists(folder.resolve(RollbackMarker.GUARD));
-        Map<Integer, List<Path>> byRank = content(folder).stream()
+        Map<Integer, List<Path>> byMoveOrder = content(folder).stream()
                 .filter(entry -> !isGuarded || entry.endsWith(MapdbLayout.FOLDER) || !Files.isDirectory(entry))
-                .collect(Collectors.groupingBy(FolderMoves::rank, TreeMap::new, Collectors.toList()));
-        for (List<Path> entries : byRank.values()) {
+                .collect(Collectors.groupingBy(FolderMoves::moveOrder, TreeMap::new, Collectors.toList()));
+        for (List<Path> entries : byMoveOrder.values()) {
             for (Path entry : entries) {
-                Files.move(entry, to.resolve(name(entry)), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(entry, to.resolve(fileName(entry)), StandardCopyOption.ATOMIC_MOVE);
             }
             Directories.force(to);
             Directories.force(folder);
@@ -206,17 +210,17 @@ final class FolderMoves {
     }
 
     private static Path setContentAside(Path folder, String name) throws IOException {
-        Path unfinished = folder.resolve(name + UNFINISHED);
+        Path unfinished = folder.resolve(name + UNFINISHED_SUFFIX);
         moveContent(folder, unfinished);
         if (canKeepOldData(folder)) {
             return rename(unfinished, folder.resolve(name));
         }
         Path outside = folder.resolveSibling(name);
         Directories.create(outside);
-        Path copy = outside.resolve(name(folder) + UNFINISHED);
+        Path copy = outside.resolve(fileName(folder) + UNFINISHED_SUFFIX);
         install(unfinished, copy);
         Directories.force(folder);
-        return rename(copy, outside.resolve(name(folder)));
+        return rename(copy, outside.resolve(fileName(folder)));
     }
 
     /** Moves new data to its place, which may be an existing directory on another volume. The snapshots go last. */
@@ -233,7 +237,7 @@ final class FolderMoves {
             List<Path> entries = new ArrayList<>(content(from));
             Collections.reverse(entries);
             for (Path entry : entries) {
-                install(entry, to.resolve(name(entry)));
+                install(entry, to.resolve(fileName(entry)));
             }
         } else if (Files.mismatch(from, to) >= 0) {
             throw new FileAlreadyExistsException(to.toString());
@@ -243,7 +247,7 @@ final class FolderMoves {
 
     /** Copies a file, or a directory without its content. */
     private static void copy(Path from, Path to) throws IOException {
-        Path unfinished = to.resolveSibling("unfinished." + name(to));
+        Path unfinished = to.resolveSibling("unfinished." + fileName(to));
         Files.copy(
                 from,
                 unfinished,

@@ -56,7 +56,7 @@ public final class SetAsideDirectories {
     }
 
     /** Returns the names of the existing subdirectories. */
-    private Set<String> names() throws IOException {
+    private Set<String> existingNames() throws IOException {
         return namesIn(parents());
     }
 
@@ -88,7 +88,7 @@ public final class SetAsideDirectories {
 
     /** Returns a name for the subdirectory that is not in use. */
     public String newName(long nowMillis) throws IOException {
-        Set<String> used = names();
+        Set<String> used = existingNames();
         String name = "data" + suffix(nowMillis);
         for (int number = 2; used.contains(name); number++) {
             name = "data" + suffix(nowMillis) + "-" + number;
@@ -105,7 +105,7 @@ public final class SetAsideDirectories {
         String from = "data" + suffix(fromMillis);
         String to = "data" + suffix(toMillis);
         long count = 0;
-        for (String name : names()) {
+        for (String name : existingNames()) {
             // The source of a conversion is no repair.
             if (name.compareTo(from) >= 0 && name.compareTo(to) <= 0 && !holdsOnlyOtherStorages(name)) {
                 count++;
@@ -114,7 +114,9 @@ public final class SetAsideDirectories {
         return count;
     }
 
-    private boolean holdsOnlyOtherStorages(String name) throws IOException {
+    
+/** Returns whether a subdirectory has content, but none of the configured storage's, so that it stems from a conversion. */
+private boolean holdsOnlyOtherStorages(String name) throws IOException {
         Path subdirectory = config.dataDir().resolve(name);
         return Files.isReadable(subdirectory)
                 && !Directories.list(subdirectory).isEmpty()

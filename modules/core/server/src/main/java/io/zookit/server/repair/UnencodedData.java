@@ -36,7 +36,7 @@ public final class UnencodedData {
     private final List<Path> roots;
 
     /** The top-level names of the storages that lack a codec, and of the history index. */
-    private final Set<String> names = new TreeSet<>(Set.of(HistoryJobs.INDEX_DIRECTORY));
+    private final Set<String> unencodedNames = new TreeSet<>(Set.of(HistoryJobs.INDEX_DIRECTORY));
 
     private final Set<Path> found = new TreeSet<>();
     private final List<String> failures = new ArrayList<>();
@@ -87,8 +87,8 @@ public final class UnencodedData {
             StorageOwnership ownership = StorageOwnership.read(config.dataDir(), config.dataLogDir());
             for (String storage : ownership.storages()) {
                 if (!isEncoded(storage)) {
-                    names.add(storage);
-                    ownership.paths(storage).forEach(path -> names.add(String.valueOf(path.getFileName())));
+                    unencodedNames.add(storage);
+                    ownership.paths(storage).forEach(path -> unencodedNames.add(String.valueOf(path.getFileName())));
                 }
             }
         } catch (IOException unreadable) {
@@ -109,7 +109,8 @@ public final class UnencodedData {
                 continue;
             }
             if (isUnencoded(entry, name, directory) && roots.stream().noneMatch(root -> root.startsWith(entry))) {
-                if (!Files.isDirectory(entry) || list(entry).stream().anyMatch(file -> !FolderMoves.isNoData(file))) {
+                boolean isEmptyDirectory = Files.isDirectory(entry) && list(entry).stream().allMatch(FolderMoves::isNoData);
+if (!isEmptyDirectory) {
                     found.add(entry);
                 }
             } else if (depth < DEPTH_MAX && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
@@ -132,7 +133,7 @@ public final class UnencodedData {
                 || STANDARD_DIRECTORY.matcher(name).matches()
                 || SetAsideDirectories.isName(String.valueOf(directory.getFileName()))
                 || (name.contains(SetAsideDirectories.MARK) && !SetAsideDirectories.isName(name))
-                || names.stream().anyMatch(known -> name.equals(known) || name.startsWith(known + "."));
+                || unencodedNames.stream().anyMatch(known -> name.equals(known) || name.startsWith(known + "."));
     }
 
     private List<Path> list(Path directory) {

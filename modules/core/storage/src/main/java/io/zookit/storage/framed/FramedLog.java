@@ -23,14 +23,20 @@ final class FramedLog implements TransactionLog {
     private final LogIndex index;
 
     private ByteBuffer batch = ByteBuffer.allocate(BUFFER_BYTES);
-    private long appendedZxid;
-    private long writtenZxid;
-    private long segmentBytes;
+    
+/** The zxid of the last appended record, which may still be in {@link #batch}. */
+private long appendedZxid;
+    
+/** The zxid of the last record in a segment. */
+private long writtenZxid;
+    
+/** The size of the newest segment, or {@link LogEnd#LEFT} if {@link #leaveFile} has closed it for writes. */
+private long segmentBytes;
     private boolean isSealed;
-    private boolean rolled;
+    private boolean rollRequested;
     private boolean failed;
-    private @Nullable LeftSegment left;
-    private final LogEnd found;
+    private @Nullable LeftSegment leftMark;
+    private final LogEnd endAtOpen;
 
     /** Finds the end of the log. Call {@link #repair} before writing. If this fails, the index still shows all segments, for a salvage. */
     FramedLog(Blobs blobs, LogIndex index, List<String> repairs) {
@@ -47,27 +53,27 @@ final class FramedLog implements TransactionLog {
                 throw blobs.corrupt(segment.name(), 0, "another segment begins with the same zxid");
             }
         }
-        left = LeftSegment.find(blobs);
-        found = LogEnd.find(blobs, index.all(), left, repairs);
-        appendedZxid = found.zxid();
-        writtenZxid = found.zxid();
-        segmentBytes = found.offset();
-        isSealed = found.isSealed();
-        index.lastZxid(found.zxid());
+        leftMark = LeftSegment.find(blobs);
+        endAtOpen = LogEnd.find(blobs, index.all(), leftMark, repairs);
+        appendedZxid = endAtOpen.zxid();
+        writtenZxid = endAtOpen.zxid();
+        segmentBytes = endAtOpen.offset();
+        isSealed = endAtOpen.isSealed();
+        index.lastZxid(endAtOpen.zxid());
     }
 
     /** Removes what a crash has left. */
     synchronized void repair() {
-        found.repair().run();
+        endAtOpen.repair().run();
         if (segmentBytes != LogEnd.LEFT) {
-            deleteMark();
+            deleteLeftMark();
         }
     }
 
-    private void deleteMark() {
-        if (left != null) {
-            left.delete(blobs);
-            left = null;
+    private void deleteLeftMark() {
+        if (leftMark != null) {
+            leftMark.delete(blobs);
+            leftMark = null;
         }
     }
 
@@ -107,8 +113,9 @@ final class FramedLog implements TransactionLog {
             throw new IllegalArgumentException(
                     Zxid.text(zxid) + " cannot follow " + Zxid.text(appendedZxid) + " in the log");
         }
-        if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
-            write(this::writeBatch);
+        // The zxids of a batch are consecutive, so a gap ends it.
+if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
+            guardedWrite(this::writeBatch);
         }
         int needed = LogSegment.RECORD_HEADER_BYTES + length;
         if (batch.remaining() < needed) {
@@ -120,7 +127,7 @@ final class FramedLog implements TransactionLog {
 
     @Override
     public synchronized void sync() {
-        write(this::writeBatch);
+        guardedWrite(this::writeBatch);
         index.lastZxid(writtenZxid);
     }
 
@@ -129,17 +136,14 @@ final class FramedLog implements TransactionLog {
             return;
         }
         long first = batch.getLong(0);
-        if (writtenZxid == 0
-                || rolled
-                || segmentBytes == LogEnd.LEFT
-                || segmentBytes >= SEGMENT_BYTES_MAX
-                || first != writtenZxid + 1) {
+        boolean needsNewSegment = writtenZxid == 0 || rollRequested || segmentBytes == LogEnd.LEFT || segmentBytes >= SEGMENT_BYTES_MAX || first != writtenZxid + 1;
+if (needsNewSegment) {
             index.all().put(first, new LogSegment(first, writtenZxid));
             segmentBytes = 0;
-            rolled = false;
+            rollRequested = false;
         }
         writeFrame(batch.flip());
-        deleteMark();
+        deleteLeftMark();
         writtenZxid = appendedZxid;
         batch = batch.capacity() > BATCH_BYTES_MAX ? ByteBuffer.allocate(BUFFER_BYTES) : batch.clear();
     }
@@ -154,13 +158,13 @@ final class FramedLog implements TransactionLog {
     /** Marks a clean shutdown, after which corruption of the last batch cannot be mistaken for an incomplete write. */
     synchronized void seal() {
         if (!failed && !isSealed && writtenZxid != 0) {
-            write(() -> writeFrame(ByteBuffer.allocate(0)));
+            guardedWrite(() -> writeFrame(ByteBuffer.allocate(0)));
         }
     }
 
     @Override
     public synchronized void roll() {
-        rolled = true;
+        rollRequested = true;
     }
 
     /** Keeps the older segments, which a {@link #retire} would delete. */
@@ -170,8 +174,8 @@ final class FramedLog implements TransactionLog {
             retire(snapshotZxid, snapshotZxid);
         } else if (writtenZxid != 0 && segmentBytes != LogEnd.LEFT) {
             LeftSegment mark = new LeftSegment(index.all().lastEntry().getValue(), writtenZxid);
-            write(() -> mark.write(blobs));
-            left = mark;
+guardedWrite(() -> mark.write(blobs));
+            leftMark = mark;
             segmentBytes = LogEnd.LEFT;
             isSealed = true;
         }
@@ -187,14 +191,14 @@ final class FramedLog implements TransactionLog {
 
     private void truncate(long zxid) {
         if (zxid == 0) {
-            write(() -> removeSegmentsAfter(0));
+            guardedWrite(() -> removeSegmentsAfter(0));
         } else if (zxid != writtenZxid) {
             Map.Entry<Long, LogSegment> kept = index.all().floorEntry(zxid);
             if (kept == null) {
                 throw noRecord(zxid);
             }
-            SegmentCursor cursor = find(kept.getValue(), zxid);
-            write(() -> {
+            SegmentCursor cursor = seekTo(kept.getValue(), zxid);
+            guardedWrite(() -> {
                 removeSegmentsAfter(zxid);
                 segmentBytes = SegmentTruncation.after(blobs, kept.getValue(), cursor);
                 isSealed = false;
@@ -203,7 +207,7 @@ final class FramedLog implements TransactionLog {
         }
     }
 
-    private SegmentCursor find(LogSegment segment, long zxid) {
+    private SegmentCursor seekTo(LogSegment segment, long zxid) {
         SegmentCursor cursor = new SegmentCursor(blobs, segment, 0);
         while (cursor.zxid() != zxid) {
             if (!cursor.next()) {
@@ -222,7 +226,7 @@ final class FramedLog implements TransactionLog {
 
     /** Deletes the newest segment first, so that a crash leaves no gap. */
     private void removeSegmentsAfter(long zxid) {
-        deleteMark();
+        deleteLeftMark();
         index.lastZxid(zxid);
         index.removing();
         appendedZxid = zxid;
@@ -258,7 +262,7 @@ final class FramedLog implements TransactionLog {
     }
 
     /** Runs a write. After a failure the content of the newest segment is unknown, so every later write is refused. */
-    private void write(Runnable work) {
+    private void guardedWrite(Runnable work) {
         if (failed) {
             throw new StorageException(
                     "an earlier write to the log in " + blobs.calls().location() + " has failed; restart the server",

@@ -35,14 +35,14 @@ public final class ClientPort implements AutoCloseable {
     private volatile Optional<InetSocketAddress> secure = Optional.empty();
 
     // Guarded by this.
-    private @Nullable String wanted;
-    private JobRunner.@Nullable Handle mover;
-    private boolean listens;
+    private @Nullable String requestedAddress;
+    private JobRunner.@Nullable Handle rebindWorker;
+    private boolean started;
     private boolean closed;
 
     // The following fields are used only by the worker that changes the address.
     /** The address whose bind failure was logged last, or empty if there is none. */
-    private String refused = "";
+    private String failedAddress = "";
 
     private long retryMillis = RETRY_MILLIS;
 
@@ -71,15 +71,15 @@ public final class ClientPort implements AutoCloseable {
      * @throws TransportException if an address cannot be bound
      */
     public void start(ClientAddresses configured, ConnectionHandler handler) {
-        String other = configured.plain().isPresent() ? take() : null;
-        Optional<InetSocketAddress> first = other == null || hasPortOf(configured.secure(), address(other))
+        String other = configured.plain().isPresent() ? takeRequestedAddress() : null;
+        Optional<InetSocketAddress> first = other == null || hasPortOf(configured.secure(), parseAddress(other))
                 ? configured.plain()
-                : Optional.of(address(other));
+                : Optional.of(parseAddress(other));
         first.ifPresent(address -> bound = transport.start(address, configured.backlog(), handler));
         secure = configured.secure().map(address -> transport.startSecure(address, configured.backlog(), handler));
         synchronized (this) {
-            listens = true;
-            moveIfWanted();
+            started = true;
+            rebindIfRequested();
         }
     }
 
@@ -89,23 +89,23 @@ public final class ClientPort implements AutoCloseable {
      * @param address the new address as {@code host:port}
      */
     public synchronized void moveTo(String address) {
-        wanted = address;
-        moveIfWanted();
+        requestedAddress = address;
+        rebindIfRequested();
     }
 
-    private synchronized void moveIfWanted() {
-        if (listens && !closed && wanted != null) {
-            if (mover == null) {
-                beginToMove(wanted);
+    private synchronized void rebindIfRequested() {
+        if (started && !closed && requestedAddress != null) {
+            if (rebindWorker == null) {
+                startRebindWorker(requestedAddress);
             } else {
-                mover.wake();
+                rebindWorker.wake();
             }
         }
     }
 
-    private synchronized void beginToMove(String address) {
+    private synchronized void startRebindWorker(String address) {
         try {
-            mover = workers.begin("client-port", this::move);
+            rebindWorker = workers.begin("client-port", this::rebindStep);
         } catch (OutOfMemoryError noThread) {
             // Log the error instead of throwing it, because the caller is the consensus, which must keep running.
             LOG.error(
@@ -116,38 +116,42 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    private long move() {
-        String address = take();
+    
+/** Runs one step of the worker, and returns the delay in milliseconds before the next one. */
+private long rebindStep() {
+        String address = takeRequestedAddress();
         if (address == null) {
             return JobRunner.OVER;
         }
-        return moveNow(address) ? 0 : later(address);
+        return tryRebind(address) ? 0 : scheduleRetry(address);
     }
 
     /**
      * Schedules a retry for an address, unless a newer one has been requested. Returns the delay in milliseconds before
      * the worker's next step.
      */
-    private synchronized long later(String address) {
-        if (wanted != null) {
+    private synchronized long scheduleRetry(String address) {
+        if (requestedAddress != null) {
             return 0;
         }
-        wanted = address;
+        requestedAddress = address;
         return retryMillis;
     }
 
-    private synchronized @Nullable String take() {
-        String next = closed ? null : wanted;
-        wanted = null;
+    
+/** Returns and clears the requested address. If there is none, the worker ends, so its handle is cleared too. */
+private synchronized @Nullable String takeRequestedAddress() {
+        String next = closed ? null : requestedAddress;
+        requestedAddress = null;
         if (next == null) {
-            mover = null;
+            rebindWorker = null;
         }
         return next;
     }
 
     /** Tries to listen on a new address. Returns true if that succeeded or a retry would be pointless. */
-    private boolean moveNow(String text) {
-        InetSocketAddress address = address(text);
+    private boolean tryRebind(String text) {
+        InetSocketAddress address = parseAddress(text);
         if (hasPortOf(secure, address)) {
             return true;
         }
@@ -162,18 +166,18 @@ public final class ClientPort implements AutoCloseable {
             if (!isSame(address, bound)) {
                 bound = transport.listenAt(address);
             }
-            if (!refused.isEmpty()) {
+            if (!failedAddress.isEmpty()) {
                 LOG.info("Now listening for clients on {}", bound);
-                refused = "";
+                failedAddress = "";
             }
             return true;
         } catch (TransportException failure) {
-            boolean settled = failure.getCause() instanceof UnsupportedOperationException;
-            boolean again = text.equals(refused) && address.getPort() == bound.getPort();
-            retryMillis = again ? Math.min(2 * retryMillis, SAME_PORT_RETRY_MILLIS_MAX) : RETRY_MILLIS;
-            logMoveFailure(text, settled ? "" : " until a retry succeeds", failure);
-            return settled;
-        } catch (IllegalStateException ended) {
+            boolean isPermanent = failure.getCause() instanceof UnsupportedOperationException;
+            boolean failedAgain = text.equals(failedAddress) && address.getPort() == bound.getPort();
+            retryMillis = failedAgain ? Math.min(2 * retryMillis, SAME_PORT_RETRY_MILLIS_MAX) : RETRY_MILLIS;
+            logMoveFailure(text, isPermanent ? "" : " until a retry succeeds", failure);
+            return isPermanent;
+        } catch (IllegalStateException stopped) {
             LOG.debug("The server stopped before it could listen on {}", text);
             return true;
         }
@@ -189,8 +193,8 @@ public final class ClientPort implements AutoCloseable {
     }
 
     private void logMoveFailure(String text, String howLong, TransportException failure) {
-        if (!text.equals(refused)) {
-            refused = text;
+        if (!text.equals(failedAddress)) {
+            failedAddress = text;
             LOG.error(
                     "Cannot move the client port to {} as the membership requires; still listening on {}{}: {}",
                     text,
@@ -208,7 +212,7 @@ public final class ClientPort implements AutoCloseable {
         return one.getPort() == other.getPort() && (wildcards || one.equals(other));
     }
 
-    private static InetSocketAddress address(String text) {
+    private static InetSocketAddress parseAddress(String text) {
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, colon);
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
@@ -219,14 +223,14 @@ public final class ClientPort implements AutoCloseable {
     /** Waits for an address change in progress to end. The transport must already be closed. */
     @Override
     public void close() {
-        JobRunner.Handle last;
+        JobRunner.Handle worker;
         synchronized (this) {
             closed = true;
-            last = mover;
+            worker = rebindWorker;
         }
-        if (last != null) {
-            last.wake();
-            last.join();
+        if (worker != null) {
+            worker.wake();
+            worker.join();
         }
     }
 }

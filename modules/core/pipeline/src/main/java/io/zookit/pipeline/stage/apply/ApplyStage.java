@@ -171,7 +171,7 @@ public final class ApplyStage {
                         path,
                         parentPath,
                         (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
-                count(createdWatches);
+                recordWatchCounts(createdWatches);
             }
         }
 
@@ -182,7 +182,7 @@ public final class ApplyStage {
                         path,
                         parentPath,
                         (who, type, at, ofParent) -> deliver(who, type, at, ofParent ? parentAcl : acl));
-                count(deletedWatches);
+                recordWatchCounts(deletedWatches);
             }
         }
 
@@ -190,14 +190,14 @@ public final class ApplyStage {
         public void dataChanged(String path, List<Acl> acl) {
             if (watches.watchCount() > 0) {
                 watches.fireDataChanged(path, (who, type, at, ofParent) -> deliver(who, type, at, acl));
-                count(changedWatches);
+                recordWatchCounts(changedWatches);
             }
         }
 
         /** Records in the metrics how many watches one change has triggered. */
-        private void count(Summary own) {
+        private void recordWatchCounts(Summary summary) {
             if (triggered > 0) {
-                own.add(triggered);
+                summary.add(triggered);
                 triggered = 0;
             }
             if (triggeredOnChildren > 0) {

@@ -51,10 +51,10 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     /** The scheme that handles SASL requests, which do not name a scheme. */
     public static final String SASL = "sasl";
 
-    private static final String UNKNOWN = "unknown scheme";
-    private static final long ROOM_PAUSE_NANOS = 100_000;
+    private static final String UNKNOWN_SCHEME = "unknown scheme";
+    private static final long RING_FULL_PAUSE_NANOS = 100_000;
     private static final int SLOW_MILLIS = 200;
-    private static final long END_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long SHUTDOWN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Pending credentials up to this total always fit, so that the console's caches cannot prevent logins. */
     private static final int RESERVED_BYTES = 1 << 20;
@@ -68,14 +68,14 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     private final AuthLog log;
     private final Map<String, AuthExecutor> executors = new HashMap<>();
     /** The thread pool that handles credentials for an unknown scheme, which are always denied. */
-    private final AuthExecutor unknown;
+    private final AuthExecutor unknownSchemeExecutor;
     /** The pending attempts, oldest first. Each connection has at most one. */
     private final ConcurrentSkipListMap<Long, Attempt> attempts = new ConcurrentSkipListMap<>();
 
     /** The pending attempts that are not slow yet. */
-    private final ConcurrentSkipListMap<Long, Attempt> recent = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Long, Attempt> notYetSlow = new ConcurrentSkipListMap<>();
 
-    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong attemptCounter = new AtomicLong();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicLong denials = new AtomicLong();
     private volatile boolean closed;
@@ -102,7 +102,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
         this.timeoutMillis = timeoutMillis;
         this.log = new AuthLog(clock);
         schemes.keySet().forEach(name -> executors.put(name, new AuthExecutor(name, threads)));
-        this.unknown = new AuthExecutor("unknown", threads);
+        this.unknownSchemeExecutor = new AuthExecutor("unknown", threads);
     }
 
     @Override
@@ -143,9 +143,11 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
 
     /** A pending authentication attempt. It is decided exactly once, by the scheme or by the timeout. */
     private final class Attempt {
-        private final long number = begun.incrementAndGet();
+        private final long number = attemptCounter.incrementAndGet();
         private final long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
-        private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
+        
+/** The time at which the attempt becomes slow. */
+private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
         private final AtomicBoolean decided = new AtomicBoolean();
         private final ClientConnection connection;
         private final MemoryAccount memory;
@@ -155,8 +157,10 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
 
         private final int chargedBytes;
         private final AuthExecutor authExecutor;
-        private final FutureTask<Void> work = new FutureTask<>(this::work, null);
-        private boolean elsewhere;
+        private final FutureTask<Void> task = new FutureTask<>(this::verify, null);
+        
+/** Whether to close the connection without a response, so that the client retries instead of ending its session. */
+private boolean closesForRetry;
         /** Whether a thread of the scheme has started this attempt. */
         private volatile boolean started;
 
@@ -165,7 +169,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
             this.chargedBytes = packet.credentials().length + packet.scheme().length();
             this.connection = connection;
             this.packet = packet;
-            this.authExecutor = executors.getOrDefault(packet.scheme(), unknown);
+            this.authExecutor = executors.getOrDefault(packet.scheme(), unknownSchemeExecutor);
         }
 
         /**
@@ -174,7 +178,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
          */
         boolean decide() {
             attempts.remove(number);
-            recent.remove(number);
+            notYetSlow.remove(number);
             boolean first = decided.compareAndSet(false, true);
             if (first) {
                 pendingBytes.addAndGet(-chargedBytes);
@@ -191,18 +195,18 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 pendingBytes.addAndGet(-chargedBytes);
                 return false;
             }
-            recent.put(number, this);
+            notYetSlow.put(number, this);
             attempts.put(number, this);
-            return authExecutor.execute(work) || !decide();
+            return authExecutor.execute(task) || !decide();
         }
 
-        private void work() {
+        private void verify() {
             started = true;
             AuthVerdict verdict;
             try {
                 verdict = callScheme();
             } catch (AuthUnavailableException unavailable) {
-                elsewhere = true;
+                closesForRetry = true;
                 verdict = AuthVerdict.denied(
                         unavailable.getMessage() + "; the connection is closed so that the client retries");
             } catch (Throwable failure) {
@@ -214,7 +218,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 if (verdict.reason() != null && !closed) {
                     denied(verdict.reason());
                 }
-                if (elsewhere) {
+                if (closesForRetry) {
                     connection.transport().close();
                 } else {
                     publish(connection, packet, verdict);
@@ -233,26 +237,26 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 return AuthVerdict.denied("the scheme failed: begin returned null");
             }
             AuthStep step = exchange.step(packet.credentials());
-            if (step instanceof AuthStep.Identities proved) {
-                List<Id> ids = List.copyOf(proved.ids()).stream()
+            if (step instanceof AuthStep.Identities authenticated) {
+                List<Id> ids = List.copyOf(authenticated.ids()).stream()
                         .map(id -> new Id(packet.scheme().intern(), id))
                         .toList();
-                BooleanSupplier again = exchange.reauthenticateWhen();
+                BooleanSupplier reauthenticateWhen = exchange.reauthenticateWhen();
                 return new AuthVerdict(
                         null,
                         ids,
-                        guarded(proved.lasts(), "lasts", "the identities are treated as expired"),
+                        guarded(authenticated.lasts(), "lasts", "the identities are treated as expired"),
                         grants,
                         exchange.finalToken(),
                         this::denied,
                         ids.isEmpty() ? packet.scheme() : null,
-                        again == null ? null : guarded(again, "reauthenticateWhen", "the connection is kept"));
+                        reauthenticateWhen == null ? null : guarded(reauthenticateWhen, "reauthenticateWhen", "the connection is kept"));
             }
             if (step instanceof AuthStep.Continue challenge) {
                 connection.exchange().put(packet.scheme(), exchange);
                 return new AuthVerdict(null, List.of(), () -> false, grants, challenge.token(), this::denied, null);
             }
-            elsewhere = step instanceof AuthStep.Denied && exchange.sendsElsewhere();
+            closesForRetry = step instanceof AuthStep.Denied && exchange.sendsElsewhere();
             return AuthVerdict.denied(
                     step instanceof AuthStep.Denied denied ? denied.reason() : "the scheme failed: step returned null");
         }
@@ -278,9 +282,9 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
 
         void denied(String reason) {
             denials.incrementAndGet();
-            boolean known = authExecutor != unknown;
+            boolean known = authExecutor != unknownSchemeExecutor;
             log.denied(
-                    known ? packet.scheme() : UNKNOWN,
+                    known ? packet.scheme() : UNKNOWN_SCHEME,
                     connection.peer().remoteAddress() + ": denied by scheme " + printable(packet.scheme()) + ": "
                             + reason);
         }
@@ -311,7 +315,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 executor.schedule();
                 return;
             } catch (InsufficientCapacityException full) {
-                LockSupport.parkNanos(ROOM_PAUSE_NANOS);
+                LockSupport.parkNanos(RING_FULL_PAUSE_NANOS);
             }
         }
     }
@@ -323,8 +327,8 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
      */
     public void checkPending(long nowMillis, ReplyStage replies) {
         Map.Entry<Long, Attempt> oldest;
-        while ((oldest = recent.firstEntry()) != null && nowMillis >= oldest.getValue().slowMillis) {
-            recent.remove(oldest.getKey());
+        while ((oldest = notYetSlow.firstEntry()) != null && nowMillis >= oldest.getValue().slowMillis) {
+            notYetSlow.remove(oldest.getKey());
             oldest.getValue().connection.beginSlowLogin();
         }
         while ((oldest = attempts.firstEntry()) != null && nowMillis >= oldest.getValue().deadlineMillis) {
@@ -333,7 +337,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                 attempt.denied((attempt.started ? "timed out after " : "no thread was free for ") + timeoutMillis
                         + " ms; busy threads of the scheme: " + attempt.authExecutor.busy() + " of "
                         + AuthExecutor.THREADS_MAX);
-                attempt.authExecutor.cancel(attempt.work);
+                attempt.authExecutor.cancel(attempt.task);
                 replies.close(attempt.connection);
             }
         }
@@ -342,7 +346,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     /** Returns when the next attempt becomes slow or times out, or {@link Long#MAX_VALUE} if none is pending. */
     public long nextDeadlineMillis() {
         Map.Entry<Long, Attempt> oldest = attempts.firstEntry();
-        Map.Entry<Long, Attempt> next = recent.firstEntry();
+        Map.Entry<Long, Attempt> next = notYetSlow.firstEntry();
         return Math.min(
                 oldest == null ? Long.MAX_VALUE : oldest.getValue().deadlineMillis,
                 next == null ? Long.MAX_VALUE : next.getValue().slowMillis);
@@ -358,9 +362,9 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     @Override
     public void close() {
         closed = true;
-        unknown.shutdown();
+        unknownSchemeExecutor.shutdown();
         executors.values().forEach(AuthExecutor::shutdown);
-        long endNanos = clock.monotonicNanos() + END_NANOS;
+        long endNanos = clock.monotonicNanos() + SHUTDOWN_TIMEOUT_NANOS;
         executors.forEach((name, authExecutor) -> {
             try {
                 if (!authExecutor.awaitEnd(endNanos - clock.monotonicNanos())) {
@@ -369,7 +373,7 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
                             name,
                             authExecutor.busy());
                 }
-            } catch (InterruptedException hurry) {
+            } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -16,8 +16,8 @@ import java.util.Set;
  * reserves its announced length before the rest is read. Reservations are granted in order of arrival.
  *
  * <p>A slow frame must not keep others waiting. It gives up its reservation, and is then charged only for the bytes that have
- * arrived, in a separate budget. When that budget overflows, the senders of which the least has arrived are reported, so
- * that they can be disconnected. The others then finish, even if those try again.
+ * arrived, in a separate budget. When that budget overflows, the connections whose frames have the fewest bytes are
+ * reported, so that they can be closed. The other frames can then complete, even if those clients retry.
  *
  * <p>Thread-safe.
  */

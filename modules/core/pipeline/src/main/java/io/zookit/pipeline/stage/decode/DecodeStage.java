@@ -99,16 +99,17 @@ public final class DecodeStage {
     public boolean received(ClientConnection connection, ByteBuffer bytes) {
         connection.input().readAt(clock.monotonicNanos());
         int before = bytes.position();
-        boolean more = take(connection, bytes);
+        boolean continuesReading = decodeFrames(connection, bytes);
         connection.input().countBytes(bytes.position() - before);
-        return more;
+        return continuesReading;
     }
 
-    private boolean take(ClientConnection connection, ByteBuffer bytes) {
+    
+/** Decodes the complete frames and leaves an incomplete one in the buffer. Returns whether to continue reading. */
+private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
         int start = bytes.position();
         while (bytes.remaining() >= LENGTH_BYTES) {
-            if (connection.input().phase() == Phase.CONNECTING
-                    || connection.input().phase() == Phase.ENDED) {
+            if (!acceptsInput(connection)) {
                 return false;
             }
 
@@ -118,7 +119,7 @@ public final class DecodeStage {
                 if (bytes.remaining() < LENGTH_BYTES + command.parameterBytes()) {
                     return true;
                 }
-                return command(
+                return enqueueCommand(
                         connection,
                         command.with(bytes.slice(bytes.position() + LENGTH_BYTES, command.parameterBytes())));
             }
@@ -130,14 +131,15 @@ public final class DecodeStage {
                 return true;
             }
             if (oversized && !isExtendedMultiRead(connection, bytes, length)) {
-                return tooLong(connection, length);
+                return refuseOversized(connection, length);
             }
             boolean needsReservation = oversized || length > PausedConnections.UNRESERVED_FRAME_BYTES;
             if (needsReservation && !reserve(connection, length, bytes)) {
                 return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
-                // On the heap, the rest of a large write would take the memory of the one that is in progress.
+                // The frame is incomplete. If it is buffered on the heap, a large write must pass the gate as soon as its
+// opcode has arrived. Its rest would otherwise take the memory of the large write in progress.
                 return !needsReservation
                         || bytes.isDirect()
                         || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
@@ -147,7 +149,7 @@ public final class DecodeStage {
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
-            if (!frame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
+            if (!decodeFrame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
                 limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
                 paused.awaitSlot(connection, bytes.position() > start);
                 return false;
@@ -158,9 +160,12 @@ public final class DecodeStage {
             }
             bytes.position(end);
         }
-        return connection.input().phase() != Phase.CONNECTING
-                && connection.input().phase() != Phase.ENDED;
-    }
+        return acceptsInput(connection);
+}
+
+private static boolean acceptsInput(ClientConnection connection) {
+return connection.input().phase() != Phase.CONNECTING && connection.input().phase() != Phase.ENDED;
+}
 
     /** Returns the connections that are not being read. The state thread resumes them. */
     public PausedConnections paused() {
@@ -194,7 +199,7 @@ public final class DecodeStage {
         ArrivingFrames frames = paused.frames();
         if (!frames.contains(connection)) {
             long bytesMax = length > frameBytesMax ? largeReadBytesMax() : memory.frameBytesMax();
-            if (!fits(connection, length, bytesMax)) {
+            if (!fitsHeap(connection, length, bytesMax)) {
                 return false;
             }
             if (receivedBytes >= length) {
@@ -209,7 +214,7 @@ public final class DecodeStage {
     }
 
     /** Returns whether a frame is within a limit of the free heap. Otherwise closes its connection. */
-    private boolean fits(ClientConnection connection, int length, long bytesMax) {
+    private boolean fitsHeap(ClientConnection connection, int length, long bytesMax) {
         if (length <= bytesMax) {
             return true;
         }
@@ -229,7 +234,7 @@ public final class DecodeStage {
         }
         OptionalLong bytesMax =
                 paused.largeWrites().admit(connection, length, bytes.remaining() < LENGTH_BYTES + length);
-        return bytesMax.isPresent() && fits(connection, length, bytesMax.getAsLong());
+        return bytesMax.isPresent() && fitsHeap(connection, length, bytesMax.getAsLong());
     }
 
     private boolean isLogin(int code) {
@@ -244,7 +249,7 @@ public final class DecodeStage {
         return (int) (Math.min(Integer.MAX_VALUE, memory.freeBytes()) / LARGE_READ_SHARE);
     }
 
-    private @Nullable Operation<?> operation(ClientConnection connection, int code, int length) {
+    private @Nullable Operation<?> findOperation(ClientConnection connection, int code, int length) {
         if (length <= frameBytesMax) {
             return connection.input().usesExtendedMultiRead() ? operations.findExtended(code) : operations.find(code);
         }
@@ -258,7 +263,7 @@ public final class DecodeStage {
                                 + " reads in one request. Increase the heap"));
     }
 
-    private boolean tooLong(ClientConnection connection, int length) {
+    private boolean refuseOversized(ClientConnection connection, int length) {
         limits.exceeded(
                 Limit.FRAME_BYTES,
                 () -> connection.peer().remoteAddress() + " closed: it announced a frame of " + length
@@ -266,7 +271,9 @@ public final class DecodeStage {
         return refuse(connection, "a frame of " + length + " bytes; jute.maxbuffer=" + frameBytesMax);
     }
 
-    private boolean refuse(ClientConnection connection, String reason) {
+    
+/** Closes a connection because of its input. Always returns false, which tells the transport to stop reading. */
+private boolean refuse(ClientConnection connection, String reason) {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
         connection.input().phase(Phase.ENDED);
         connection.closeDeliberately(reason);
@@ -275,7 +282,7 @@ public final class DecodeStage {
         return false;
     }
 
-    private boolean command(ClientConnection connection, FourLetterCommand command) {
+    private boolean enqueueCommand(ClientConnection connection, FourLetterCommand command) {
         pendingCommands.add(new PendingCommand(connection, command));
         connection.input().phase(Phase.ENDED);
         return false;
@@ -284,13 +291,13 @@ public final class DecodeStage {
     /**
      * Decodes one frame.
      *
-     * @return false if the request ring is full and the frame must be offered again
+     * @return false if the request ring is full and the frame must be offered again; true if it was published or refused
      */
-    private boolean frame(ClientConnection connection, ByteBuffer payload) {
-        return connection.input().phase() == Phase.NEW ? connect(connection, payload) : request(connection, payload);
+    private boolean decodeFrame(ClientConnection connection, ByteBuffer payload) {
+        return connection.input().phase() == Phase.NEW ? decodeConnect(connection, payload) : decodeRequest(connection, payload);
     }
 
-    private boolean connect(ClientConnection connection, ByteBuffer payload) {
+    private boolean decodeConnect(ClientConnection connection, ByteBuffer payload) {
         ProtocolSelector.Selection selection;
         try {
             JuteReader reader = new JuteReader(payload);
@@ -326,7 +333,7 @@ public final class DecodeStage {
                         request.hasReadOnly());
     }
 
-    private boolean request(ClientConnection connection, ByteBuffer payload) {
+    private boolean decodeRequest(ClientConnection connection, ByteBuffer payload) {
         if (payload.remaining() < HEADER_BYTES) {
             refuse(connection, "a request of " + payload.remaining() + " bytes");
             return true;
@@ -334,9 +341,9 @@ public final class DecodeStage {
         int xid = payload.getInt();
         int code = payload.getInt();
         if (isLogin(code)) {
-            return authenticate(connection, xid, code, payload);
+            return decodeLogin(connection, xid, code, payload);
         }
-        Operation<?> operation = operation(connection, code, payload.limit());
+        Operation<?> operation = findOperation(connection, code, payload.limit());
         // A request keeps its bytes if another server may have to execute it.
         Request request = operation == null
                 ? Request.unknown(xid, connection.input().readNanos())
@@ -377,7 +384,7 @@ public final class DecodeStage {
     }
 
     /** Passes credentials to the AUTHENTICATE stage and pauses reading until they have been verified. Returns false if the ring is full. */
-    private boolean authenticate(ClientConnection connection, int xid, int code, ByteBuffer payload) {
+    private boolean decodeLogin(ClientConnection connection, int xid, int code, ByteBuffer payload) {
         JuteReader body = new JuteReader(payload);
         AuthenticateStage.Packet packet;
         try {
@@ -414,10 +421,10 @@ public final class DecodeStage {
         });
     }
 
-    private boolean publish(Filling filling) {
+    private boolean publish(SlotWriter writer) {
         try {
             long sequence = ring.tryNext();
-            filling.fill(ring.get(sequence));
+            writer.write(ring.get(sequence));
             ring.publish(sequence);
             return true;
         } catch (InsufficientCapacityException full) {
@@ -427,7 +434,7 @@ public final class DecodeStage {
 
     /** Fills a slot of the ring. */
     @FunctionalInterface
-    private interface Filling {
-        void fill(RequestEvent event);
+    private interface SlotWriter {
+        void write(RequestEvent event);
     }
 }

@@ -40,7 +40,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     private final LogGrowthCounter logGrowth;
     private volatile FreeSpaceFloor floor;
     private final LongSupplier snapshotBytes;
-    private final Object measuring = new Object();
+    private final Object measureLock = new Object();
     private volatile Measurement measured = new Measurement(FreeSpace.shared(Long.MAX_VALUE), 0);
     /** The log growth, published for the measuring thread. */
     private volatile long loggedByLastCycle;
@@ -48,7 +48,9 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     private final Worker worker = new Worker();
     private @Nullable Measurement applied;
     private long floorBytes;
-    private long loggedBytes;
+    
+/** The log growth at the time of the applied measurement. */
+private long loggedBytes;
     private long loggedBytesNextCheck = Long.MAX_VALUE;
     private FreeSpace free = FreeSpace.shared(Long.MAX_VALUE);
     private long reservedBytes;
@@ -105,7 +107,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
 
     /** Measures the free space for the next {@link #update}. Thread-safe. May block, so the state thread must not call it. */
     public void measure() {
-        synchronized (measuring) {
+        synchronized (measureLock) {
             long logged = loggedByLastCycle;
             measured = new Measurement(storage.freeSpace(), logged);
         }
@@ -149,21 +151,21 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         floorBytes = floor.bytes(free.isShared() ? snapshotBytes.getAsLong() : 0);
         loggedBytes = latest.loggedBytes();
         loggedBytesNextCheck = loggedBytes + floorBytes / CHECKS_PER_FLOOR;
-        boolean before = low;
-        low = roomByNow() < floorBytes;
-        if (low && !before) {
+        boolean wasLow = low;
+        low = estimatedFreeBytes() < floorBytes;
+        if (low && !wasLow) {
             LOG.error(
                     "Low disk space in {}: {} bytes free{}, the minimum is {} (limits.freeSpaceFloorBytes)."
                             + " Writes are rejected until disk space is freed",
                     storage.location(),
-                    Math.max(0, roomByNow()),
+                    Math.max(0, estimatedFreeBytes()),
                     fullerVolume(),
                     floorBytes);
-        } else if (before && !low) {
+        } else if (wasLow && !low) {
             LOG.info(
                     "Disk space recovered in {}: {} bytes free; accepting writes again",
                     storage.location(),
-                    roomByNow());
+                    estimatedFreeBytes());
         }
     }
 
@@ -171,7 +173,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         if (free.isShared()) {
             return "";
         }
-        return logRoom() < snapshotRoom() ? " for the log" : " for snapshots";
+        return logFreeBytes() < snapshotFreeBytes() ? " for the log" : " for snapshots";
     }
 
     /**
@@ -183,7 +185,7 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
      * @param snapshotBytes the estimated size of the snapshot
      */
     public boolean hasRoomFor(long snapshotBytes) {
-        boolean isBelowFloor = free.isShared() ? low : snapshotRoom() < floorBytes;
+        boolean isBelowFloor = free.isShared() ? low : snapshotFreeBytes() < floorBytes;
         return fits(snapshotBytes, isBelowFloor ? floorBytes / 2 : floorBytes);
     }
 
@@ -229,17 +231,17 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
      * disabled.
      */
     public long bytesBeforeFloor() {
-        return aboveFloor(roomByNow());
+        return aboveFloor(estimatedFreeBytes());
     }
 
     /** Like {@link #bytesBeforeFloor}, for the volume of the snapshots. */
     public long snapshotBytesBeforeFloor() {
-        return aboveFloor(snapshotRoom());
+        return aboveFloor(snapshotFreeBytes());
     }
 
     /** Like {@link #bytesBeforeFloor}, for the volume of the log. */
     public long logBytesBeforeFloor() {
-        return aboveFloor(logRoom());
+        return aboveFloor(logFreeBytes());
     }
 
     /** Returns whether the snapshots and the log are on one volume. */
@@ -247,28 +249,28 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
         return free.isShared();
     }
 
-    private long aboveFloor(long roomBytes) {
-        return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, roomBytes - floorBytes);
+    private long aboveFloor(long freeBytes) {
+        return floor.bytesMax() == 0 ? Long.MAX_VALUE : Math.max(0, freeBytes - floorBytes);
     }
 
     /** Returns whether client writes must be rejected. */
     public boolean isLow() {
-        return low || (logGrowth.bytes() >= loggedBytesNextCheck && roomByNow() < floorBytes);
+        return low || (logGrowth.bytes() >= loggedBytesNextCheck && estimatedFreeBytes() < floorBytes);
     }
 
     /**
      * Returns a conservative estimate of the free space on the fuller volume: the last measurement minus the reserved space and the
      * bytes logged since. A single cycle can log a lot of data after the measurement.
      */
-    private long roomByNow() {
-        return Math.min(snapshotRoom(), logRoom());
+    private long estimatedFreeBytes() {
+        return Math.min(snapshotFreeBytes(), logFreeBytes());
     }
 
-    private long snapshotRoom() {
+    private long snapshotFreeBytes() {
         return free.snapshotBytes() - reservedBytes - (free.isShared() ? logGrowth.bytes() - loggedBytes : 0);
     }
 
-    private long logRoom() {
+    private long logFreeBytes() {
         return free.logBytes() - (logGrowth.bytes() - loggedBytes) - (free.isShared() ? reservedBytes : 0);
     }
 

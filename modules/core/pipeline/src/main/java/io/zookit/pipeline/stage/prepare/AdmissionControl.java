@@ -31,7 +31,7 @@ public final class AdmissionControl {
     private final Set<String> requiredSchemes;
     private long waitNanosMax;
     private final Staleness staleness;
-    private final boolean drops;
+    private final boolean dropsStale;
     private ErrorCode capacityError;
     private final DiskSpaceMonitor diskSpace;
     private final boolean hasOtherServers;
@@ -54,7 +54,7 @@ public final class AdmissionControl {
         this.requiredSchemes = Set.copyOf(limits.requiredSchemes());
         this.waitNanosMax = waitNanosMax(limits);
         this.staleness = limits.staleness();
-        this.drops = staleness.drops();
+        this.dropsStale = staleness.drops();
         this.capacityError = limits.capacityError();
         this.diskSpace = diskSpace;
         this.hasOtherServers = hasOtherServers;
@@ -83,14 +83,11 @@ public final class AdmissionControl {
      */
     @Nullable
     public Request admit(ClientConnection connection, Request request, long nowNanos) {
-        if (needsAuthentication(connection)
-                && request.code() != OpCode.SASL
-                && !(request.code() == OpCode.PING && connection.hasSlowLogin())
-                && !connection.protocol().mayPrecedeLogin(request)) {
+        if (needsAuthentication(connection) && !isAllowedBeforeLogin(connection, request)) {
             rejectUnauthenticated(connection, request);
             return null;
         }
-        if (drops && isStale(connection, request, nowNanos)) {
+        if (dropsStale && isStale(connection, request, nowNanos)) {
             drop(connection);
             return null;
         }
@@ -124,7 +121,11 @@ public final class AdmissionControl {
                 : new Refusal(request.code(), CapacityError.DEFAULT);
     }
 
-    /** Returns whether the client lacks an identity of a required scheme. */
+    private static boolean isAllowedBeforeLogin(ClientConnection connection, Request request) {
+return request.code() == OpCode.SASL || (request.code() == OpCode.PING && connection.hasSlowLogin()) || connection.protocol().mayPrecedeLogin(request);
+}
+
+/** Returns whether the client lacks an identity of a required scheme. */
     private boolean needsAuthentication(ClientConnection connection) {
         if (requiredSchemes.isEmpty()) {
             return false;

@@ -102,7 +102,8 @@ public final class StartConditions {
         if (request != null) {
             return mayStart(connection, request);
         }
-        Authentication result = connection.queue().authentication();
+        // The entry is an authentication result, or else a connect request.
+Authentication result = connection.queue().authentication();
         // Earlier requests must not see the new identities.
         return result == null
                 ? hasCredit(connection)
@@ -152,16 +153,20 @@ public final class StartConditions {
         return false;
     }
 
-    private boolean hasCredit(ClientConnection connection) {
-        boolean first = connection.waitingCount() == 0;
-        if (first ? proposals.hasCredit() : proposals.hasSpareCredit()) {
+    
+/** Returns whether a proposal credit is available, and otherwise queues the connection for one. A connection with pending requests needs a spare credit. */
+private boolean hasCredit(ClientConnection connection) {
+        boolean isIdle = connection.waitingCount() == 0;
+if (isIdle ? proposals.hasCredit() : proposals.hasSpareCredit()) {
             return true;
         }
-        (first ? awaitingCredit : awaitingSpareCredit).add(connection);
+        (isIdle ? awaitingCredit : awaitingSpareCredit).add(connection);
         return false;
     }
 
-    private boolean hasMemory(ClientConnection connection, ReadRequest<?> read) {
+    
+/** Returns whether the response to a read fits into memory, and otherwise queues the connection for memory. */
+private boolean hasMemory(ClientConnection connection, ReadRequest<?> read) {
         if (read.isSimple() && !memory.isOutputFull()) {
             return true;
         }

@@ -90,7 +90,7 @@ public final class ContainerReaper implements TimedTask {
             ttlZnodesLeft = state.tree().ttlZnodes().size();
         }
         scan();
-        remove();
+removeCandidates();
     }
 
     private boolean isIdle() {
@@ -112,17 +112,17 @@ public final class ContainerReaper implements TimedTask {
                 scanned++) {
             if (containersLeft > 0) {
                 containersLeft--;
-                consider(state.tree().containers(), containersLeft, wallMillis);
+                addIfExpired(state.tree().containers(), containersLeft, wallMillis);
             } else {
                 ttlZnodesLeft--;
-                consider(state.tree().ttlZnodes(), ttlZnodesLeft, wallMillis);
+                addIfExpired(state.tree().ttlZnodes(), ttlZnodesLeft, wallMillis);
             }
         }
     }
 
-    private void consider(List<String> paths, int place, long wallMillis) {
-        if (place < paths.size()) {
-            String path = paths.get(place);
+    private void addIfExpired(List<String> paths, int index, long wallMillis) {
+        if (index < paths.size()) {
+            String path = paths.get(index);
             PendingZnode node = state.tree().find(path);
             if (node != null && isExpired(node, wallMillis)) {
                 candidates.add(path);
@@ -130,18 +130,18 @@ public final class ContainerReaper implements TimedTask {
         }
     }
 
-    private void remove() {
+    private void removeCandidates() {
         long nowMicros = nowMillis * MICROS_PER_MILLI;
-        long interval = MICROS_PER_MINUTE / policy.removedPerMinuteMax();
+        long intervalMicros = MICROS_PER_MINUTE / policy.removedPerMinuteMax();
         while (!candidates.isEmpty() && nowMicros >= nextRemovalMicros && proposals.hasCreditForRemoval()) {
-            if (remove(candidates.poll())) {
-                nextRemovalMicros = Math.max(nextRemovalMicros, nowMicros - CATCH_UP_MICROS) + interval;
+            if (proposeRemoval(candidates.poll())) {
+                nextRemovalMicros = Math.max(nextRemovalMicros, nowMicros - CATCH_UP_MICROS) + intervalMicros;
             }
         }
     }
 
     /** Proposes a deletion after checking the pending state again, since a client may have used the znode by now. */
-    private boolean remove(String path) {
+    private boolean proposeRemoval(String path) {
         TxnHeader header = propose.nextHeader(0, 0);
         PendingZnode node = state.pending().find(path);
         if (node == null || !isExpired(node, header.timeMillis())) {

@@ -46,8 +46,8 @@ public final class ReplyStage implements ConnectionOutput {
     /** The error code for a failed SASL login. */
     private final ErrorCode failedLogin;
 
-    private final List<ClientConnection> touched = new ArrayList<>();
-    private final ArrayDeque<JuteWriter> writers = new ArrayDeque<>();
+    private final List<ClientConnection> connectionsWithOutput = new ArrayList<>();
+    private final ArrayDeque<JuteWriter> writerPool = new ArrayDeque<>();
     private long keptBytes;
     private long copiedEventBytes;
     private final EventFrame eventFrame = new EventFrame();
@@ -118,7 +118,7 @@ public final class ReplyStage implements ConnectionOutput {
                 eventsBeforeResponse = new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
             }
         }
-        written(connection, writer);
+        afterFrameWritten(connection, writer);
     }
 
     /** Writes a response without a body. */
@@ -145,7 +145,7 @@ public final class ReplyStage implements ConnectionOutput {
                 writer.writeBuffer(null);
             }
             statistics.countResponse(writer.endFrame(frame));
-            written(connection, writer);
+            afterFrameWritten(connection, writer);
         }
         close(connection);
     }
@@ -157,7 +157,7 @@ public final class ReplyStage implements ConnectionOutput {
             ClientConnection.Handshake handshake = Objects.requireNonNull(connection.handshake(), "handshake");
             response.write(writer, handshake.protocolVersion(), handshake.hasReadOnly());
             statistics.countConnected();
-            written(connection, writer);
+            afterFrameWritten(connection, writer);
         }
     }
 
@@ -190,9 +190,9 @@ public final class ReplyStage implements ConnectionOutput {
             copiedEventBytes += length;
             JuteWriter writer = output(connection);
             eventFrame.copyTo(writer);
-            written(connection, writer);
+            afterFrameWritten(connection, writer);
         } else {
-            handOver(connection);
+            flushConnection(connection);
             unread.defer(connection, eventFrame);
             connection.statistics().countSent();
         }
@@ -231,7 +231,7 @@ public final class ReplyStage implements ConnectionOutput {
         if (connection.session() != null) {
             endProtocol(connection, Closure.FINAL, "the server has closed the connection");
         }
-        handOver(connection);
+        flushConnection(connection);
         unread.close(connection);
     }
 
@@ -249,36 +249,36 @@ public final class ReplyStage implements ConnectionOutput {
 
     /** Passes all buffered output to the transport. Called at the end of each cycle. */
     public void flush() {
-        handOverAll();
+        flushConnections();
         unread.sendBacklogs();
         copiedEventBytes = 0;
     }
 
-    private void handOverAll() {
-        for (int i = 0; i < touched.size(); i++) {
-            handOver(touched.get(i));
+    private void flushConnections() {
+        for (int i = 0; i < connectionsWithOutput.size(); i++) {
+            flushConnection(connectionsWithOutput.get(i));
         }
-        touched.clear();
+        connectionsWithOutput.clear();
     }
 
     private JuteWriter output(ClientConnection connection) {
         JuteWriter writer = connection.output();
         if (writer == null) {
-            if (touched.size() >= TOUCHED_MAX && replying == null) {
-                handOverAll();
+            if (connectionsWithOutput.size() >= TOUCHED_MAX && replying == null) {
+                flushConnections();
             }
             writer = takeWriter();
             connection.output(writer);
-            touched.add(connection);
+            connectionsWithOutput.add(connection);
         }
         return writer;
     }
 
     private JuteWriter takeWriter() {
-        if (writers.isEmpty()) {
+        if (writerPool.isEmpty()) {
             return new JuteWriter(WRITER_BYTES, OutboundBufferTracker.LARGE_BYTES);
         }
-        JuteWriter writer = writers.pop();
+        JuteWriter writer = writerPool.pop();
         keptBytes -= writer.capacity();
         return writer;
     }
@@ -288,7 +288,7 @@ public final class ReplyStage implements ConnectionOutput {
         return keptBytes;
     }
 
-    private void written(ClientConnection connection, JuteWriter writer) {
+    private void afterFrameWritten(ClientConnection connection, JuteWriter writer) {
         connection.statistics().countSent();
         // Send a large buffer immediately, so that it is counted as unread before the next request is processed.
         if (writer.size() > OutboundBufferTracker.LARGE_BYTES) {
@@ -297,7 +297,7 @@ public final class ReplyStage implements ConnectionOutput {
         }
     }
 
-    private void handOver(ClientConnection connection) {
+    private void flushConnection(ClientConnection connection) {
         JuteWriter writer = connection.output();
         if (writer == null) {
             return;
@@ -306,7 +306,7 @@ public final class ReplyStage implements ConnectionOutput {
         connection.output(null);
         writer.clear();
         if (writer.capacity() <= WRITER_BYTES_KEPT && keptBytes + writer.capacity() <= KEPT_BYTES_MAX) {
-            writers.push(writer);
+            writerPool.push(writer);
             keptBytes += writer.capacity();
         }
     }

@@ -36,7 +36,9 @@ public final class ResponseSequencer {
     private final RunQueue runQueue;
     private final ReadExecutor reads;
     private final ResponseRecorder recorder;
-    private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
+    
+/** The reads and barriers of all connections that wait for a zxid to be applied, oldest first. */
+private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
 
     public ResponseSequencer(
             ReplicaState state,
@@ -90,7 +92,7 @@ public final class ResponseSequencer {
         while ((first = waiting.peek()) != null
                 && first.readyZxid() <= state.tree().lastZxid()) {
             waiting.poll();
-            ended(connection, first);
+            releaseReservation(connection, first);
             Request request = first.request();
             if (request == null) {
                 // An entry without a request is a session creation or a barrier (see awaitApplied). Free the queue if
@@ -168,10 +170,10 @@ public final class ResponseSequencer {
      * Abandons the pending requests of each connection that waits for one of the given writes and matches the
      * predicate.
      */
-    public void abandon(Queue<InFlight> proposed, Predicate<ClientConnection> chosen) {
+    public void abandon(Queue<InFlight> proposed, Predicate<ClientConnection> shouldAbandon) {
         for (InFlight write : proposed) {
             ClientConnection connection = write.connection();
-            if (connection != null && chosen.test(connection)) {
+            if (connection != null && shouldAbandon.test(connection)) {
                 abandon(connection);
                 write.detachConnection();
             }
@@ -181,7 +183,7 @@ public final class ResponseSequencer {
     /** Abandons the pending requests of a connection and releases their resources. They get no response. */
     public void abandon(ClientConnection connection) {
         connection.waiting().forEach(waiting -> {
-            ended(connection, waiting);
+            releaseReservation(connection, waiting);
             done(connection, waiting.request());
         });
         connection.waiting().clear();
@@ -194,7 +196,7 @@ public final class ResponseSequencer {
         ArrayDeque<Request> withdrawn = new ArrayDeque<>();
         while (waiting.size() > kept) {
             InFlight last = waiting.removeLast();
-            ended(connection, last);
+            releaseReservation(connection, last);
             Request request = last.request();
             if (request != null) {
                 withdrawn.addFirst(request);
@@ -205,9 +207,9 @@ public final class ResponseSequencer {
     }
 
     /** Releases the reservation of a request that has left its connection's queue. */
-    private void ended(ClientConnection connection, InFlight waited) {
-        replies.unread().reserve(connection, -waited.reservedBytes());
-        waited.reservedBytes(0);
+    private void releaseReservation(ClientConnection connection, InFlight inFlight) {
+        replies.unread().reserve(connection, -inFlight.reservedBytes());
+        inFlight.reservedBytes(0);
     }
 
     /** Releases the memory of a request that has completed or was abandoned. */
