@@ -80,6 +80,7 @@ public final class Node implements AutoCloseable {
 
         Replication replication;
         MemberController controller = null;
+        // Only an ensemble member has session moves.
         if (moves == null) {
             ConsensusHooks hooks = ConsensusHooks.standalone(options.reconfigEnabled());
             core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);

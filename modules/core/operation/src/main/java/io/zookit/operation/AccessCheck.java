@@ -39,9 +39,9 @@ public final class AccessCheck {
      */
     private static final int EXPANSION_UNITS = 32;
 
-    
-/** The work that each checked ACL entry adds to the limit. A check that costs more than this is cached. */
-private static final int ENTRY_ALLOWANCE_UNITS = 128;
+    /** The work that each checked ACL entry adds to the limit. A check that costs more than this is cached. */
+    private static final int ENTRY_ALLOWANCE_UNITS = 128;
+
     private static final long UNITS_MAX = 10_000_000;
     private static final int LOGGED_CHARACTERS_MAX = 200;
 
@@ -88,7 +88,7 @@ private static final int ENTRY_ALLOWANCE_UNITS = 128;
         if (!access.dependsOnRequest()) {
             return aclAllows(acl, permission, null, identities);
         }
-        return allowsAny(path, acl, permission, newAcl, identities, /* reportsDenial= */ true);
+        return allowsAny(path, acl, permission, newAcl, identities, /* reports= */ true);
     }
 
     /** Like {@link #allows}, for a permission whose absence only changes the response, and so is not a denial. */
@@ -96,7 +96,7 @@ private static final int ENTRY_ALLOWANCE_UNITS = 128;
         if (!access.dependsOnRequest()) {
             return aclAllows(acl, permission, null, identities);
         }
-        return allowsAny(path, acl, permission, List.of(), identities, /* reportsDenial= */ false);
+        return allowsAny(path, acl, permission, List.of(), identities, /* reports= */ false);
     }
 
     /** Checks only an ACL, for a path that is not known yet. The change itself needs the complete check. */
@@ -125,7 +125,7 @@ private static final int ENTRY_ALLOWANCE_UNITS = 128;
 
     /** Returns whether the ACL and the authorizers agree on at least one of the permissions. */
     private boolean allowsAny(
-            String requested, List<Acl> acl, int permissions, List<Acl> newAcl, List<Id> identities, boolean reportsDenial) {
+            String requested, List<Acl> acl, int permissions, List<Acl> newAcl, List<Id> identities, boolean reports) {
         if (access.isUnrestricted(acl) || isSuper(identities)) {
             return true;
         }
@@ -148,7 +148,7 @@ private static final int ENTRY_ALLOWANCE_UNITS = 128;
                 denial = denial == null ? () -> describeDenial(plugin, request, identities) : denial;
             }
         }
-        if (denial != null && reportsDenial && !denialReported) {
+        if (denial != null && reports && !denialReported) {
             denialReported = true;
             listener.exceeded(Limit.AUTHORIZATION, denial);
         }
@@ -264,9 +264,8 @@ private static final int ENTRY_ALLOWANCE_UNITS = 128;
         return spend(EXPANSION_UNITS + identity.id().length() / MATCH_UNITS);
     }
 
-    
-/** Deducts work from the limit. Returns false if too little is left, and reports that once. */
-private boolean spend(long units) {
+    /** Deducts work from the limit. Returns false if too little is left, and reports that once. */
+    private boolean spend(long units) {
         if (units <= unitsLeft) {
             unitsLeft -= units;
             unitsSpent += units;

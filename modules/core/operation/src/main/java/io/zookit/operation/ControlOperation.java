@@ -59,8 +59,8 @@ final class ControlOperation implements ReadOperation<ControlOperation.Control> 
         Znode config = context.find(ZnodePath.CONFIG);
         Caller caller = context.caller();
         MemberQuery query = request.query();
-        if (config == null
-                || !context.access().mayOperate(config.acl(), caller.identities())
+        boolean isOperator = config != null && context.access().mayOperate(config.acl(), caller.identities());
+        if (!isOperator
                 || (query != null && query.requiresSuperuser() && !AccessControl.isSuper(caller.identities()))) {
             if (query != null) {
                 queries.denied(query, caller);

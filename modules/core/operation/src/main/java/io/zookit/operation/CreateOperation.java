@@ -134,7 +134,7 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
             return Rejection.of(ErrorCode.NO_AUTH);
         }
         return prepare(
-                request, mode, mode.isSequential() ? sequentialPath(path, parent, context) : path, acl, parent, context);
+                request, mode, mode.isSequential() ? withSuffix(path, parent, context) : path, acl, parent, context);
     }
 
     private Txn prepare(
@@ -174,9 +174,8 @@ final class CreateOperation implements WriteOperation<CreateOperation.Create> {
         return mode != null && mode.isSequential() ? path + suffix(0) : path;
     }
 
-    
-/** Checks the quotas, and then the session's limit on ephemeral znodes. */
-private static ErrorCode limitError(Create request, CreateMode mode, String path, PrepareContext context) {
+    /** Checks the quotas, and then the session's limit on ephemeral znodes. */
+    private static ErrorCode limitError(Create request, CreateMode mode, String path, PrepareContext context) {
         byte[] data = request.data();
         ErrorCode quotaError = context.limits().quota(context.pending(), path, 1, data == null ? 0 : data.length);
         return quotaError == ErrorCode.OK && mode.isEphemeral()
@@ -214,7 +213,7 @@ private static ErrorCode limitError(Create request, CreateMode mode, String path
         return mode != null && mode.isEphemeral() && code != OpCode.CREATE_CONTAINER;
     }
 
-    private static String sequentialPath(String path, PendingZnode parent, PrepareContext context) {
+    private static String withSuffix(String path, PendingZnode parent, PrepareContext context) {
         PendingTree pending = context.pending();
         String parentPath = path.substring(0, Math.max(path.lastIndexOf('/'), 1));
         int number = pending.nextSequence(parentPath, parent, taken -> pending.find(path + suffix(taken)) != null);

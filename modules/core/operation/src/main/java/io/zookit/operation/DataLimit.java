@@ -132,7 +132,7 @@ public final class DataLimit {
      */
     public Txn admit(PendingTree pending, TxnHeader header, Txn txn, int sessions) {
         boolean mayAddData = mayGrow(txn) || (txn instanceof Txn.Multi multi && !multi.isRejected());
-if (budgets.length == 0 || !mayAddData) {
+        if (budgets.length == 0 || !mayAddData) {
             return txn;
         }
         pending.addTentatively(header, txn);
@@ -161,19 +161,21 @@ if (budgets.length == 0 || !mayAddData) {
         return txn instanceof Txn.SetData || txn instanceof Txn.Create || txn instanceof Txn.SetAcl;
     }
 
-    
-/** Returns whether the tentative transaction may exceed a budget: it adds nothing, or only ephemeral and container znodes that fit into their reserve. */
-private boolean isExempt(PendingTree pending, Budget budget, long epoch) {
+    /**
+     * Returns whether the tentative transaction may exceed a budget: it adds nothing, or only ephemeral and container znodes
+     * that fit into their reserve.
+     */
+    private boolean isExempt(PendingTree pending, Budget budget, long epoch) {
         PendingTree.Growth growth = pending.tentativeGrowth(budget.layout);
         if (growth.persistentBytes() > 0) {
-return false;
-}
-if (growth.totalBytes() <= 0) {
-return true;
-}
+            return false;
+        }
+        if (growth.totalBytes() <= 0) {
+            return true;
+        }
         long bytes = pending.tentativeGrowth(RESERVE_LAYOUT).totalBytes();
         // The heap of the tree before this transaction.
-long level = pending.tentativeHeapBytes(RESERVE_LAYOUT) - bytes;
+        long level = pending.tentativeHeapBytes(RESERVE_LAYOUT) - bytes;
         if (epoch != reserveEpoch) {
             // Another leader may have had a higher limit, or none.
             reserveEpoch = epoch;

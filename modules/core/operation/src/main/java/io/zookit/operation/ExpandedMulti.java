@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
  */
 final class ExpandedMulti {
 
-    private static final Txn END = new Txn.Check(ZnodePath.ROOT, -1);
+    private static final Txn END_MARKER = new Txn.Check(ZnodePath.ROOT, -1);
 
     private ExpandedMulti() {}
 
@@ -36,27 +36,27 @@ final class ExpandedMulti {
      */
     static Txn prepare(List<Part<?>> parts, int standardBytes, PrepareContext context) {
         PendingTree pending = context.pending();
-        int before = pending.mark();
+        int mark = pending.mark();
         ExpansionView view = new ExpansionView(context, standardBytes);
         for (int i = 0; i < parts.size(); i++) {
             int error = prepare(parts.get(i), view, context);
             if (error != ErrorCode.OK.code()) {
-                pending.rollback(before);
+                pending.rollback(mark);
                 return error == ErrorCode.MARSHALLING_ERROR.code()
                         ? new Txn.Rejected(error)
                         : failure(i, error, parts.size());
             }
         }
         Txn.Multi whole = new Txn.Multi(view.changes());
-        pending.markTentative(before, whole);
+        pending.markTentative(mark, whole);
         return whole;
     }
 
     private static int prepare(Part<?> part, ExpansionView view, PrepareContext context) {
         if (part.request() instanceof Write write) {
             try {
-                return view.expand(write, END).code();
-            } catch (ExtensionWork.Exceeded tooMuch) {
+                return view.expand(write, END_MARKER).code();
+            } catch (ExtensionWork.Exceeded exceeded) {
                 return ExtensionWork.refuse(context.limits(), context.header().sessionId())
                         .code();
             }
@@ -74,7 +74,7 @@ final class ExpandedMulti {
      * failure are omitted, because they may be much larger than the request.
      */
     private static Txn failure(int index, int error, int count) {
-        List<Txn> parts = new ArrayList<>(Collections.nCopies(index, END));
+        List<Txn> parts = new ArrayList<>(Collections.nCopies(index, END_MARKER));
         parts.add(new Txn.Rejected(error));
         parts.addAll(Collections.nCopies(count - index - 1, Rejection.of(ErrorCode.RUNTIME_INCONSISTENCY)));
         return new Txn.Multi(List.copyOf(parts));
@@ -100,14 +100,14 @@ final class ExpandedMulti {
     /**
      * Writes one result for each part of the request.
      *
-     * @param standard writes the result of a successful standard part
+     * @param standardWriter writes the result of a successful standard part
      */
     static void writeResponse(
             List<Part<?>> parts,
             Txn.Multi txn,
             Outcome outcome,
             JuteWriter response,
-            BiConsumer<Outcome, JuteWriter> standard) {
+            BiConsumer<Outcome, JuteWriter> standardWriter) {
         boolean rejected = txn.isRejected();
         boolean failed = false;
         int next = 0;
@@ -116,6 +116,7 @@ final class ExpandedMulti {
                 MultiHeader.writeError(response, ErrorCode.RUNTIME_INCONSISTENCY);
                 continue;
             }
+            // The operations of an extension's write extend up to its end marker. A standard part has exactly one.
             int start = next;
             while (part.request() instanceof Write && !endsExpansion(txn.parts().get(next))) {
                 next++;
@@ -129,7 +130,7 @@ final class ExpandedMulti {
                 new MultiHeader(part.operation().number(), false, ErrorCode.OK.code()).write(response);
                 write.respond(txn, outcome, start, next - 1, response);
             } else {
-                standard.accept(result, response);
+                standardWriter.accept(result, response);
             }
         }
         MultiHeader.END.write(response);

@@ -117,21 +117,21 @@ public record RequestLimits(
      * @param bytesAdded the change in data size, which may be negative
      */
     ErrorCode quota(PendingTree pending, String path, int countAdded, long bytesAdded) {
-        QuotaUsage usage = pending.quota(path);
-        if (usage == null) {
+        QuotaUsage use = pending.quota(path);
+        if (use == null) {
             return ErrorCode.OK;
         }
-        QuotaValues limits = usage.limits();
+        QuotaValues limits = use.limits();
         ErrorCode byCount = countAdded == 0
                 ? ErrorCode.OK
-                : checkQuotaLimit(usage.path(), "count", usage.count() + countAdded, limits.count(), limits.countHardLimit());
+                : checkQuota(use.path(), "count", use.count() + countAdded, limits.count(), limits.countHardLimit());
         if (byCount != ErrorCode.OK || bytesAdded == 0) {
             return byCount;
         }
-        return checkQuotaLimit(usage.path(), "bytes", usage.bytes() + bytesAdded, limits.bytes(), limits.byteHardLimit());
+        return checkQuota(use.path(), "bytes", use.bytes() + bytesAdded, limits.bytes(), limits.byteHardLimit());
     }
 
-    private ErrorCode checkQuotaLimit(String path, String unit, long resulting, long soft, long hard) {
+    private ErrorCode checkQuota(String path, String unit, long resulting, long soft, long hard) {
         boolean isHard = hard != QuotaValues.NONE;
         long allowed = isHard ? hard : soft;
         if (allowed <= QuotaValues.NONE || resulting <= allowed) {

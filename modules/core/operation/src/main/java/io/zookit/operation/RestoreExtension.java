@@ -90,9 +90,8 @@ final class RestoreExtension {
         return part;
     }
 
-    
-/** Returns the real path that follows a reserved prefix, or {@code null} if the path is not below the prefix. */
-private static @Nullable String stripPrefix(String prefix, @Nullable String path) {
+    /** Returns the real path that follows a reserved prefix, or {@code null} if the path is not below the prefix. */
+    private static @Nullable String stripPrefix(String prefix, @Nullable String path) {
         if (path == null || !path.startsWith(prefix)) {
             return null;
         }
@@ -146,9 +145,8 @@ private static @Nullable String stripPrefix(String prefix, @Nullable String path
                 Math.max(create.parentCversion(), minimum));
     }
 
-    
-/** Prepares a check that the low 32 bits of a znode's czxid have the expected value. */
-private static Txn checkCreation(
+    /** Prepares a check that the low 32 bits of a znode's czxid have the expected value. */
+    private static Txn checkCreation(
             CheckOperation operation, CheckVersion request, int expected, PrepareContext context) {
         Txn txn = operation.prepare(request, context);
         if (!(txn instanceof Txn.Check check)) {

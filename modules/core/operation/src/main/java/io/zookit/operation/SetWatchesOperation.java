@@ -19,7 +19,7 @@ import java.util.Optional;
  * detect the deletion with {@code exists}.
  */
 final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.SetWatches> {
-    private static final long MISSED = -1;
+    private static final long UNKNOWN_ZXID = -1;
     private static final int SMALLEST_PATH_BYTES = 4;
 
     /**
@@ -89,11 +89,11 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
     @Override
     public ErrorCode respond(SetWatches request, ReadContext context, JuteWriter response) {
         long since = request.relativeZxid();
-        boolean allSet = setAgain(WatchCatchUp.DATA, request.data(), since, context)
-                && setAgain(WatchCatchUp.EXIST, request.exist(), since, context)
-                && setAgain(WatchCatchUp.CHILD, request.child(), since, context)
-                && setAgain(WatchCatchUp.PERSISTENT, request.persistent(), since, context)
-                && setAgain(WatchCatchUp.PERSISTENT_RECURSIVE, request.persistentRecursive(), since, context);
+        boolean allSet = restoreWatches(WatchCatchUp.DATA, request.data(), since, context)
+                && restoreWatches(WatchCatchUp.EXIST, request.exist(), since, context)
+                && restoreWatches(WatchCatchUp.CHILD, request.child(), since, context)
+                && restoreWatches(WatchCatchUp.PERSISTENT, request.persistent(), since, context)
+                && restoreWatches(WatchCatchUp.PERSISTENT_RECURSIVE, request.persistentRecursive(), since, context);
         return allSet ? ErrorCode.OK : ErrorCode.QUOTA_EXCEEDED;
     }
 
@@ -107,14 +107,14 @@ final class SetWatchesOperation implements ReadOperation<SetWatchesOperation.Set
     }
 
     /** Restores the watches of one kind. Returns false if a watch limit is reached before all are set. */
-    private static boolean setAgain(WatchCatchUp kind, List<String> paths, long since, ReadContext context) {
+    private static boolean restoreWatches(WatchCatchUp kind, List<String> paths, long since, ReadContext context) {
         for (String path : paths) {
             Znode node = context.find(path);
             Optional<WatchEventType> missed =
                     kind.missed(node != null, node == null ? 0 : node.mzxid(), node == null ? 0 : node.pzxid(), since);
             if (missed.isPresent()) {
                 if (node == null || context.mayRead(path, node) == ErrorCode.OK) {
-                    context.caller().event(missed.get(), path, MISSED);
+                    context.caller().event(missed.get(), path, UNKNOWN_ZXID);
                 } else {
                     context.caller().eventDenied(missed.get(), path, node.acl(), context.access());
                 }

@@ -138,7 +138,7 @@ public final class WatchReplay {
     public boolean activate(ReadContext context) {
         List<String> all = watches.paths(context.caller());
         // The table stores exist watches as data watches.
-for (WatchCatchUp kind : EnumSet.complementOf(EnumSet.of(WatchCatchUp.EXIST))) {
+        for (WatchCatchUp kind : EnumSet.complementOf(EnumSet.of(WatchCatchUp.EXIST))) {
             List<String> paths = all.stream()
                     .filter(path -> watches.contains(path, context.caller(), kind.type()))
                     .toList();

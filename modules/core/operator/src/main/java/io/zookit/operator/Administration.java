@@ -59,13 +59,13 @@ public final class Administration implements StateAccess, AutoCloseable {
     }
 
     @Override
-    public Clearance clearance(PeerFacts client, String scheme, byte[] given) {
-        List<Id> identities = authenticator.authenticate(client, scheme, given);
+    public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
+        List<Id> identities = authenticator.authenticate(client, scheme, credentials);
         if (identities.isEmpty() || !hasRequiredScheme(identities)) {
             return Clearance.UNPROVED;
         }
-        boolean mayAll = inspection.callOnStateThread(() -> mayAll(identities));
-        return mayAll ? Clearance.GRANTED : Clearance.DENIED;
+        boolean hasFullAccess = inspection.callOnStateThread(() -> hasFullAccess(identities));
+        return hasFullAccess ? Clearance.GRANTED : Clearance.DENIED;
     }
 
     @Override
@@ -87,7 +87,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
     }
 
-    private boolean mayAll(List<Id> identities) {
+    private boolean hasFullAccess(List<Id> identities) {
         Znode root = facts.state().tree().find(ZnodePath.ROOT);
         if (root == null) {
             return false;
@@ -108,7 +108,7 @@ public final class Administration implements StateAccess, AutoCloseable {
     }
 
     /** A reference to a stored snapshot. */
-    private record Taken(SnapshotStore store, long zxid) implements StoredSnapshot {
+    private record SnapshotReference(SnapshotStore store, long zxid) implements StoredSnapshot {
         @Override
         public void read(SnapshotSink sink) {
             store.read(zxid, sink);
@@ -159,7 +159,7 @@ public final class Administration implements StateAccess, AutoCloseable {
         SnapshotStore store = facts.parts().storage().snapshots();
         long zxid = inspection.callOnStateThread(facts::lastZxid);
         return facts.lastSnapshot().zxid() == zxid && store.zxids().contains(zxid)
-                ? new Taken(store, zxid)
+                ? new SnapshotReference(store, zxid)
                 : writeSnapshot(zxid, toReclaim);
     }
 
@@ -167,29 +167,31 @@ public final class Administration implements StateAccess, AutoCloseable {
         SnapshotStore store = facts.parts().storage().snapshots();
         diskSpace.measure();
         SnapshotAt before = facts.lastSnapshot();
-        boolean atRest = inspection.callOnStateThread(() -> want(zxid, toReclaim));
-        while (!atRest) {
+        var unused = inspection.callOnStateThread(() -> requestSnapshot(zxid, toReclaim));
+        boolean isIdle = false;
+        while (!isIdle) {
             Inspection.pause();
             // Check for idleness before reading the last snapshot. If no snapshot is in progress, any snapshot that has
             // completed is then already recorded.
-            atRest = inspection.callOnStateThread(() -> snapshots.isIdle());
+            isIdle = inspection.callOnStateThread(() -> snapshots.isIdle());
             SnapshotAt last = facts.lastSnapshot();
             if (last != before && last.zxid() >= zxid) {
-                return new Taken(store, last.zxid());
+                return new SnapshotReference(store, last.zxid());
             }
         }
         throw new ServerBusyException(
                 "the snapshot could not be written, or an election interrupted it; see the server log");
     }
 
-    private boolean want(long zxid, boolean toReclaim) {
+    /** Requests a snapshot, or throws. The result only satisfies {@link Inspection#callOnStateThread}. */
+    private boolean requestSnapshot(long zxid, boolean toReclaim) {
         if (!facts.serves()) {
             throw new ServerBusyException("cannot take a snapshot while there is no leader");
         }
         if (!snapshots.requestIfRoom(zxid, toReclaim)) {
             throw new ServerBusyException("not enough free disk space for a snapshot");
         }
-        return false;
+        return true;
     }
 
     @Override

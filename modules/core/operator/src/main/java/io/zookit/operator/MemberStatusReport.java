@@ -76,8 +76,9 @@ record MemberStatusReport(
         Map<String, List<Double>> pluginMetrics = options.runtime().plugins();
         status.set(Field.CLIENT_REVOCATIONS, revocations(pluginMetrics, "client_revocations"))
                 .set(Field.QUORUM_REVOCATIONS, revocations(pluginMetrics, "quorum_revocations"));
-        // A caller who may not see the details still gets the conditions that follow from them, so they go to a separate builder.
-MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
+        // A caller who may not see the details still gets the conditions that follow from them, so they go to a
+        // separate builder.
+        MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : MemberStatus.builder();
         addDetails(facts, pluginMetrics, details);
         return status.conditions(details.build()).build();
     }
@@ -106,8 +107,8 @@ MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : Membe
         status.set(Field.CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_days_left"))
                 .set(Field.QUORUM_CERTIFICATE_SECONDS, minDaysAsSeconds(pluginMetrics, "quorum_certificate_days_left"))
                 .set(Field.RENEWAL_SECONDS, minDaysAsSeconds(pluginMetrics, "certificate_renewal_days_left"))
-                .set(Field.CERTIFICATE_PROBLEM, trueIfAnyPositive(pluginMetrics, "certificate_problems"))
-                .set(Field.QUORUM_CERTIFICATE_REJECTED, trueIfAnyPositive(pluginMetrics, "quorum_certificate_rejected"));
+                .set(Field.CERTIFICATE_PROBLEM, flag(pluginMetrics, "certificate_problems"))
+                .set(Field.QUORUM_CERTIFICATE_REJECTED, flag(pluginMetrics, "quorum_certificate_rejected"));
         List<String> warnings = options.runtime().pluginWarnings().stream()
                 .map(text -> text.replaceFirst("\\.$", ""))
                 .toList();
@@ -154,7 +155,7 @@ MemberStatus.Builder details = trusted || isOpenToAnyone(facts) ? status : Membe
                         + Long.toHexString(fingerprint.get(0).longValue());
     }
 
-    private static @Nullable String trueIfAnyPositive(Map<String, List<Double>> pluginMetrics, String metric) {
+    private static @Nullable String flag(Map<String, List<Double>> pluginMetrics, String metric) {
         return pluginMetrics.getOrDefault(metric, List.of()).stream().anyMatch(value -> value > 0) ? "true" : null;
     }
 

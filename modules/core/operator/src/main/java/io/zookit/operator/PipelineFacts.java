@@ -192,36 +192,36 @@ record PipelineFacts(
 
     @Override
     public Stream<ConnectionFacts> connections() {
-        return server.connections().stream().map(this::facts);
+        return server.connections().stream().map(this::connectionFacts);
     }
 
-    private ConnectionFacts facts(ClientConnection connection) {
-        ConnectionStatistics counted = connection.statistics();
-        boolean reading = connection.session() != null || counted.received() == 0;
+    private ConnectionFacts connectionFacts(ClientConnection connection) {
+        ConnectionStatistics statistics = connection.statistics();
+        boolean reading = connection.session() != null || statistics.received() == 0;
         return new ConnectionFacts(
                 connection.peer().remoteAddress().toString(),
                 connection.peer().localAddress().getPort(),
                 reading,
                 connection.waitingCount() + connection.queue().size(),
-                counted.received(),
-                counted.sent(),
-                service(connection, counted));
+                statistics.received(),
+                statistics.sent(),
+                service(connection, statistics));
     }
 
-    private @Nullable Service service(ClientConnection connection, ConnectionStatistics counted) {
+    private @Nullable Service service(ClientConnection connection, ConnectionStatistics statistics) {
         Session<ClientConnection> session = connection.session();
         return session == null
                 ? null
                 : new Service(
                         session.id(),
-                        counted.lastOperation(),
+                        statistics.lastOperation(),
                         startup.toWallMillis(connection.acceptedMillis()),
                         session.timeoutMillis(),
-                        counted.lastXid(),
-                        counted.lastZxid(),
-                        counted.lastReplyMillis(),
-                        counted.lastLatencyMillis(),
-                        counted.latency());
+                        statistics.lastXid(),
+                        statistics.lastZxid(),
+                        statistics.lastReplyMillis(),
+                        statistics.lastLatencyMillis(),
+                        statistics.latency());
     }
 
     @Override
@@ -260,7 +260,7 @@ record PipelineFacts(
                     ? connection.acceptedMillis() + options.handshakeTimeoutMillis()
                     : deadlineMillis(session);
             byExpiry.computeIfAbsent(deadlineMillis + offset, unused -> new ArrayList<>())
-                    .add(facts(connection));
+                    .add(connectionFacts(connection));
         }
         return byExpiry;
     }

@@ -22,8 +22,8 @@ final class HistoryStart {
     private static final int ARCHIVE_FILES_MAX = 100;
 
     private final Storage storage;
-    private long timedZxid;
-    private long timedMillis = UNKNOWN;
+    private long cachedZxid;
+    private long cachedMillis = UNKNOWN;
 
     HistoryStart(Storage storage) {
         this.storage = storage;
@@ -40,40 +40,41 @@ final class HistoryStart {
             return snapshots.isEmpty() ? UNKNOWN : storage.snapshots().completedMillis(snapshots.last());
         }
         long first = logFiles.get(0);
-        Long before = snapshots.lower(first);
+        Long preceding = snapshots.lower(first);
         boolean fromEmptyTree =
-                before == null && (snapshots.isEmpty() || first <= Zxid.of(1, 1)) && Zxid.counter(first) == 1;
+                preceding == null && (snapshots.isEmpty() || first <= Zxid.of(1, 1)) && Zxid.counter(first) == 1;
         if (fromEmptyTree) {
             return timeOfFirstRecord(first, logFiles);
         }
-        Long base = before != null && Zxid.follows(first, before) ? before : snapshots.ceiling(first);
+        // The oldest state is the snapshot that the log continues, or else the first snapshot within the log.
+        Long base = preceding != null && Zxid.follows(first, preceding) ? preceding : snapshots.ceiling(first);
         if (base == null) {
             return UNKNOWN;
         }
         // The server renews the time of a snapshot's file for as long as it is the newest, so the next log file may be
         // earlier.
-        long completed = storage.snapshots().completedMillis(base);
-        long next = logFiles.stream()
+        long completedMillis = storage.snapshots().completedMillis(base);
+        long nextLogMillis = logFiles.stream()
                 .filter(zxid -> zxid > base)
                 .findFirst()
                 .map(zxid -> timeOfFirstRecord(zxid, logFiles))
                 .orElse(UNKNOWN);
-        return next == UNKNOWN ? completed : Math.min(completed, next);
+        return nextLogMillis == UNKNOWN ? completedMillis : Math.min(completedMillis, nextLogMillis);
     }
 
     private long timeOfFirstRecord(long zxid, List<Long> logFiles) {
-        if (zxid != timedZxid || timedMillis == UNKNOWN) {
+        if (zxid != cachedZxid || cachedMillis == UNKNOWN) {
             long firstLive = storage.log().firstZxid();
             boolean usesLog =
                     firstLive != 0 && firstLive <= zxid && logFiles.size() - logFiles.indexOf(zxid) > ARCHIVE_FILES_MAX;
-            timedMillis = usesLog
+            cachedMillis = usesLog
                     ? timeInLog(zxid)
                     : storage.archive()
                             .map(archive -> timeOfFirstRecord(archive, zxid))
                             .orElse(UNKNOWN);
-            timedZxid = zxid;
+            cachedZxid = zxid;
         }
-        return timedMillis;
+        return cachedMillis;
     }
 
     private static long timeOfFirstRecord(StorageArchive archive, long zxid) {

@@ -32,6 +32,8 @@ final class PurgePlan {
 
     private final StoredFiles files;
     private final NavigableSet<Long> valid;
+
+    /** The snapshots after the base that are deleted too; see {@link #thinOut}. */
     private final NavigableSet<Long> thinned = new TreeSet<>();
 
     /** The total size of the log files before each one. */
@@ -40,7 +42,9 @@ final class PurgePlan {
     /** The size of the snapshots that each possible base frees, including the thinned ones. */
     private final Map<Long, Long> snapshotBytesFreed = new HashMap<>();
 
+    /** The base that keeps exactly the configured number of valid snapshots, or {@link #KEEP_LOG} if there are fewer. */
     private final long recoveryBase;
+
     private long base;
 
     /**
@@ -70,6 +74,7 @@ final class PurgePlan {
                 .mapToLong(volume -> policy.budgetBytes(spareBytes(volume)))
                 .toArray();
         long logBudget = budgets[budgets.length - 1];
+        // Start with the lowest precedence, the duration of the history. Each later step may advance the base.
         base = policy.historyMillis() == 0 ? recoveryBase : newestCompletedBy(nowMillis - policy.historyMillis());
         if (unbrokenFrom != 0) {
             thinOut(unbrokenFrom, policy.historyMillis() / HISTORY_SNAPSHOTS, logBudget / (2 * HISTORY_SNAPSHOTS));
@@ -89,6 +94,7 @@ final class PurgePlan {
                 - volume.portion(0, RESERVE_BYTES);
     }
 
+    /** Advances the base, at most to {@link #recoveryBase}, until the files between the two fit into a budget. */
     private void shortenHistory(LongUnaryOperator freedBy, long budgetBytes) {
         while (base < recoveryBase && freedBy.applyAsLong(recoveryBase) - freedBy.applyAsLong(base) > budgetBytes) {
             base = Objects.requireNonNull(valid.higher(base));

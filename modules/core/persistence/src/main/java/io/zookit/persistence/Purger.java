@@ -49,18 +49,18 @@ public final class Purger {
     private final AtomicLong deletionFailures = new AtomicLong();
     private final AtomicLong reclaimFailures = new AtomicLong();
 
-    
-/** Whether a failure has been logged, and no run has succeeded since. */
-private volatile boolean failing;
+    /** Whether a failure has been logged, and no run has succeeded since. */
+    private volatile boolean failing;
 
     /** The number of periodic runs that need not look at the files. */
     private final AtomicInteger runsToSkip = new AtomicInteger();
 
     private final Worker worker = new Worker();
     private volatile boolean suspended;
-    
-/** Whether the last purge was skipped or did not complete, so that it must be repeated. */
-private volatile boolean postponed;
+
+    /** Whether the last purge was skipped or did not complete, so that it must be repeated. */
+    private volatile boolean postponed;
+
     private volatile long floorBytes;
     private volatile long nextSnapshotBytes;
     private volatile long newestSnapshotBytes;
@@ -88,8 +88,8 @@ private volatile boolean postponed;
 
     private long periodicRun() {
         boolean maySkip = runsToSkip.getAndUpdate(runs -> Math.max(0, runs - 1)) > 0;
-boolean needsRetry = failing || (!suspended && postponed);
-if (maySkip && !needsRetry) {
+        boolean needsRetry = failing || (!suspended && postponed);
+        if (maySkip && !needsRetry) {
             attempt(this::reclaimSpace);
         } else {
             purgeAndReport(/* afterSnapshot= */ false);
@@ -266,7 +266,7 @@ if (maySkip && !needsRetry) {
         }
         List<Volume> volumes = Volume.of(storage.freeSpace(), floorBytes, nextSnapshotBytes);
         // Verification reads whole snapshots, so a first plan shows whether there is anything to delete.
-PurgePlan unverifiedPlan = plan(files, volumes);
+        PurgePlan unverifiedPlan = plan(files, volumes);
         if (!afterSnapshot && unverifiedPlan.freedBytes() == 0) {
             return;
         }

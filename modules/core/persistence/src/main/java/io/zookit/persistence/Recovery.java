@@ -43,7 +43,10 @@ public final class Recovery<S extends RecoveredSessions> {
     private final RecoveryListener listener;
 
     private DigestComparison digests = new DigestComparison(true);
-    private long digestsCountFrom;
+
+    /** The zxid from which the tree is exact, so that its digest can be compared. A fuzzy snapshot makes earlier digests differ. */
+    private long firstComparableZxid;
+
     private boolean fromBlocks;
     private boolean snapshotHasDigest;
 
@@ -124,15 +127,15 @@ public final class Recovery<S extends RecoveredSessions> {
      * @throws StorageException if a read fails and the readable data is incomplete
      */
     public Recovered<S> recover(SnapshotPreloader preloader) {
-        long began = clock.monotonicMillis();
+        long startMillis = clock.monotonicMillis();
         return SnapshotDigestCheck.recover(
-                digestCheck -> recover(preloader.take(), Long.MAX_VALUE, digestCheck, began));
+                digestCheck -> recover(preloader.take(), Long.MAX_VALUE, digestCheck, startMillis));
     }
 
     /** Recovers the transactions up to a zxid, and those that the snapshot may contain. The rest of the log is only read. */
     public Recovered<S> recoverUpTo(long lastZxid) {
-        long began = clock.monotonicMillis();
-        return SnapshotDigestCheck.recover(digestCheck -> recover(null, lastZxid, digestCheck, began));
+        long startMillis = clock.monotonicMillis();
+        return SnapshotDigestCheck.recover(digestCheck -> recover(null, lastZxid, digestCheck, startMillis));
     }
 
     /**
@@ -141,9 +144,9 @@ public final class Recovery<S extends RecoveredSessions> {
      * @throws CorruptStorageException if it is corrupt
      */
     public Recovered<S> loadSnapshot(long zxid) {
-        long began = clock.monotonicMillis();
-        Base base = base(zxid, null, SnapshotDigestCheck.rejecting());
-        return result(base, clock.monotonicMillis() - began, began);
+        long startMillis = clock.monotonicMillis();
+        RecoveringState base = loadBase(zxid, null, SnapshotDigestCheck.rejecting());
+        return result(base, clock.monotonicMillis() - startMillis, startMillis);
     }
 
     /** Applies the rest of the log to the tree and the sessions of this object's last result. */
@@ -167,19 +170,19 @@ public final class Recovery<S extends RecoveredSessions> {
     }
 
     private Recovered<S> recover(
-            @Nullable SnapshotLoad preloaded, long lastZxid, SnapshotDigestCheck digestCheck, long began) {
+            @Nullable SnapshotLoad preloaded, long lastZxid, SnapshotDigestCheck digestCheck, long startMillis) {
         listener.begins();
         digests = new DigestComparison(true);
         progress.begin(storage.log().lastZxid());
         StateReader reader = new StateReader(storage, listener::skippedSnapshot);
-        Base base = reader.loadSnapshot(zxid -> base(zxid, preloaded, digestCheck))
-                .orElseGet(() -> new Base(new DataTree(treeOptions), 0));
-        long snapshotMillis = clock.monotonicMillis() - began;
-        replay(reader, base, Math.max(lastZxid, digestsCountFrom), digestCheck);
-        return result(base, snapshotMillis, began);
+        RecoveringState base = reader.loadSnapshot(zxid -> loadBase(zxid, preloaded, digestCheck))
+                .orElseGet(() -> new RecoveringState(new DataTree(treeOptions), 0));
+        long snapshotMillis = clock.monotonicMillis() - startMillis;
+        replay(reader, base, Math.max(lastZxid, firstComparableZxid), digestCheck);
+        return result(base, snapshotMillis, startMillis);
     }
 
-    private Recovered<S> result(Base base, long snapshotMillis, long began) {
+    private Recovered<S> result(RecoveringState base, long snapshotMillis, long startMillis) {
         long lastZxid = base.tree.lastZxid();
         return new Recovered<>(
                 base.tree,
@@ -191,12 +194,13 @@ public final class Recovery<S extends RecoveredSessions> {
                 base.replayedBytes,
                 base.firstReplayedMillis,
                 snapshotMillis,
-                clock.monotonicMillis() - began,
+                clock.monotonicMillis() - startMillis,
                 digests.isInStep(),
                 digests.mismatches() == 0 ? 0 : digests.mismatchZxid());
     }
 
-    private final class Base {
+    /** The state from a snapshot, and the totals of the log that has been replayed on top of it. */
+    private final class RecoveringState {
         final DataTree tree;
         final S sessions;
         final long zxid;
@@ -204,25 +208,25 @@ public final class Recovery<S extends RecoveredSessions> {
         long replayedBytes;
         long firstReplayedMillis = Long.MAX_VALUE;
 
-        Base(DataTree tree, long zxid) {
+        RecoveringState(DataTree tree, long zxid) {
             this.tree = tree;
             this.sessions = newSessions.apply(tree);
             this.zxid = zxid;
         }
     }
 
-    private Base base(long zxid, @Nullable SnapshotLoad preloaded, SnapshotDigestCheck digestCheck) {
+    private RecoveringState loadBase(long zxid, @Nullable SnapshotLoad preloaded, SnapshotDigestCheck digestCheck) {
         progress.snapshot(zxid);
         SnapshotLoad load = preloaded != null && preloaded.zxid == zxid ? preloaded : load(zxid, digestCheck);
         fromBlocks = load.fromBlocks();
         snapshotHasDigest = load.hasDigest();
-        digestsCountFrom = load.exactFrom();
+        firstComparableZxid = load.exactFrom();
         digests.restart(load.isComparable(), 0);
         digestCheck.accepted().ifPresent(mismatch -> {
             listener.acceptedMismatch(mismatch);
             digests.restart(false, zxid);
         });
-        Base base = new Base(load.tree, zxid);
+        RecoveringState base = new RecoveringState(load.tree, zxid);
         load.sessions.forEach(session -> base.sessions.add(session.id(), session.timeoutMillis()));
         return base;
     }
@@ -238,12 +242,12 @@ public final class Recovery<S extends RecoveredSessions> {
         }
     }
 
-    private void replay(StateReader reader, Base base, long lastZxid, SnapshotDigestCheck digestCheck) {
-        try (RecoveryApplier work = new RecoveryApplier(threads)) {
+    private void replay(StateReader reader, RecoveringState base, long lastZxid, SnapshotDigestCheck digestCheck) {
+        try (RecoveryApplier applier = new RecoveryApplier(threads)) {
             try {
                 reader.replay((zxid, record) -> {
                     if (zxid <= lastZxid) {
-                        submit(work, base, zxid, record);
+                        submit(applier, base, zxid, record);
                     }
                 });
             } catch (StorageException failure) {
@@ -253,14 +257,14 @@ public final class Recovery<S extends RecoveredSessions> {
                 }
                 listener.damagedLog(failure);
             }
-            work.finish();
+            applier.finish();
         }
     }
 
-    private void submit(RecoveryApplier work, Base base, long zxid, ByteBuffer record) {
+    private void submit(RecoveryApplier applier, RecoveringState base, long zxid, ByteBuffer record) {
         int bytes = record.remaining();
         LoggedTxn logged = decode(storage, zxid, record);
-        work.add(() -> apply(base.tree, base.sessions, zxid, logged, bytes), 1, bytes);
+        applier.add(() -> apply(base.tree, base.sessions, zxid, logged, bytes), 1, bytes);
         if (base.replayed == 0) {
             base.firstReplayedMillis = logged.header().timeMillis();
         }
@@ -286,7 +290,7 @@ public final class Recovery<S extends RecoveredSessions> {
         if (recorded != null
                 && recorded.version() == LoggedTxn.Digest.CURRENT_VERSION
                 && treeOptions.digestEnabled()
-                && zxid >= digestsCountFrom) {
+                && zxid >= firstComparableZxid) {
             long computed = tree.digest();
             listener.compared(zxid, recorded.value(), computed, digests.diverges(zxid, recorded, computed));
         }

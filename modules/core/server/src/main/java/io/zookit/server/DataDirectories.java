@@ -93,11 +93,12 @@ final class DataDirectories {
     }
 
     /** Returns whether a third-party storage is selected and the directory has an ownership record. Such a storage may need no subdirectory. */
-private static boolean isClaimedByPlugin(Config config, Path directory) {
-return !StorageOwnership.isStandard(StorageSelection.name(config)) && Files.exists(directory.resolve(StorageOwnership.FILE));
-}
+    private static boolean isClaimedByPlugin(Config config, Path directory) {
+        return !StorageOwnership.isStandard(StorageSelection.name(config))
+                && Files.exists(directory.resolve(StorageOwnership.FILE));
+    }
 
-/** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
+    /** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
     private static String remedy(Config config) {
         String folders = Stream.of(config.dataDir(), config.dataLogDir())
                 .distinct()

@@ -104,26 +104,25 @@ final class DirectoryInspection {
         return state instanceof DirectoryState.LogLost ? List.of() : warnings();
     }
 
-    
-/** Compares the zxids of the storages, because the file names do not show which of them is current. */
-private List<String> inspectLegacyPair(boolean isCheck) throws IOException {
-        try (Storage storage = load(StorageSelection.withoutWrappers(config))) {
+    /** Compares the zxids of the storages, because the file names do not show which of them is current. */
+    private List<String> inspectLegacyPair(boolean isCheck) throws IOException {
+        try (Storage engine = load(StorageSelection.withoutWrappers(config))) {
             // Opening a storage of an unknown layout may create or change files.
             boolean staysClosed =
-                    isCheck && storage.paths().isEmpty() && storage.readOnlyView().isEmpty();
+                    isCheck && engine.paths().isEmpty() && engine.readOnlyView().isEmpty();
             boolean isUnused = staysClosed
                     ? inventory.pathsOf(selected).isEmpty()
                             && !inventory.recorded().contains(selected)
-                    : !storage.paths().isEmpty() && storage.paths().stream().noneMatch(Files::exists);
+                    : !engine.paths().isEmpty() && engine.paths().stream().noneMatch(Files::exists);
             if (isUnused) {
                 refuseIfOtherHasData();
-                refuseIfAnyNewer(comparison.newerThanEmpty(storage.location()));
+                refuseIfAnyNewer(comparison.newerThanEmpty(engine.location()));
                 return List.of();
             }
             if (staysClosed) {
                 return notCompared("the storage engine " + selected + " has no read-only view");
             }
-            return verifyIsCurrent(storage) ? warnings() : List.of();
+            return verifyIsCurrent(engine) ? warnings() : List.of();
         } catch (StorageException failure) {
             if (!isCheck) {
                 throw failure;
@@ -136,10 +135,13 @@ private List<String> inspectLegacyPair(boolean isCheck) throws IOException {
         return List.of("the data of the storage engines below dataDir was not compared: " + reason);
     }
 
-    /** Throws if another storage has newer data. Returns false if the selected storage is damaged or awaits a leader's data. It then serves nothing of its own. */
-    private boolean verifyIsCurrent(Storage storage) throws IOException {
+    /**
+     * Throws if another storage has newer data. Returns false if the selected storage is damaged or awaits a leader's data.
+     * It then serves nothing of its own.
+     */
+    private boolean verifyIsCurrent(Storage engine) throws IOException {
         IntegrityOptions options = IntegritySettings.of(config);
-        try (InspectedData data = InspectedData.unlocked(storage, options)) {
+        try (InspectedData data = InspectedData.unlocked(engine, options)) {
             if (!data.lostState().isEmpty()
                     || (options.isMember() && data.values().isIncomplete())) {
                 return false;

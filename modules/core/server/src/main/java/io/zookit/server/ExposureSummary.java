@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class ExposureSummary {
     private static final String OPEN = "Unprotected access to this server: ";
-    private static final String PAGE = " (see docs/operate/security.md to restrict access)";
+    private static final String DOCUMENTATION_HINT = " (see docs/operate/security.md to restrict access)";
     private static final String CLOSED = "There is no unprotected access from other hosts";
 
     private ExposureSummary() {}
@@ -27,25 +27,26 @@ final class ExposureSummary {
     static String text(Config config, InetSocketAddress clients) {
         List<String> open = new ArrayList<>();
         boolean reachable = !clients.getAddress().isLoopbackAddress();
-        boolean byTlsAlone = config.secureClientPort().isPresent()
+        boolean isTlsOnly = config.secureClientPort().isPresent()
                 && config.clientPort().isEmpty()
                 && config.clientPortAddress().isEmpty();
-        if (reachable && !byTlsAlone) {
+        if (reachable && !isTlsOnly) {
             open.add("clients connect without TLS");
         }
         if (reachable
                 && config.requiredAuthSchemes().isEmpty()
-                && !(byTlsAlone && SecurityKey.SSL_CLIENT_AUTH.is(config, "need"))) {
+                && !(isTlsOnly && SecurityKey.SSL_CLIENT_AUTH.is(config, "need"))) {
             open.add("clients need not authenticate");
         }
         if (reachable && config.skipAcl()) {
             open.add("no ACL is checked");
         }
-        boolean member = config.mode() == Mode.QUORUM && !PeerSecurityKey.QUORUM_AUTH_SERVER_REQUIRE_SASL.flag(config);
-        boolean byTls = PeerSecurityKey.SSL_QUORUM.flag(config) && !PeerSecurityKey.PORT_UNIFICATION.flag(config);
-        if (member && !(byTls && PeerSecurityKey.SSL_QUORUM_CLIENT_AUTH.is(config, "need"))) {
+        boolean lacksSasl =
+                config.mode() == Mode.QUORUM && !PeerSecurityKey.QUORUM_AUTH_SERVER_REQUIRE_SASL.flag(config);
+        boolean needsTls = PeerSecurityKey.SSL_QUORUM.flag(config) && !PeerSecurityKey.PORT_UNIFICATION.flag(config);
+        if (lacksSasl && !(needsTls && PeerSecurityKey.SSL_QUORUM_CLIENT_AUTH.is(config, "need"))) {
             open.add("servers that are not members can join the ensemble");
         }
-        return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + PAGE;
+        return open.isEmpty() ? CLOSED : OPEN + String.join(", ", open) + DOCUMENTATION_HINT;
     }
 }

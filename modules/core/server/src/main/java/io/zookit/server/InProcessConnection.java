@@ -104,9 +104,9 @@ final class InProcessConnection {
         private volatile boolean closing;
         // The remaining fields are accessed only by the transport's thread.
         private boolean readingPaused;
-        
-/** Whether delivery to this end waits for the other end, the sender, to read its own input. */
-private boolean blockedByBackpressure;
+
+        /** Whether delivery to this end waits for the other end, the sender, to read its own input. */
+        private boolean blockedByBackpressure;
 
         End(@Nullable ByteReceiver receiver) {
             this.receiver = receiver;
@@ -203,9 +203,8 @@ private boolean blockedByBackpressure;
             }
         }
 
-        
-/** Called when the other end has read enough of what this end sent. Resumes a delivery that backpressure has blocked. */
-private void onOutputConsumed() {
+        /** Called when the other end has read enough of what this end sent. Resumes a delivery that backpressure has blocked. */
+        private void onOutputConsumed() {
             ByteReceiver target = receiver;
             if (target != null) {
                 target.taken();

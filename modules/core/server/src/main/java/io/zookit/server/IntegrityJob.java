@@ -148,9 +148,8 @@ final class IntegrityJob implements JobRunner.Job {
         }
     }
 
-    
-/** Returns whether the data directories are still those that were opened. If not, stops the job and reports the replacement. */
-private boolean hasSameDirectories() {
+    /** Returns whether the data directories are still those that were opened. If not, stops the job and reports the replacement. */
+    private boolean hasSameDirectories() {
         try {
             location.requireSameDirectories(repair.state().awaitsRepair());
             return true;

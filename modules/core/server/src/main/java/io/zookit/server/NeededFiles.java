@@ -70,8 +70,9 @@ final class NeededFiles {
 
     /** Does nothing for a third-party storage, whose files are unknown. A failure is logged once. */
     void renewIfDue(long lastZxid, long wallMillis) {
-        boolean isTooSoon = Math.abs(wallMillis - listedMillis) < LIST_INTERVAL_MILLIS + listedFiles * LIST_INTERVAL_MILLIS_PER_FILE;
-if (!StorageOwnership.isStandard(format) || isTooSoon || isUnchangedSinceListing(lastZxid)) {
+        boolean isTooSoon = Math.abs(wallMillis - listedMillis)
+                < LIST_INTERVAL_MILLIS + listedFiles * LIST_INTERVAL_MILLIS_PER_FILE;
+        if (!StorageOwnership.isStandard(format) || isTooSoon || isUnchangedSinceListing(lastZxid)) {
             return;
         }
         listedMillis = wallMillis;
@@ -83,7 +84,8 @@ if (!StorageOwnership.isStandard(format) || isTooSoon || isUnchangedSinceListing
             Optional<File> snapshot = files.stream()
                     .filter(file -> file.getName().startsWith("snapshot.") && StoredData.zxidOf(file.getName()) >= 0)
                     .findFirst();
-            // The "files" storage takes snapshots when ZooKeeper does, so its other files only need the time of each new snapshot.
+            // The "files" storage takes snapshots when ZooKeeper does, so its other files only need the time of each
+            // new snapshot.
             boolean followsSnapshot = format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot);
             // A snapshot that was being synced during a renewal appears older than its predecessor.
             if (isDue(files, lastZxid, wallMillis)
@@ -101,10 +103,10 @@ if (!StorageOwnership.isStandard(format) || isTooSoon || isUnchangedSinceListing
     }
 
     private boolean isUnchangedSinceListing(long lastZxid) {
-return lastZxid == listedZxid && folderTimes().equals(listedFolderTimes);
-}
+        return lastZxid == listedZxid && folderTimes().equals(listedFolderTimes);
+    }
 
-private static long modifiedMillis(Optional<File> file) {
+    private static long modifiedMillis(Optional<File> file) {
         return file.map(File::lastModified).orElse(0L);
     }
 
@@ -122,9 +124,8 @@ private static long modifiedMillis(Optional<File> file) {
         return renewedZxid < 0 || hasNewEpoch || (isOld && !format.equals(StoredData.FILES));
     }
 
-    
-/** Gives the files ascending modification times, one millisecond apart, that end shortly before the given time. Never decreases a time. */
-private void renew(List<File> files, long wallMillis) {
+    /** Gives the files ascending modification times, one millisecond apart, that end shortly before the given time. Never decreases a time. */
+    private void renew(List<File> files, long wallMillis) {
         long millis = wallMillis - CLOCK_LAG_MILLIS - files.size();
         for (File file : files) {
             millis++;

@@ -67,7 +67,7 @@ final class SessionSecret {
         }
         return config.mode() == Mode.QUORUM && !EnsembleKey.SHADOW_ENABLED.flag(config)
                 ? compatible()
-                : SessionPasswords.keyed(drawn(values));
+                : SessionPasswords.keyed(loadOrGenerate(values));
     }
 
     /**
@@ -81,7 +81,7 @@ final class SessionSecret {
     }
 
     private static SessionPasswords fromFile(Config config, String file) {
-        SessionPasswords keyed = SessionPasswords.keyed(written(Path.of(file)));
+        SessionPasswords keyed = SessionPasswords.keyed(readSecretFile(Path.of(file)));
         String use = SecurityKey.SESSION_SECRET_USE.text(config).orElse("");
         return switch (use) {
             case "require" -> keyed;
@@ -102,39 +102,39 @@ final class SessionSecret {
     }
 
     /** Reads the stored secret, or generates one if there is none. */
-    private byte[] drawn(ValueStore values) {
+    private byte[] loadOrGenerate(ValueStore values) {
         byte[] stored = values.get(NAME);
         if (stored != null) {
             return stored;
         }
-        byte[] drawn = new byte[BYTES];
-        new SecureRandom().nextBytes(drawn);
-        unsaved = drawn;
-        return drawn;
+        byte[] generated = new byte[BYTES];
+        new SecureRandom().nextBytes(generated);
+        unsaved = generated;
+        return generated;
     }
 
     /** Reads a secret file, ignoring trailing line breaks, which editors often add. */
-    private static byte[] written(Path file) {
+    private static byte[] readSecretFile(Path file) {
         byte[] bytes;
         try {
             bytes = Files.readAllBytes(file);
             warnWhenOthersMayRead(file);
         } catch (IOException unreadable) {
-            throw wrong(file, "cannot be read: " + unreadable);
+            throw invalid(file, "cannot be read: " + unreadable);
         }
         int length = bytes.length;
         while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
             length--;
         }
         if (length < SessionPasswords.LENGTH) {
-            throw wrong(file, "holds " + length + " bytes, and a secret needs at least " + SessionPasswords.LENGTH);
+            throw invalid(file, "holds " + length + " bytes, and a secret needs at least " + SessionPasswords.LENGTH);
         }
         return Arrays.copyOf(bytes, length);
     }
 
-    private static StartException wrong(Path file, String what) {
+    private static StartException invalid(Path file, String problem) {
         return new StartException(List.of(SecurityKey.SESSION_SECRET_FILE.key() + ": " + file.toAbsolutePath() + " "
-                + what + ". Generate a secret (head -c 32 /dev/urandom > FILE) and copy the file to every member."));
+                + problem + ". Generate a secret (head -c 32 /dev/urandom > FILE) and copy the file to every member."));
     }
 
     private static void warnWhenOthersMayRead(Path file) throws IOException {

@@ -92,7 +92,7 @@ public final class ZookitServer implements AutoCloseable {
             return server;
         } catch (RuntimeException | Error failure) {
             // Read this before closing anything, because closing may cause further failures.
-            Throwable fatalFailure = server.reason;
+            Throwable fatalFailure = server.fatalFailure;
             if (fatalFailure == null) {
                 server.logStartupFailure(failure);
             }

@@ -37,22 +37,23 @@ final class LockedStorage implements ForwardingStorage {
     /** Exists once a write has found damage. An engine may open and read such files, but fail again at the next write. */
     private static final String DAMAGE_FILE = "zookit.damaged";
 
-    private final Supplier<ByteStorage> engineFactory;
+    private final Supplier<ByteStorage> engines;
     private final Path data;
     private final Path log;
     private final ServerClock clock;
     private final FramedStorage wrapped;
     private final Deque<ExclusiveFileLock> locks = new ArrayDeque<>();
     private volatile List<EngineFiles> engineFiles = List.of();
-    
-/** Describes which files have disappeared while the storage was open; {@code null} if none have. */
-private volatile @Nullable String lossDescription;
+
+    /** Describes which files have disappeared while the storage was open; {@code null} if none have. */
+    private volatile @Nullable String lossDescription;
+
     private volatile boolean sharesVolume = true;
     private volatile @Nullable IntactStore intactStore;
 
-    /** @param engineFactory creates the further instances for an {@link IntactStore} */
-    LockedStorage(ByteStorage engine, Supplier<ByteStorage> engineFactory, Path data, Path log, ServerClock clock) {
-        this.engineFactory = engineFactory;
+    /** @param engines creates the further instances for an {@link IntactStore} */
+    LockedStorage(ByteStorage engine, Supplier<ByteStorage> engines, Path data, Path log, ServerClock clock) {
+        this.engines = engines;
         this.data = data;
         this.log = log;
         this.clock = clock;
@@ -143,7 +144,7 @@ private volatile @Nullable String lossDescription;
                     ? Files.createTempDirectory(parent, "rescued-")
                     : Files.createTempDirectory("zookit-rescued-");
             try (LockedStorage target = new LockedStorage(
-                    engineFactory.get(), engineFactory, copy.resolve(data.getFileName()), copy.resolve(log.getFileName()), clock)) {
+                    engines.get(), engines, copy.resolve(data.getFileName()), copy.resolve(log.getFileName()), clock)) {
                 target.open();
                 target.recordDamage(new CorruptStorageException("this copy is incomplete"));
                 wrapped.copyTo(target.wrapped);
@@ -173,7 +174,7 @@ private volatile @Nullable String lossDescription;
         } catch (StorageException failure) {
             if (failure.isDamage() && wrapped.archive().isEmpty()) {
                 wrapped.close();
-                intactStore = IntactStore.open(engineFactory, data, log, clock);
+                intactStore = IntactStore.open(engines, data, log, clock);
             }
             throw failure;
         }

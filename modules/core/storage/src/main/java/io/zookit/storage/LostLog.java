@@ -34,14 +34,14 @@ public final class LostLog {
 
     /** Returns the storage's directory in the data directory, or in the subdirectory of its codecs. */
     private Path dataFolder() throws IOException {
-        Path parent = parent(config.dataDir());
+        Path parent = storageParent(config.dataDir());
         return StorageOwnership.isStandard(format()) && Files.isDirectory(parent)
                 ? StoredData.folder(parent, format())
                 : parent.resolve(format());
     }
 
     private Path logFolder() throws IOException {
-        return parent(config.dataLogDir())
+        return storageParent(config.dataLogDir())
                 .resolve(dataFolder().getFileName() + (StorageOwnership.isStandard(format()) ? "" : "-log"));
     }
 
@@ -49,7 +49,7 @@ public final class LostLog {
         return StorageSelection.format(config).get(0);
     }
 
-    private Path parent(Path directory) {
+    private Path storageParent(Path directory) {
         return stack.directory(format(), directory);
     }
 
@@ -60,7 +60,10 @@ public final class LostLog {
                 : Optional.empty();
     }
 
-    /** Returns whether the data directory shows that its log has been in another directory. */
+    /**
+     * Returns whether the data directory shows that its log has been in another directory. A standard storage records that
+     * directory. A byte storage has been used if it has a lock file, and its log directory is then missing beside its data.
+     */
     public boolean wasSeparate() throws IOException {
         return recordedDirectory().isPresent()
                 || (Files.exists(dataFolder().resolve(StorageAdapters.LOCK_FILE))
@@ -80,10 +83,10 @@ public final class LostLog {
         return log.isReadable()
                 && !log.hasLog()
                 && !FolderContent.of(dataFolder()).hasLog()
-                && !hasLog(recorded.get());
+                && !mayHaveLogIn(recorded.get());
     }
 
-    private boolean hasLog(String directory) throws IOException {
+    private boolean mayHaveLogIn(String directory) throws IOException {
         try {
             FolderContent recorded =
                     FolderContent.of(Path.of(directory).resolve(dataFolder().getFileName()));
@@ -101,7 +104,7 @@ public final class LostLog {
     public List<Path> createDirectory() throws IOException {
         List<Path> created = new ArrayList<>();
         if (isLost()) {
-            Stream.of(logFolder(), parent(config.dataLogDir()))
+            Stream.of(logFolder(), storageParent(config.dataLogDir()))
                     .filter(Files::notExists)
                     .forEach(created::add);
             Directories.create(logFolder());
@@ -110,9 +113,9 @@ public final class LostLog {
     }
 
     /** Returns an unopened storage whose {@link Storage#lockedView} reports a lost log as damage. */
-    public Storage asDamage(Storage files) {
+    public Storage asDamage(Storage storage) {
         try {
-            return isLost() ? new Damaged(files, createDirectory(), recordedDirectory()) : files;
+            return isLost() ? new Damaged(storage, createDirectory(), recordedDirectory()) : storage;
         } catch (IOException failure) {
             throw new StorageException(
                     "cannot prepare the log directory in " + config.dataLogDir() + ": " + failure, failure);

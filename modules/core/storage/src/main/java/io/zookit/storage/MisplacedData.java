@@ -30,25 +30,25 @@ public record MisplacedData(String storage, boolean isEncoded) {
             return Optional.empty();
         }
         List<String> moves = new ArrayList<>();
-        boolean isData = false;
+        boolean isRealData = false;
         boolean hasSnapshot = false;
         boolean hasLog = false;
         for (Path root : Directories.of(config)) {
             for (Path folder : search.foldersWithData(root, DEPTH_MAX)) {
-                boolean ofMapdb = hasData(folder, MAPDB_NAME);
-                moves.add("in " + folder.toAbsolutePath() + " to " + search.place(root, ofMapdb));
+                boolean isMapdb = hasData(folder, MAPDB_NAME);
+                moves.add("in " + folder.toAbsolutePath() + " to " + search.place(root, isMapdb));
                 // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot. A snapshot alone
                 // at the top is usually an operator's file, such as snapshot.20270104.
                 boolean snapshot = hasData(folder, name -> name.startsWith("snapshot."));
-                isData |=
-                        ofMapdb || (snapshot && (!folder.equals(root) || Files.exists(folder.resolve("currentEpoch"))));
+                isRealData |=
+                        isMapdb || (snapshot && (!folder.equals(root) || Files.exists(folder.resolve("currentEpoch"))));
                 hasSnapshot |= snapshot;
                 hasLog |= hasData(folder, name -> name.startsWith("log."));
             }
         }
         String remedy = "the data is in the wrong directory. Move the files " + String.join(", and ", moves)
                 + ", or correct dataDir and dataLogDir. To start without these files, move them out of the data directories";
-        return (isData || (hasSnapshot && hasLog)) ? Optional.of(remedy) : Optional.empty();
+        return (isRealData || (hasSnapshot && hasLog)) ? Optional.of(remedy) : Optional.empty();
     }
 
     private List<Path> foldersWithData(Path folder, int depth) throws IOException {
@@ -83,21 +83,21 @@ public record MisplacedData(String storage, boolean isEncoded) {
     }
 
     /** Stops at the first match, because the folder may have tens of thousands of files. An unreadable folder may have data. */
-    private static boolean hasData(Path folder, Predicate<String> kind) throws IOException {
+    private static boolean hasData(Path folder, Predicate<String> nameFilter) throws IOException {
         if (!Files.isDirectory(folder)) {
             return false;
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> String.valueOf(file.getFileName()))
-                    .anyMatch(name -> StoredData.zxidOf(name) >= 0 && kind.test(name));
-        } catch (AccessDeniedException notOurs) {
+                    .anyMatch(name -> StoredData.zxidOf(name) >= 0 && nameFilter.test(name));
+        } catch (AccessDeniedException unreadable) {
             return true;
         }
     }
 
-    private Path place(Path root, boolean ofMapdb) {
+    private Path expectedFolder(Path root, boolean isMapdb) {
         Path parent = (isEncoded ? root.resolve(storage) : root).toAbsolutePath();
-        if (!ofMapdb) {
+        if (!isMapdb) {
             return parent.resolve(StoredData.APACHE_FOLDER);
         }
         boolean isBeside = isEncoded || MapdbLayout.isIn(parent);

@@ -102,13 +102,13 @@ public final class StorageOwnership {
     /** Durably records the selected storage as the owner. Call this while the storage is open. */
     public static void claim(Config config, Storage storage) throws IOException {
         StorageOwnership ownership = read(config);
-        ownership.write(ownership.formatOf(StorageSelection.name(config), storage), storage.paths());
+        ownership.recordOwner(ownership.formatOf(StorageSelection.name(config), storage), storage.paths());
     }
 
     /** Records the selected storage as the owner if it is a standard one, which need not be open. */
     public static void claimIfStandard(Config config) throws IOException {
         if (isStandard(StorageSelection.name(config))) {
-            read(config).write(StorageSelection.name(config), List.of());
+            read(config).recordOwner(StorageSelection.name(config), List.of());
         }
     }
 
@@ -139,11 +139,11 @@ public final class StorageOwnership {
     }
 
     private boolean isOnlyStorageInUse(String name) throws IOException {
-DirectoryInventory inventory = DirectoryInventory.scan(this, name, id -> false, Set.of(name));
-return inventory.othersWithData(name).isEmpty() && !paths(name).isEmpty();
-}
+        DirectoryInventory inventory = DirectoryInventory.scan(this, name, id -> false, Set.of(name));
+        return inventory.othersWithData(name).isEmpty() && !paths(name).isEmpty();
+    }
 
-/** Returns the recorded owner, whether or not it still has files. */
+    /** Returns the recorded owner, whether or not it still has files. */
     public Optional<String> recordedOwner() {
         return Optional.ofNullable(entries.get(OWNER));
     }
@@ -234,15 +234,14 @@ return inventory.othersWithData(name).isEmpty() && !paths(name).isEmpty();
         return paths;
     }
 
-    
-/** Returns whether an entry belongs to a storage: by its recorded paths if it has any, and otherwise by naming conventions. */
-private boolean belongsTo(String storage, Path path) throws IOException {
+    /** Returns whether an entry belongs to a storage: by its recorded paths if it has any, and otherwise by naming conventions. */
+    private boolean belongsTo(String storage, Path path) throws IOException {
         String name = String.valueOf(path.getFileName());
         if (!declaredNames(storage).isEmpty()) {
             return declaredNames(storage).contains(name);
         }
         // A version-2 that contains mapdb-1 can belong to both standard storages.
-if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
+        if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
             return storage.equals(StoredData.MAPDB)
                     || (storage.equals(StoredData.FILES)
                             && (recordedOwner().equals(Optional.of(storage))
@@ -253,7 +252,7 @@ if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
             return storageOfFolder.equals(storage) && StoredData.isStandardFolder(path) && Files.isDirectory(path);
         }
         // The lock file identifies a byte storage, which uses exactly these two directories.
-if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
+        if (Files.exists(file.resolveSibling(storage).resolve(StorageAdapters.LOCK_FILE))) {
             return name.equals(storage) || name.equals(storage + "-log");
         }
         // Tools append ".until-" to what they set aside.

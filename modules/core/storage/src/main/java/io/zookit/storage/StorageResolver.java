@@ -81,6 +81,8 @@ public final class StorageResolver {
                 .toList();
     }
 
+    /** Selects a standard storage by the first evidence that exists: the only one with current data, the exclusive owner, a directory that has been used.
+     * Otherwise selects {@code mapdb}, unless {@code version-2} is the only writable place for the log, or is on a volume of its own. */
     private static String standardStorage(Config config, DirectoryInventory inventory) throws IOException {
         List<String> candidates = candidates(inventory);
         if (candidates.size() == 1) {

@@ -68,6 +68,7 @@ public record StoredData(Path folder, long newestName) {
         if (storage.equals(MAPDB) && Files.isDirectory(MapdbLayout.inside(directory))) {
             return MapdbLayout.inside(directory);
         }
+        // The list is sorted by name, so a stable sort by length puts the highest version number last.
         return list(directory).stream()
                 .filter(folder -> new StoredData(folder, -1).storage().equals(storage) && Files.isDirectory(folder))
                 .filter(folder -> isStandardFolder(folder) || !StorageOwnership.isStandard(storage))

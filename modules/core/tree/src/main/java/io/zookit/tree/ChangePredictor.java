@@ -45,7 +45,7 @@ final class ChangePredictor {
             return;
         }
         // As in DataTree.replayCreate, only the ACL and the cversion and pzxid of the parent change.
-if (existing != null) {
+        if (existing != null) {
             putStat(
                     path,
                     existing,

@@ -285,7 +285,7 @@ final class ChildPage {
             long entry = slots[index];
             if (entry != FREE) {
                 // The hash is in the leading bits, so the shift moves its next bit to the sign.
-(entry << depth < 0 ? high : low).place(entry, object(index));
+                (entry << depth < 0 ? high : low).insert(entry, object(index));
             }
         }
         count(usage, -1);

@@ -350,9 +350,8 @@ public final class DataTree implements TreeReader {
         return outcome;
     }
 
-    
-/** Returns the znode's digest as computed for the proposal, or 0 if there is no prediction. */
-private static int digestOf(@Nullable ProposedChange predicted) {
+    /** Returns the znode's digest as computed for the proposal, or 0 if there is no prediction. */
+    private static int digestOf(@Nullable ProposedChange predicted) {
         return predicted == null ? 0 : predicted.after.digest;
     }
 
@@ -403,7 +402,8 @@ private static int digestOf(@Nullable ProposedChange predicted) {
         versions.changing(header.zxid(), parent, path, parentLength);
         // Update pzxid even if the znode is gone: a fuzzy snapshot may hold the parent's state from before the deletion
         // and the parent's child list from after the deletion.
-        znodes.setCversionAndPzxid(parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
+        znodes.setCversionAndPzxid(
+                parent, path, parentLength, parent.cversion(), Math.max(parent.pzxid(), header.zxid()));
         Znode node = znodes.child(parent, path, slash + 1, path.length());
         if (node == null) {
             return ErrorCode.NO_NODE;
@@ -423,8 +423,8 @@ private static int digestOf(@Nullable ProposedChange predicted) {
     private Outcome setData(
             TxnHeader header, Txn.SetData set, TreeListener listener, @Nullable ProposedChange predicted) {
         // Reuse the znode that was looked up for the proposal, unless that reference may be stale.
-Znode cached = predicted == null ? null : predicted.after.committed;
-Znode node = cached == null || cached.mayHaveMoved() ? find(set.path()) : cached;
+        Znode cached = predicted == null ? null : predicted.after.committed;
+        Znode node = cached == null || cached.mayHaveMoved() ? find(set.path()) : cached;
         if (node == null) {
             return Outcome.failed(set, set.path(), ErrorCode.NO_NODE);
         }

@@ -9,9 +9,8 @@ final class ProposedChange {
     /** The prediction that this change replaced; {@code null} if there was none. */
     final @Nullable ChangedZnode former;
 
-    
-/** The predicted state of the znode after this change. */
-final ChangedZnode after;
+    /** The predicted state of the znode after this change. */
+    final ChangedZnode after;
 
     /** The tree digest before this change. */
     final long formerDigest;

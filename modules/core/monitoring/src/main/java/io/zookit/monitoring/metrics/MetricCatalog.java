@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 public final class MetricCatalog {
     private static final String FILE = "metrics.txt";
     private static final String PLUGIN_PREFIX = "plugin_";
-    private static final double HALF = 0.5;
-    private static final Pattern NO_WORD = Pattern.compile("[^A-Za-z0-9_.-]");
+    private static final double MEDIAN = 0.5;
+    private static final Pattern UNSAFE_CHARACTER = Pattern.compile("[^A-Za-z0-9_.-]");
 
-    private volatile @Nullable List<MetricDefinition> read;
+    private volatile @Nullable List<MetricDefinition> cachedEntries;
 
     /** Creates the catalog. The file is read on first use, so that it does not delay startup. */
     public MetricCatalog() {}
 
     /** Returns all entries in file order. Thread-safe. */
     List<MetricDefinition> entries() {
-        List<MetricDefinition> known = read;
+        List<MetricDefinition> known = cachedEntries;
         if (known == null) {
             known = readFile();
-            read = known;
+            cachedEntries = known;
         }
         return known;
     }
@@ -57,6 +57,7 @@ public final class MetricCatalog {
      * @param numbers the values by metric name; names that are not in the catalog are ignored
      */
     public void takeIn(Measurements measurements, Map<String, List<Double>> numbers) {
+        // Without values, the file need not be read.
         for (MetricDefinition entry : numbers.isEmpty() ? List.<MetricDefinition>of() : entries()) {
             List<Double> known = numbers.getOrDefault(entry.name(), List.of());
             if (!known.isEmpty()) {
@@ -73,7 +74,7 @@ public final class MetricCatalog {
         Map<String, Number> lines = new LinkedHashMap<>();
         numbers.forEach((name, values) -> {
             if (name.startsWith(PLUGIN_PREFIX)) {
-                lines.put(word(name), integralIfPossible(values.get(0)));
+                lines.put(escape(name), integralIfPossible(values.get(0)));
             }
         });
         return lines;
@@ -94,19 +95,19 @@ public final class MetricCatalog {
                 continue;
             }
             switch (entry.type()) {
-                case GAUGE, COUNTER -> number(lines, entry, measurements);
-                case SUMMARY -> summary(lines, entry, measurements);
+                case GAUGE, COUNTER -> addNumber(lines, entry, measurements);
+                case SUMMARY -> addSummary(lines, entry, measurements);
             }
         }
         return lines;
     }
 
-    private static void number(Map<String, Number> lines, MetricDefinition entry, Measurements measurements) {
+    private static void addNumber(Map<String, Number> lines, MetricDefinition entry, Measurements measurements) {
         if (entry.keyed()) {
             measurements
                     .numbersByKey(entry.name())
                     .forEach((key, value) -> lines.merge(
-                            word(key) + "_" + entry.name(),
+                            escape(key) + "_" + entry.name(),
                             value,
                             (one, other) -> one.longValue() + other.longValue()));
         } else {
@@ -114,27 +115,29 @@ public final class MetricCatalog {
         }
     }
 
-    private static void summary(Map<String, Number> lines, MetricDefinition entry, Measurements measurements) {
+    private static void addSummary(Map<String, Number> lines, MetricDefinition entry, Measurements measurements) {
         if (!entry.keyed() && measurements.values(entry.name()).isEmpty()) {
-            summary(lines, entry, entry.name(), new Summary().values());
+            addSummary(lines, entry, entry.name(), new Summary().values());
         }
         Map<String, SummarySnapshot> byName = new LinkedHashMap<>();
         measurements
                 .values(entry.name())
                 .forEach((key, values) -> byName.merge(
-                        key.isEmpty() ? entry.name() : word(key) + "_" + entry.name(), values, SummarySnapshot::plus));
-        byName.forEach((name, values) -> summary(lines, entry, name, values));
+                        key.isEmpty() ? entry.name() : escape(key) + "_" + entry.name(),
+                        values,
+                        SummarySnapshot::plus));
+        byName.forEach((name, values) -> addSummary(lines, entry, name, values));
     }
 
     /**
      * Makes a key safe for use in a metric name. Parsers expect a name to be a single word, and some reject the whole
      * output otherwise. Keys that map to the same word, as non-Latin keys can, are reported together.
      */
-    private static String word(String key) {
-        return NO_WORD.matcher(key).replaceAll("_");
+    private static String escape(String key) {
+        return UNSAFE_CHARACTER.matcher(key).replaceAll("_");
     }
 
-    private static void summary(
+    private static void addSummary(
             Map<String, Number> lines, MetricDefinition entry, String name, SummarySnapshot values) {
         lines.put("avg_" + name, values.average());
         lines.put("min_" + name, values.least());
@@ -142,7 +145,7 @@ public final class MetricCatalog {
         lines.put("cnt_" + name, values.count());
         lines.put("sum_" + name, (long) values.total());
         if (entry.percentiles()) {
-            lines.put("p50_" + name, values.wholeQuantile(HALF));
+            lines.put("p50_" + name, values.wholeQuantile(MEDIAN));
             lines.put("p95_" + name, values.wholeQuantile(0.95));
             lines.put("p99_" + name, values.wholeQuantile(0.99));
             lines.put("p999_" + name, values.wholeQuantile(0.999));

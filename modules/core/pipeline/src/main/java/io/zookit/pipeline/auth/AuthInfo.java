@@ -51,13 +51,13 @@ public final class AuthInfo {
     private final Map<Id, Authentication> authentications = new LinkedHashMap<>(2);
 
     /** The identities that have expired and were not renewed, oldest first, each with its {@link Authentication#user}. */
-    private final Map<Id, Id> expiredIdentities = new LinkedHashMap<>(0);
+    private final Map<Id, Id> expiredIds = new LinkedHashMap<>(0);
 
     /** The schemes for which the client has sent expired credentials, and no valid ones since. */
-    private final Set<String> schemesOfExpiredLogins = new HashSet<>(0);
+    private final Set<String> expiredLoginSchemes = new HashSet<>(0);
 
-    /** The schemes of {@link #expiredIdentities}. */
-    private Set<String> schemesOfExpiredIdentities = Set.of();
+    /** The schemes of {@link #expiredIds}. */
+    private Set<String> expiredIdSchemes = Set.of();
 
     /** The conditions under which the client must resend its credentials, oldest first. */
     private final List<BooleanSupplier> reauthentications = new ArrayList<>(0);
@@ -72,9 +72,9 @@ public final class AuthInfo {
         private final ArrayDeque<BooleanSupplier> checks = new ArrayDeque<>(1);
 
         /**
- * The user to whom this identity belongs: the first identity of the latest login that included it. Null if that user has
- * since logged in without this identity, so that no renewal is expected.
- */
+         * The user to whom this identity belongs: the first identity of the latest login that included it. Null if that user has
+         * since logged in without this identity, so that no renewal is expected.
+         */
         private @Nullable Id user;
 
         void add(BooleanSupplier isValid) {
@@ -130,8 +130,8 @@ public final class AuthInfo {
             Authentication authentication = authentications.computeIfAbsent(id, absent -> new Authentication());
             authentication.add(isValid);
             authentication.user = authenticated.get(0);
-            expiredIdentities.remove(id);
-            schemesOfExpiredLogins.remove(id.scheme());
+            expiredIds.remove(id);
+            expiredLoginSchemes.remove(id.scheme());
         }
         updateDerivedState();
         return true;
@@ -139,7 +139,7 @@ public final class AuthInfo {
 
     /** Stops waiting for a user's earlier identities, such as a group that the new credentials no longer have. */
     private void forgetEarlierLogin(Id user) {
-        expiredIdentities.values().removeIf(user::equals);
+        expiredIds.values().removeIf(user::equals);
         for (Authentication earlier : authentications.values()) {
             if (user.equals(earlier.user)) {
                 earlier.user = null;
@@ -150,7 +150,7 @@ public final class AuthInfo {
     /** Records that the client has sent expired credentials, as it does when it reconnects before a renewal. */
     public void addExpired(String scheme) {
         if (authentications.keySet().stream().noneMatch(id -> id.scheme().equals(scheme))) {
-            schemesOfExpiredLogins.add(scheme);
+            expiredLoginSchemes.add(scheme);
         }
     }
 
@@ -175,7 +175,7 @@ public final class AuthInfo {
 
     /** Returns whether any credentials of the client have expired. */
     public boolean awaitsRenewal() {
-        return !schemesOfExpiredIdentities.isEmpty() || !schemesOfExpiredLogins.isEmpty();
+        return !expiredIdSchemes.isEmpty() || !expiredLoginSchemes.isEmpty();
     }
 
     /** Returns whether an ACL has an entry of a scheme in which the client's credentials have expired. */
@@ -185,7 +185,7 @@ public final class AuthInfo {
         }
         return acl.stream()
                 .map(entry -> entry.id().scheme())
-                .anyMatch(scheme -> schemesOfExpiredIdentities.contains(scheme) || schemesOfExpiredLogins.contains(scheme));
+                .anyMatch(scheme -> expiredIdSchemes.contains(scheme) || expiredLoginSchemes.contains(scheme));
     }
 
     private void removeExpired() {
@@ -195,14 +195,14 @@ public final class AuthInfo {
             if (entry.getValue().hasExpired()) {
                 Id user = entry.getValue().user;
                 if (user != null) {
-                    expiredIdentities.put(entry.getKey(), user);
+                    expiredIds.put(entry.getKey(), user);
                 }
                 entries.remove();
             }
         }
         if (authentications.size() < before) {
-            while (expiredIdentities.size() > IDENTITIES_MAX) {
-                expiredIdentities.remove(expiredIdentities.keySet().iterator().next());
+            while (expiredIds.size() > IDENTITIES_MAX) {
+                expiredIds.remove(expiredIds.keySet().iterator().next());
             }
             updateDerivedState();
         }
@@ -210,9 +210,9 @@ public final class AuthInfo {
 
     private void updateDerivedState() {
         identities = null;
-        schemesOfExpiredIdentities = expiredIdentities.keySet().stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
-        heapBytes = (long) IDENTITY_BYTES * (authentications.size() + expiredIdentities.size())
-                + Character.BYTES * (characters(authentications.keySet()) + characters(expiredIdentities.keySet()));
+        expiredIdSchemes = expiredIds.keySet().stream().map(Id::scheme).collect(Collectors.toUnmodifiableSet());
+        heapBytes = (long) IDENTITY_BYTES * (authentications.size() + expiredIds.size())
+                + Character.BYTES * (characters(authentications.keySet()) + characters(expiredIds.keySet()));
         for (Authentication authentication : authentications.values()) {
             heapBytes += (long) CHECK_BYTES * authentication.checks.size();
         }

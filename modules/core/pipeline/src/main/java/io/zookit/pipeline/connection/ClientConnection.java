@@ -64,9 +64,9 @@ public final class ClientConnection implements Caller, CommandClient {
     private boolean needsExactZxids;
 
     /**
- * The actions that enqueue the requests and logins received during a slow login, in order of arrival. They run when
- * that login ends. Non-null exactly while a slow login is in progress.
- */
+     * The actions that enqueue the requests and logins received during a slow login, in order of arrival. They run when
+     * that login ends. Non-null exactly while a slow login is in progress.
+     */
     private @Nullable ArrayDeque<Runnable> deferredUntilLogin;
 
     /** Created lazily, because most connections are idle. */
@@ -126,9 +126,9 @@ public final class ClientConnection implements Caller, CommandClient {
     }
 
     /**
- * Resumes reading after a connect request or credentials have been accepted. After a slow login, reading has already
- * resumed, so this runs the deferred actions instead, until one of them starts the next login.
- */
+     * Resumes reading after a connect request or credentials have been accepted. After a slow login, reading has already
+     * resumed, so this runs the deferred actions instead, until one of them starts the next login.
+     */
     public void acceptRequests() {
         if (deferredUntilLogin == null) {
             input.phase(ConnectionInput.Phase.OPEN);
@@ -321,9 +321,8 @@ public final class ClientConnection implements Caller, CommandClient {
                 || ((code == OpCode.ADD_WATCH || code == OpCode.MULTI_READ) && isZookitClient());
     }
 
-    
-/** Records the zxid that was sent to the client; see {@link #reportableZxid}. */
-public void reported(long zxid) {
+    /** Records the zxid that was sent to the client; see {@link #reportableZxid}. */
+    public void reported(long zxid) {
         reportedZxid = Math.max(reportedZxid, zxid);
     }
 

@@ -45,9 +45,10 @@ public final class OutboundBufferTracker {
 
     private final MemoryAccount memory;
     private final LimitListener limits;
-    
-/** The number of segments that refer to each shared array. The first is charged for the array, and the last releases it. */
-private final IdentityHashMap<byte[], Integer> sharedArrayReferences = new IdentityHashMap<>();
+
+    /** The number of segments that refer to each shared array. The first is charged for the array, and the last releases it. */
+    private final IdentityHashMap<byte[], Integer> refCounts = new IdentityHashMap<>();
+
     private final Set<ClientConnection> tracked = new LinkedHashSet<>();
 
     /** The connections that have a backlog, and whose transport may be able to take some of it. */
@@ -180,9 +181,8 @@ private final IdentityHashMap<byte[], Integer> sharedArrayReferences = new Ident
         return output.sentBytes - before;
     }
 
-    
-/** Splits a writer's content into segments, charges each, and passes it on. Copies the parts whose array may change. */
-private void chargeParts(UnreadOutput output, JuteWriter writer, Consumer<Bytes> consumer) {
+    /** Splits a writer's content into segments, charges each, and passes it on. Copies the parts whose array may change. */
+    private void chargeParts(UnreadOutput output, JuteWriter writer, Consumer<Bytes> consumer) {
         writer.takeParts((source, offset, length, unchanging) -> {
             Bytes part = unchanging
                     ? new Bytes(source, offset, length, true)
@@ -314,15 +314,14 @@ private void chargeParts(UnreadOutput output, JuteWriter writer, Consumer<Bytes>
     }
 
     private void charge(UnreadOutput output, Segment segment) {
-        boolean first = !segment.shared() || sharedArrayReferences.merge(segment.array(), 1, Integer::sum) == 1;
+        boolean first = !segment.shared() || refCounts.merge(segment.array(), 1, Integer::sum) == 1;
         output.heldBytes += SEGMENT_BYTES + segment.array().length;
         memory.chargeOutput(SEGMENT_BYTES + (first ? segment.array().length : 0));
     }
 
     private void release(UnreadOutput output, Segment segment) {
         boolean last = !segment.shared()
-                || sharedArrayReferences.computeIfPresent(segment.array(), (array, references) -> references == 1 ? null : references - 1)
-                        == null;
+                || refCounts.computeIfPresent(segment.array(), (array, count) -> count == 1 ? null : count - 1) == null;
         output.heldBytes -= SEGMENT_BYTES + segment.array().length;
         memory.chargeOutput(-(SEGMENT_BYTES + (last ? segment.array().length : 0)));
     }

@@ -119,9 +119,11 @@ public final class SlowClients implements TimedTask {
         }
     }
 
-    
-/** Disconnects the slow reader that holds the most memory, once others have waited for memory for {@link #STARVATION_MILLIS} without getting any. */
-private void checkStarvation(long nowMillis) {
+    /**
+     * Disconnects the slow reader that holds the most memory, once others have waited for memory for {@link
+     * #STARVATION_MILLIS} without getting any.
+     */
+    private void checkStarvation(long nowMillis) {
         boolean isOutputStarved = conditions.anyWaitsForMemory() && conditions.memoryGrants() == lastMemoryGrants;
         lastMemoryGrants = conditions.memoryGrants();
         if (!isOutputStarved && !paused.isStarvedBy(unread.trackedClients())) {

@@ -40,9 +40,9 @@ public final class RateLimits {
     };
     private final UserNames names;
     private final RateReport report;
-    
-/** The limiters that apply to the current request. Reused to avoid allocation. */
-private final List<Limiter> applicable = new ArrayList<>();
+
+    /** The limiters that apply to the current request. Reused to avoid allocation. */
+    private final List<Limiter> applicable = new ArrayList<>();
 
     /**
      * Creates the limiter.
@@ -179,8 +179,8 @@ private final List<Limiter> applicable = new ArrayList<>();
             }
             if (wildcardRule != null && !users.containsKey(name)) {
                 RateRule rule = wildcardRule;
-                applicable.add(
-                        wildcardUsers.computeIfAbsent(shortened(name), user -> new Limiter(rule, user, Limit.USER_RATE)));
+                applicable.add(wildcardUsers.computeIfAbsent(
+                        shortened(name), user -> new Limiter(rule, user, Limit.USER_RATE)));
             }
         }
     }

@@ -87,10 +87,10 @@ public final class MemoryAccount implements MetricRegistry.Source {
     public void update(long data, long watches) {
         dataBytes = data;
         watchBytes = watches;
-        divide();
+        recalculateShares();
     }
 
-    private void divide() {
+    private void recalculateShares() {
         limits(shares.limits());
     }
 
@@ -199,19 +199,19 @@ public final class MemoryAccount implements MetricRegistry.Source {
 
     /** Sets the heap that a connection's transport needs in addition, as for TLS. Returns false if an increase does not fit. */
     public boolean chargeTransport(ConnectionMemory owner, int bytes) {
-        long more = (long) bytes - owner.transportBytes;
+        long increase = (long) bytes - owner.transportBytes;
         owner.transportBytes = bytes;
-        long total = connectionBytes.addAndGet(more);
-        return more <= 0 || total <= shares.connectionBytes();
+        long total = connectionBytes.addAndGet(increase);
+        return increase <= 0 || total <= shares.connectionBytes();
     }
 
     /** Charges the current size of a connection's identities. Returns false, without a change, if they do not fit. */
     public boolean chargeIdentities(ConnectionMemory owner, long bytes) {
-        long more = bytes - owner.identityBytes;
-        if (more > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + more > shares.identityBytes()) {
+        long increase = bytes - owner.identityBytes;
+        if (increase > 0 && bytes > ORDINARY_IDENTITY_BYTES && identityBytes + increase > shares.identityBytes()) {
             return false;
         }
-        identityBytes += more;
+        identityBytes += increase;
         owner.identityBytes = bytes;
         return true;
     }
@@ -286,13 +286,15 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * @param promisedBytes memory that is not charged yet, but is to be treated as used
      */
     public boolean admitsRequest(ConnectionMemory owner, int length, long promisedBytes) {
-        long own = owner.requestBytes();
+        long connectionRequestBytes = owner.requestBytes();
         long requestBytesMax = shares.requestBytes();
         long unused = requestBytesMax - requestBytes() - promisedBytes;
-        if (own < unused) {
+        if (connectionRequestBytes < unused) {
             return true;
         }
-        return own == 0
+        // Beyond the limit, a connection without other requests may still send a tiny one, or a small one up to twice
+        // the limit.
+        return connectionRequestBytes == 0
                 && (length <= TINY_REQUEST_BYTES
                         || (length <= shares.limits().smallRequestBytes() && -unused < requestBytesMax));
     }
@@ -330,7 +332,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
      * @param pipelined whether its session has a large request in the queue; a reserve is left for the other sessions
      */
     public boolean admitsForwarded(long bytes, boolean pipelined) {
-        divide();
+        recalculateShares();
         return forwardedBytes + bytes <= shares.forwardedBytes(pipelined);
     }
 
@@ -354,7 +356,7 @@ public final class MemoryAccount implements MetricRegistry.Source {
     public void expectLargeWrite(int length) {
         if (length != largeWriteBytes) {
             largeWriteBytes = length;
-            divide();
+            recalculateShares();
         }
     }
 

@@ -125,7 +125,8 @@ public final class SessionTracker implements TimedTask {
 
     /**
      * Expires a revoked session after 63/64 of its timeout. No client can rely on its last lease by then, because that ends after 5/16 plus 2/3
- * of the timeout, and Curator has not yet given up the session by itself. The ordinary expiry is rounded up to a tick, so Curator's next session would find the old znodes.
+     * of the timeout, and Curator has not yet given up the session by itself. The ordinary expiry is rounded up to a tick, so Curator's
+     * next session would find the old znodes.
      */
     public void expireAfterLease(Session<ClientConnection> session) {
         int longestMillis = Math.max(session.loggedTimeoutMillis(), session.timeoutMillis());
@@ -210,8 +211,9 @@ public final class SessionTracker implements TimedTask {
     private void timedOut(long sessionId, long nowMillis, boolean serverWasPaused) {
         Session<ClientConnection> session = state.findSession(sessionId);
         ClientConnection client = session == null ? null : session.connection();
-        // The client may be active although this server has not noticed: its input is not being read, or its learner was not polled.
-boolean mayHaveUnreadActivity =
+        // The client may be active although this server has not noticed: its input is not being read, or its learner
+        // was not polled.
+        boolean mayHaveUnreadActivity =
                 client != null ? client.input().isPaused() : serverWasPaused && role.leads() && !role.isStandalone();
         if (session != null && mayHaveUnreadActivity) {
             expiry.touch(sessionId, session.timeoutMillis(), nowMillis);

@@ -53,6 +53,7 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
         diskSpace.update();
         reclaiming |= toReclaim;
         boolean fits = hasRoom();
+        // A refused request must not leave the flag set.
         reclaiming &= fits;
         return fits;
     }

@@ -72,12 +72,12 @@ public final class Snapshots implements AutoCloseable {
     /** The writer of the newest stored snapshot. It outlives the traversal. */
     private volatile @Nullable SnapshotWriteJob writeJob;
 
-    
-/** The traversal in progress, which feeds either {@link #writeJob} or {@link #stream}. */
-private @Nullable SnapshotRun run;
-    
-/** A learner's request to read the snapshot from memory if none can be stored. */
-private @Nullable StreamRequest streamRequest;
+    /** The traversal in progress, which feeds either {@link #writeJob} or {@link #stream}. */
+    private @Nullable SnapshotRun run;
+
+    /** A learner's request to read the snapshot from memory if none can be stored. */
+    private @Nullable StreamRequest streamRequest;
+
     private boolean suspended;
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
 
@@ -361,7 +361,7 @@ private @Nullable StreamRequest streamRequest;
     }
 
     /** Starts the writer of a snapshot. Returns false if snapshots are suspended. */
-private boolean tryStartWriter(SnapshotWriteJob next) {
+    private boolean tryStartWriter(SnapshotWriteJob next) {
         synchronized (startLock) {
             if (!suspended) {
                 next.start(workers);
@@ -424,9 +424,11 @@ private boolean tryStartWriter(SnapshotWriteJob next) {
         return Math.min(Math.min(resume, stallMillis), backpressure.deadlineMillis());
     }
 
-    
-/** Traverses the tree until it is complete, the output is full, or the time slice ends. The slice is longer while the traversal is behind schedule. */
-private void traverseSlice(SnapshotRun current, long beganNanos) {
+    /**
+     * Traverses the tree until it is complete, the output is full, or the time slice ends. The slice is longer while the
+     * traversal is behind schedule.
+     */
+    private void traverseSlice(SnapshotRun current, long beganNanos) {
         while (!current.waitsForOutput()) {
             if (current.step()) {
                 run = null;

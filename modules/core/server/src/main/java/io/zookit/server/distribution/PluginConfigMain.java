@@ -58,7 +58,7 @@ final class PluginConfigMain {
             for (String id : List.of("digest", "super")) {
                 added.computeIfPresent(
                         BasicKey.PLUGIN_AUTH.key(),
-                        (key, ids) -> lacksSuperuser(home, plugins) && !lists(ids, id) ? ids + "," + id : ids);
+                        (key, ids) -> lacksSuperuser(home, plugins) && !containsId(ids, id) ? ids + "," + id : ids);
             }
         }
         new PluginConfig(plugins.source(), added).writeTo(file);
@@ -101,12 +101,12 @@ final class PluginConfigMain {
 
     /** Returns whether the plugins for a superuser are installed, and the selection does not provide one. */
     private static boolean lacksSuperuser(Path home, PluginConfig plugins) {
-        return !lists(plugins.entries().getOrDefault(BasicKey.PLUGIN_AUTH.key(), ""), "super")
+        return !containsId(plugins.entries().getOrDefault(BasicKey.PLUGIN_AUTH.key(), ""), "super")
                 && Files.isDirectory(home.resolve("plugins/auth-digest"))
                 && Files.isDirectory(home.resolve("plugins/auth-super"));
     }
 
-    private static boolean lists(String ids, String id) {
+    private static boolean containsId(String ids, String id) {
         return List.of(ids.split("\\s*,\\s*", -1)).contains(id);
     }
 

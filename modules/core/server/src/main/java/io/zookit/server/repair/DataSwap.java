@@ -47,7 +47,7 @@ public final class DataSwap {
     }
 
     /** @param writtenMillis the time of the last write to the old data when the swap was committed */
-private record Journal(String command, String setAsideName, long writtenMillis, List<Path> oldEntries) {}
+    private record Journal(String command, String setAsideName, long writtenMillis, List<Path> oldEntries) {}
 
     /** Returns whether a swap has been committed, but not completed. */
     public static boolean isPending(Config config) {
@@ -123,13 +123,13 @@ private record Journal(String command, String setAsideName, long writtenMillis, 
         }
         requireUnchanged(journal);
         // Set aside the old entries whose names the new data needs.
-for (Path path : remaining(journal)) {
+        for (Path path : remaining(journal)) {
             if (Files.exists(staged(path))) {
                 setAside(path, journal.setAsideName());
             }
         }
         // Install the new data, the log directory first, and then its ownership record.
-for (int index = roots.size() - 1; index >= 0; index--) {
+        for (int index = roots.size() - 1; index >= 0; index--) {
             for (Path entry : Directories.list(roots.get(index).resolve(STAGING))) {
                 if (!entry.endsWith(StorageOwnership.FILE)) {
                     FolderMoves.install(entry, roots.get(index).resolve(entry.getFileName()));
@@ -142,7 +142,7 @@ for (int index = roots.size() - 1; index >= 0; index--) {
             Directories.force(config.dataDir());
         }
         // Set aside the other old entries.
-for (Path path : remaining(journal)) {
+        for (Path path : remaining(journal)) {
             setAside(path, journal.setAsideName());
         }
         RollbackMarker.update(config);
@@ -156,11 +156,10 @@ for (Path path : remaining(journal)) {
 
     /** Deletes the new data, unless the swap is committed. */
     public void discard() throws IOException {
-        if (isPending(config)) {
-return;
-}
-for (Path root : roots) {
-            Directories.delete(root.resolve(STAGING));
+        if (!isPending(config)) {
+            for (Path root : roots) {
+                Directories.delete(root.resolve(STAGING));
+            }
         }
     }
 
@@ -220,15 +219,14 @@ for (Path root : roots) {
                 null);
     }
 
-    
-/** Returns the latest modification time of the snapshots and log files of the standard storages, or 0. */
-private static long writtenMillis(List<Path> paths) throws IOException {
+    /** Returns the latest modification time of the snapshots and log files of the standard storages, or 0. */
+    private static long writtenMillis(List<Path> paths) throws IOException {
         long latest = 0;
         for (Path path : paths) {
             if (!StoredData.isStandardFolder(path)) {
-continue;
-}
-for (Path folder : List.of(path, path.resolve(MapdbLayout.FOLDER))) {
+                continue;
+            }
+            for (Path folder : List.of(path, path.resolve(MapdbLayout.FOLDER))) {
                 for (Path file : Directories.list(folder)) {
                     if (StoredData.zxidOf(file) >= 0) {
                         latest =

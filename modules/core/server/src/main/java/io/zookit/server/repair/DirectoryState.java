@@ -76,7 +76,7 @@ public sealed interface DirectoryState {
     static Optional<DirectoryState> ifPartlyMoved(Config config) {
         List<Path> roots = Directories.of(config);
         // A cheap check avoids scanning the directories in the usual case.
-boolean mayBePartlyMoved = DataSwap.isPending(config)
+        boolean mayBePartlyMoved = DataSwap.isPending(config)
                 || !Files.notExists(config.dataDir().resolve(RepairJournal.FILE))
                 || (roots.stream().map(MapdbLayout::inside).anyMatch(Files::exists)
                         && roots.stream().anyMatch(MapdbLayout::isIn));
@@ -105,44 +105,49 @@ boolean mayBePartlyMoved = DataSwap.isPending(config)
         return repair.isPresent() ? new InterruptedRepair(repair.get().subdirectory()) : of(config, inventory);
     }
 
-    private static DirectoryState of(Config config, DirectoryInventory inventory) throws IOException {
+    private static DirectoryState of(Config config, DirectoryInventory found) throws IOException {
         String selected = StorageSelection.name(config);
         Optional<String> misplaced = MisplacedData.find(config);
         if (misplaced.isPresent()) {
             return new Misplaced(misplaced.get());
         }
-        if (hasTwoLayouts(inventory)) {
+        if (hasTwoLayouts(found)) {
             return new Refused(Reason.TWO_LAYOUTS, StoredData.MAPDB);
         }
-        boolean hasMarkerWithoutData = inventory.marker().isPresent() && inventory.withData().isEmpty() && inventory.pluginOwner().isEmpty() && inventory.pathsOf(StoredData.MAPDB).isEmpty();
-if (hasMarkerWithoutData) {
+        boolean hasMarkerWithoutData = found.marker().isPresent()
+                && found.withData().isEmpty()
+                && found.pluginOwner().isEmpty()
+                && found.pathsOf(StoredData.MAPDB).isEmpty();
+        if (hasMarkerWithoutData) {
             if (!new SetAsideDirectories(config).apacheCopies().isEmpty()) {
                 return new Refused(Reason.SOURCE_SET_ASIDE, StoredData.FILES);
             }
             // A job that archives log.* without recursion saves only the name of the guard.
-            Path marker = inventory.marker().get();
+            Path marker = found.marker().get();
             boolean isEmptyGuard =
                     Files.isDirectory(marker) && Directories.list(marker).isEmpty();
-            if ((inventory.recordedOwner().isEmpty() || isEmptyGuard)
-                    && inventory.others(selected).isEmpty()
-                    && !inventory.isOutsideApacheFolder(selected)) {
+            if ((found.recordedOwner().isEmpty() || isEmptyGuard)
+                    && found.others(selected).isEmpty()
+                    && !found.isOutsideApacheFolder(selected)) {
                 return new Refused(Reason.MARKER_ONLY, selected);
             }
         }
-        boolean hasData = inventory.withData().contains(selected);
-        if (inventory.others(selected).isEmpty() && !inventory.converted().contains(selected)) {
+        boolean hasData = found.withData().contains(selected);
+        if (found.others(selected).isEmpty() && !found.converted().contains(selected)) {
             boolean isLogLost =
-                    inventory.foldersOf(selected).stream().noneMatch(FolderContent::hasLog) && new LostLog(config).isLost();
+                    found.foldersOf(selected).stream().noneMatch(FolderContent::hasLog) && new LostLog(config).isLost();
             return isLogLost ? new LogLost() : hasData ? new Live() : new New();
         }
-        // Another storage is present, or the selected one was the source of a conversion. Releases up to 1.1.0 left two copies,
-// but wrote neither an exclusive owner nor version-2/mapdb-1. If either exists, the names may decide without the zxids.
-        if (inventory.isExclusive() || inventory.folders().stream().anyMatch(folder -> folder.isInner() && folder.hasData())) {
+        // Another storage is present, or the selected one was the source of a conversion. Releases up to 1.1.0 left two
+        // copies,
+        // but wrote neither an exclusive owner nor version-2/mapdb-1. If either exists, the names may decide without
+        // the zxids.
+        if (found.isExclusive() || found.folders().stream().anyMatch(folder -> folder.isInner() && folder.hasData())) {
             if (StorageOwnership.isStandard(selected) && !hasData) {
-                return ifEmpty(inventory, selected).map(DirectoryState.class::cast).orElse(new LegacyPair(false));
+                return ifEmpty(found, selected).map(DirectoryState.class::cast).orElse(new LegacyPair(false));
             }
-            if (!inventory.othersWithData(selected).isEmpty()
-                    && !inventory.pathsOf(selected).isEmpty()) {
+            if (!found.othersWithData(selected).isEmpty()
+                    && !found.pathsOf(selected).isEmpty()) {
                 return new Refused(Reason.SEVERAL_STORAGES, selected);
             }
         }
@@ -150,10 +155,10 @@ if (hasMarkerWithoutData) {
     }
 
     /** Returns the refusal that applies if the selected storage is empty. */
-    static Optional<Refused> ifEmpty(DirectoryInventory inventory, String selected) {
-        for (String other : inventory.othersWithData(selected)) {
-            boolean isConverted = inventory.converted().contains(other);
-            if (isConverted ? inventory.others(selected).size() == 1 : StorageOwnership.isStandard(other)) {
+    static Optional<Refused> ifEmpty(DirectoryInventory found, String selected) {
+        for (String other : found.othersWithData(selected)) {
+            boolean isConverted = found.converted().contains(other);
+            if (isConverted ? found.others(selected).size() == 1 : StorageOwnership.isStandard(other)) {
                 return Optional.of(new Refused(isConverted ? Reason.SOURCE_IN_PLACE : Reason.OTHER_STORAGE, other));
             }
         }
@@ -164,8 +169,8 @@ if (hasMarkerWithoutData) {
      * Returns whether {@code mapdb} has data both in an inner folder and beside it. A refused startup of an earlier release or of a delegating plugin
      * can leave values beside an inner folder. Those do not count.
      */
-    private static boolean hasTwoLayouts(DirectoryInventory inventory) {
-        List<FolderContent> folders = inventory.foldersOf(StoredData.MAPDB);
+    private static boolean hasTwoLayouts(DirectoryInventory found) {
+        List<FolderContent> folders = found.foldersOf(StoredData.MAPDB);
         List<Path> rootsWithInner = folders.stream()
                 .filter(FolderContent::isInner)
                 .map(FolderContent::root)

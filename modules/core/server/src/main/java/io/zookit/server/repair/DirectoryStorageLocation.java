@@ -44,7 +44,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
     private final Config config;
     private final ServerClock clock;
     private final Supplier<Storage> storageFactory;
-    private final SetAsideDirectories setAsideDirectories;
+    private final SetAsideDirectories aside;
     private final OriginFile origin;
 
     /** Null before {@link #watchDirectories}. */
@@ -58,7 +58,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         this.config = config;
         this.clock = clock;
         this.storageFactory = storageFactory;
-        this.setAsideDirectories = new SetAsideDirectories(config);
+        this.aside = new SetAsideDirectories(config);
         this.origin = new OriginFile(config.dataDir());
     }
 
@@ -132,7 +132,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
         long now = clock.wallMillis();
         try {
             // The upper bound allows for a clock that was set back.
-            return setAsideDirectories.countBetween(now - DAY_MILLIS, now + DAY_MILLIS)
+            return aside.countBetween(now - DAY_MILLIS, now + DAY_MILLIS)
                     >= StorageKey.REPAIR_MAX_PER_DAY.number(config);
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot count the earlier repairs in {}: {}", config.dataDir(), failure.toString());
@@ -149,12 +149,12 @@ public final class DirectoryStorageLocation implements StorageLocation {
             if (!hasAllDirectories()) {
                 return Optional.of("a directory of its storage engine has disappeared, which requires a restart");
             }
-            if (setAsideDirectories.ownPaths().isEmpty()
+            if (aside.ownPaths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
-                    && setAsideDirectories.journal().isEmpty()) {
+                    && aside.journal().isEmpty()) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
             }
-            Optional<String> immovable = setAsideDirectories.obstacle();
+            Optional<String> immovable = aside.obstacle();
             return immovable.isPresent() ? immovable : lackOfSpace();
         } catch (IOException | UncheckedIOException failure) {
             LOG.warn("Cannot examine the data directories: {}", failure.toString());
@@ -168,14 +168,14 @@ public final class DirectoryStorageLocation implements StorageLocation {
      */
     private Optional<String> lackOfSpace() throws IOException {
         FreeSpaceFloor floor = IntegritySettings.freeSpaceFloor(config);
-        long snapshotBytes = copyBytes(setAsideDirectories.ownPaths());
+        long copy = copyBytes(aside.ownPaths());
         long logFileBytes = IntegritySettings.logFileBytes(config);
         // A storage preallocates a log file only if twice its size is free.
-        long logBytes = config.dataLogDir().toFile().getUsableSpace() < 2 * logFileBytes ? 0 : logFileBytes;
+        long log = config.dataLogDir().toFile().getUsableSpace() < 2 * logFileBytes ? 0 : logFileBytes;
         return FreeSpace.isSameVolume(config.dataDir(), config.dataLogDir())
-                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), snapshotBytes + logBytes + floor.bytes(snapshotBytes))
-                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), snapshotBytes + floor.bytes(0))
-                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), logBytes + floor.bytes(0)));
+                ? lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + log + floor.bytes(copy))
+                : lackOfSpace(BasicKey.DATA_DIR.key(), config.dataDir(), copy + floor.bytes(0))
+                        .or(() -> lackOfSpace(BasicKey.DATA_LOG_DIR.key(), config.dataLogDir(), log + floor.bytes(0)));
     }
 
     /**
@@ -226,13 +226,13 @@ public final class DirectoryStorageLocation implements StorageLocation {
             folders.forgetFolders();
         }
         try {
-            String name = setAsideDirectories.journal().map(RepairJournal::subdirectory).orElse(setAsideDirectories.newName(clock.wallMillis()));
+            String name = aside.journal().map(RepairJournal::subdirectory).orElse(aside.newName(clock.wallMillis()));
             // Without its files, only the record shows which storage the member has.
             StorageOwnership.claimIfStandard(config);
             new RepairJournal(name, keptValues).write(config.dataDir());
             // The file would let the empty member vote.
             Files.deleteIfExists(config.dataDir().resolve("initialize"));
-            return setAsideDirectories.moveInto(name);
+            return aside.moveInto(name);
         } catch (IOException failure) {
             throw moveFailure(failure);
         }
@@ -244,7 +244,7 @@ public final class DirectoryStorageLocation implements StorageLocation {
             // A killed process may not have synced its last step. A journal that reappeared would lower the
             // accepted epoch.
             Directories.force(config.dataDir());
-            return setAsideDirectories.journal().map(RepairJournal::values);
+            return aside.journal().map(RepairJournal::values);
         } catch (IOException failure) {
             throw moveFailure(failure);
         }

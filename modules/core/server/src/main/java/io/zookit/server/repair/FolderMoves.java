@@ -68,9 +68,8 @@ final class FolderMoves {
         return Files.isDirectory(path);
     }
 
-    
-/** Returns 0 for a snapshot, 1 for a log file, and 2 for anything else. */
-private static int moveOrder(Path file) {
+    /** Returns 0 for a snapshot, 1 for a log file, and 2 for anything else. */
+    private static int moveOrder(Path file) {
         return StoredData.zxidOf(file) < 0 ? 2 : fileName(file).startsWith("log.") ? 1 : 0;
     }
 
@@ -91,8 +90,9 @@ private static int moveOrder(Path file) {
 
     /** Returns why a path cannot be set aside, as a phrase without paths. */
     static Optional<String> obstacle(Path path) throws IOException {
-        boolean isReadOnly = Stream.of(path, path.resolve(MapdbLayout.FOLDER)).anyMatch(folder -> Files.isDirectory(folder) && !Files.isWritable(folder));
-if (isReadOnly || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
+        boolean isReadOnly = Stream.of(path, path.resolve(MapdbLayout.FOLDER))
+                .anyMatch(folder -> Files.isDirectory(folder) && !Files.isWritable(folder));
+        if (isReadOnly || (!canKeepOldData(path) && !Files.isWritable(path.resolveSibling("")))) {
             return Optional.of("the storage directory or its parent is not writable");
         }
         if (canKeepOldData(path) || !staysInPlace(path)) {
@@ -152,9 +152,9 @@ if (isReadOnly || (!canKeepOldData(path) && !Files.isWritable(path.resolveSiblin
     }
 
     /**
- * Moves a path into the sibling directory {@code name}, and returns its new location. If the path {@linkplain #staysInPlace must stay},
- * only its content is moved: to the subdirectory {@code name} if its storage tolerates one, and otherwise to the sibling directory.
- */
+     * Moves a path into the sibling directory {@code name}, and returns its new location. If the path {@linkplain #staysInPlace must stay},
+     * only its content is moved: to the subdirectory {@code name} if its storage tolerates one, and otherwise to the sibling directory.
+     */
     static Path setAside(Path path, String name) throws IOException {
         Path mapdbFolder = path.resolve(MapdbLayout.FOLDER);
         boolean holdsOnlyMapdb = path.endsWith(StoredData.APACHE_FOLDER)

@@ -114,9 +114,8 @@ public final class SetAsideDirectories {
         return count;
     }
 
-    
-/** Returns whether a subdirectory has content, but none of the configured storage's, so that it stems from a conversion. */
-private boolean holdsOnlyOtherStorages(String name) throws IOException {
+    /** Returns whether a subdirectory has content, but none of the configured storage's, so that it stems from a conversion. */
+    private boolean holdsOnlyOtherStorages(String name) throws IOException {
         Path subdirectory = config.dataDir().resolve(name);
         return Files.isReadable(subdirectory)
                 && !Directories.list(subdirectory).isEmpty()

@@ -109,8 +109,9 @@ public final class UnencodedData {
                 continue;
             }
             if (isUnencoded(entry, name, directory) && roots.stream().noneMatch(root -> root.startsWith(entry))) {
-                boolean isEmptyDirectory = Files.isDirectory(entry) && list(entry).stream().allMatch(FolderMoves::isNoData);
-if (!isEmptyDirectory) {
+                boolean isEmptyDirectory =
+                        Files.isDirectory(entry) && list(entry).stream().allMatch(FolderMoves::isNoData);
+                if (!isEmptyDirectory) {
                     found.add(entry);
                 }
             } else if (depth < DEPTH_MAX && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {

@@ -34,7 +34,8 @@ final class EncodedValues implements ValueStore {
     EncodedValues(ValueStore stored, Coding coding, String codecId) {
         this.stored = stored;
         this.coding = coding;
-        // A name has only letters, and an id has no capitals.
+        // The name of a value may contain only letters. An id has no capitals, so its hyphens and digits are mapped to
+        // capitals.
         StringBuilder letters = new StringBuilder();
         codecId.chars().forEach(c -> letters.append((char) (c >= 'a' ? c : c - '-' + 'A')));
         catalogName = letters + "Catalog";
@@ -64,18 +65,18 @@ final class EncodedValues implements ValueStore {
         maintainsCatalog = true;
         boolean outdated = false;
         for (String name : Stream.concat(names.stream(), Stream.of(catalogName)).toList()) {
-            outdated |= update(name);
+            outdated |= reencodeIfOutdated(name);
         }
         return outdated;
     }
 
-    private boolean update(String name) {
+    private boolean reencodeIfOutdated(String name) {
         try {
-            byte[] encoded = read(name);
+            byte[] encoded = readEncoded(name);
             if (encoded == null || !coding.codec().isOutdated(encoded)) {
                 return false;
             }
-            write(name, decode(name, encoded));
+            encodeAndStore(name, decode(name, encoded));
             return true;
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             // The caller that needs the value gets this exception, and decides what the loss means.
@@ -85,14 +86,14 @@ final class EncodedValues implements ValueStore {
 
     @Override
     public synchronized byte @Nullable [] get(String name) {
-        byte[] encoded = read(name);
+        byte[] encoded = readEncoded(name);
         if (encoded == null) {
             return null;
         }
         byte[] value = decode(name, encoded);
         if (maintainsCatalog && !names.contains(name)) {
             addToCatalog(name);
-            update(name);
+            reencodeIfOutdated(name);
         }
         return value;
     }
@@ -105,11 +106,11 @@ final class EncodedValues implements ValueStore {
         if (!names.contains(name)) {
             addToCatalog(name);
         }
-        write(name, value);
+        encodeAndStore(name, value);
     }
 
     private void addToCatalog(String name) {
-        write(catalogName, (name + "\n" + String.join("\n", names)).getBytes(UTF_8));
+        encodeAndStore(catalogName, (name + "\n" + String.join("\n", names)).getBytes(UTF_8));
         names.add(name);
     }
 
@@ -122,27 +123,27 @@ final class EncodedValues implements ValueStore {
         }
     }
 
-    private byte @Nullable [] read(String name) {
+    private byte @Nullable [] readEncoded(String name) {
         byte[] head = stored.get(name);
         if (head == null) {
             return null;
         }
-        byte[] rest =
+        byte[] overflow =
                 switch (head.length == 0 ? 0 : head[0]) {
                     case NO_SLOT -> new byte[0];
                     case 'A', 'B' -> stored.get(overflowPrefix + (char) head[0] + name);
                     default -> null;
                 };
-        if (rest == null) {
+        if (overflow == null) {
             throw coding.corrupt("the value " + name, "it is incomplete or not encoded", null);
         }
-        return ByteBuffer.allocate(head.length - 1 + rest.length)
+        return ByteBuffer.allocate(head.length - 1 + overflow.length)
                 .put(head, 1, head.length - 1)
-                .put(rest)
+                .put(overflow)
                 .array();
     }
 
-    private void write(String name, byte[] value) {
+    private void encodeAndStore(String name, byte[] value) {
         byte[] encoded = coding.codec().encode(value, context(name));
         int headBytes = Math.min(encoded.length, VALUE_BYTES_MAX - 1);
         byte slot = NO_SLOT;

@@ -23,15 +23,16 @@ final class FramedLog implements TransactionLog {
     private final LogIndex index;
 
     private ByteBuffer batch = ByteBuffer.allocate(BUFFER_BYTES);
-    
-/** The zxid of the last appended record, which may still be in {@link #batch}. */
-private long appendedZxid;
-    
-/** The zxid of the last record in a segment. */
-private long writtenZxid;
-    
-/** The size of the newest segment, or {@link LogEnd#LEFT} if {@link #leaveFile} has closed it for writes. */
-private long segmentBytes;
+
+    /** The zxid of the last appended record, which may still be in {@link #batch}. */
+    private long appendedZxid;
+
+    /** The zxid of the last record in a segment. */
+    private long writtenZxid;
+
+    /** The size of the newest segment, or {@link LogEnd#LEFT} if {@link #leaveFile} has closed it for writes. */
+    private long segmentBytes;
+
     private boolean isSealed;
     private boolean rollRequested;
     private boolean failed;
@@ -114,7 +115,7 @@ private long segmentBytes;
                     Zxid.text(zxid) + " cannot follow " + Zxid.text(appendedZxid) + " in the log");
         }
         // The zxids of a batch are consecutive, so a gap ends it.
-if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
+        if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
             guardedWrite(this::writeBatch);
         }
         int needed = LogSegment.RECORD_HEADER_BYTES + length;
@@ -136,8 +137,12 @@ if (zxid != appendedZxid + 1 || batch.position() >= BATCH_BYTES_MAX) {
             return;
         }
         long first = batch.getLong(0);
-        boolean needsNewSegment = writtenZxid == 0 || rollRequested || segmentBytes == LogEnd.LEFT || segmentBytes >= SEGMENT_BYTES_MAX || first != writtenZxid + 1;
-if (needsNewSegment) {
+        boolean needsNewSegment = writtenZxid == 0
+                || rollRequested
+                || segmentBytes == LogEnd.LEFT
+                || segmentBytes >= SEGMENT_BYTES_MAX
+                || first != writtenZxid + 1;
+        if (needsNewSegment) {
             index.all().put(first, new LogSegment(first, writtenZxid));
             segmentBytes = 0;
             rollRequested = false;
@@ -174,7 +179,7 @@ if (needsNewSegment) {
             retire(snapshotZxid, snapshotZxid);
         } else if (writtenZxid != 0 && segmentBytes != LogEnd.LEFT) {
             LeftSegment mark = new LeftSegment(index.all().lastEntry().getValue(), writtenZxid);
-guardedWrite(() -> mark.write(blobs));
+            guardedWrite(() -> mark.write(blobs));
             leftMark = mark;
             segmentBytes = LogEnd.LEFT;
             isSealed = true;

@@ -59,7 +59,7 @@ final class FramedSnapshots implements SnapshotStore {
         } catch (CorruptStorageException | UnreadableStorageException corrupt) {
             repairs.add(corrupt.getMessage() + "; an unfinished snapshot is treated as a corrupt one");
         }
-        var unused = complete();
+        var unused = refreshListing();
     }
 
     /** Deletes a snapshot that was interrupted. */
@@ -74,8 +74,9 @@ final class FramedSnapshots implements SnapshotStore {
         unfinished = name;
     }
 
-    /** Returns the complete blobs, oldest first. */
-    private synchronized List<Blob> complete() {
+    /** Lists the complete blobs again, updates {@link #listed}, and returns them, oldest first. */
+    private synchronized List<Blob> refreshListing() {
+        // A writer may change the name during the listing, so both its earlier and its current value are excluded.
         String before = unfinished;
         List<Blob> all = blobs.list(PREFIX, NAME).stream()
                 .filter(name -> !name.group().equals(before) && !name.group().equals(unfinished))
@@ -106,7 +107,7 @@ final class FramedSnapshots implements SnapshotStore {
 
     @Override
     public List<Long> zxids() {
-        return complete().stream()
+        return refreshListing().stream()
                 .map(Blob::zxid)
                 .distinct()
                 .sorted(Comparator.reverseOrder())
@@ -140,7 +141,7 @@ final class FramedSnapshots implements SnapshotStore {
             }
             content.end();
         } catch (CorruptStorageException corrupt) {
-            if (complete().stream().noneMatch(blob -> blob.name().equals(name))) {
+            if (refreshListing().stream().noneMatch(blob -> blob.name().equals(name))) {
                 throw new StorageException(blobs.describe(name) + " was purged while it was read", corrupt);
             }
             throw corrupt;
@@ -175,7 +176,7 @@ final class FramedSnapshots implements SnapshotStore {
     @Override
     public boolean deleteAfter(long zxid) {
         // An earlier release ignores tombstones, and would recover from such a snapshot.
-        List<Blob> newestFirst = new ArrayList<>(complete());
+        List<Blob> newestFirst = new ArrayList<>(refreshListing());
         Collections.reverse(newestFirst);
         newestFirst.stream().filter(blob -> blob.zxid() > zxid).forEach(blob -> {
             blobs.delete(blob.name());
@@ -230,7 +231,7 @@ final class FramedSnapshots implements SnapshotStore {
             blobs.sync(blob.name());
             markUnfinished("");
             ended = true;
-            var unused = FramedSnapshots.this.complete();
+            var unused = refreshListing();
             deleteBefore(blob.zxid(), blob.millis());
         }
 

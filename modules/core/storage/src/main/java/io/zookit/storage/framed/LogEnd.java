@@ -27,29 +27,30 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     /**
      * Finds the end without changing a blob. Removes the newest segment from the map if it has only an incomplete write.
      *
-     * @param left the mark of a segment that need not be readable, if there is one
+     * @param mark the mark of a segment that need not be readable, if there is one
      */
     static LogEnd find(
-            Blobs blobs, NavigableMap<Long, LogSegment> segments, @Nullable LeftSegment left, List<String> repairs) {
+            Blobs blobs, NavigableMap<Long, LogSegment> segments, @Nullable LeftSegment mark, List<String> repairs) {
         if (segments.isEmpty()) {
             return new LogEnd(0, 0, true);
         }
         LogSegment newest = segments.lastEntry().getValue();
-        LogEnd end = scan(blobs, newest, left, true);
+        LogEnd end = scan(blobs, newest, mark, true);
         if (end.offset == LEFT) {
             return end;
         }
-        LogEnd result = end.zxid == 0 ? endBefore(blobs, newest, segments.lowerEntry(newest.firstZxid()), left) : end;
-        long incomplete = blobs.length(newest.name()) - end.offset;
-        if (incomplete > 0) {
-            repairs.add(blobs.describe(newest.name()) + ": truncated an incomplete write of " + incomplete + " bytes");
+        // If the newest segment has no valid record, the log ends in the one before it.
+        LogEnd result = end.zxid == 0 ? endBefore(blobs, newest, segments.lowerEntry(newest.firstZxid()), mark) : end;
+        long tornBytes = blobs.length(newest.name()) - end.offset;
+        if (tornBytes > 0) {
+            repairs.add(blobs.describe(newest.name()) + ": truncated an incomplete write of " + tornBytes + " bytes");
         }
         if (end.zxid == 0) {
             segments.remove(newest.firstZxid());
             return new LogEnd(result.zxid, result.offset, result.isSealed, () -> blobs.delete(newest.name()));
         }
         return new LogEnd(end.zxid, end.offset, end.isSealed, () -> {
-            if (incomplete > 0) {
+            if (tornBytes > 0) {
                 blobs.truncate(newest.name(), end.offset);
             }
             // The last write of a killed process may be in the page cache only.
@@ -58,8 +59,8 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     }
 
     private static LogEnd endBefore(
-            Blobs blobs, LogSegment empty, Map.@Nullable Entry<Long, LogSegment> previous, @Nullable LeftSegment left) {
-        LogEnd end = previous == null ? new LogEnd(0, 0, true) : scan(blobs, previous.getValue(), left, false);
+            Blobs blobs, LogSegment empty, Map.@Nullable Entry<Long, LogSegment> previous, @Nullable LeftSegment mark) {
+        LogEnd end = previous == null ? new LogEnd(0, 0, true) : scan(blobs, previous.getValue(), mark, false);
         if (end.zxid != empty.previousZxid()) {
             throw blobs.corrupt(
                     empty.name(),
@@ -70,11 +71,11 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     }
 
     /** Reads even a segment that was left, because an earlier release ignores the mark and may have appended to it. */
-    private static LogEnd scan(Blobs blobs, LogSegment segment, @Nullable LeftSegment left, boolean mayBeIncomplete) {
-        if (left == null || !left.segment().equals(segment)) {
+    private static LogEnd scan(Blobs blobs, LogSegment segment, @Nullable LeftSegment mark, boolean mayBeIncomplete) {
+        if (mark == null || !mark.segment().equals(segment)) {
             return scan(blobs, segment, mayBeIncomplete);
         }
-        LogEnd marked = new LogEnd(left.lastZxid(), LEFT, true);
+        LogEnd marked = new LogEnd(mark.lastZxid(), LEFT, true);
         try {
             LogEnd end = scan(blobs, segment, mayBeIncomplete);
             return end.zxid > marked.zxid ? end : marked;

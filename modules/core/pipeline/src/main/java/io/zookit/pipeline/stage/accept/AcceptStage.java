@@ -56,7 +56,7 @@ public final class AcceptStage implements ConnectionHandler {
     private final ProtocolSelector protocols;
     private final AtomicInteger total;
     private final Set<ClientConnection> connections;
-    private final AtomicInteger accepts = new AtomicInteger();
+    private final AtomicInteger connectionNumbers = new AtomicInteger();
     private final Queue<ClientConnection> accepted = new ConcurrentLinkedQueue<>();
     private final Queue<ClientConnection> closedConnections = new ConcurrentLinkedQueue<>();
     /**
@@ -119,16 +119,16 @@ public final class AcceptStage implements ConnectionHandler {
         InetAddress address = connection.peer().remoteAddress().getAddress();
         boolean counted = perAddress.tryAcquire(address);
         // The connections of a proxy are counted when they have named their clients.
-        Limit excess = counted || mayBeProxy(connection.peer()) ? countConnection() : Limit.CONNECTIONS_PER_ADDRESS;
-        if (excess != null) {
+        Limit exceeded = counted || mayBeProxy(connection.peer()) ? countConnection() : Limit.CONNECTIONS_PER_ADDRESS;
+        if (exceeded != null) {
             if (counted) {
                 perAddress.gone(address, false);
             }
             limits.exceeded(
-                    excess,
+                    exceeded,
                     () -> connection.peer().remoteAddress() + " refused: the number of connections "
-                            + (excess == Limit.CONNECTIONS_PER_ADDRESS ? "from this address " : "")
-                            + (excess == Limit.CONNECTION_RESOURCES
+                            + (exceeded == Limit.CONNECTIONS_PER_ADDRESS ? "from this address " : "")
+                            + (exceeded == Limit.CONNECTION_RESOURCES
                                     ? "is at the limit that the heap and the file descriptors (ulimit -n) allow"
                                     : "is at the limit"));
             connection.close();
@@ -136,7 +136,7 @@ public final class AcceptStage implements ConnectionHandler {
         }
         CountedConnection placed = new CountedConnection(connection, perAddress, counted ? address : null, total);
         ClientConnection client = new ClientConnection(
-                accepts.incrementAndGet(),
+                connectionNumbers.incrementAndGet(),
                 placed,
                 replies,
                 pluginCalls.during(() -> initialIdentities(connection.peer())),
@@ -179,23 +179,26 @@ public final class AcceptStage implements ConnectionHandler {
                 identities.add(new Id(scheme.scheme(), id));
             }
         }
-        List<Id> known = List.copyOf(identities);
+        List<Id> fromSchemes = List.copyOf(identities);
         for (IdentityGrant grant : grants) {
-            identities.addAll(grant.grant(known));
+            identities.addAll(grant.grant(fromSchemes));
         }
         List<Id> last = lastIdentities;
         if (identities.equals(last)) {
             return last;
         }
-        List<Id> made = List.copyOf(identities);
-        lastIdentities = made;
-        return made;
+        List<Id> distinct = List.copyOf(identities);
+        lastIdentities = distinct;
+        return distinct;
     }
 
     /** Receives the transport's callbacks for an accepted connection. */
     private final class Receiver implements ByteReceiver, Admission {
         private final ClientConnection client;
+
+        /** The transport's connection, wrapped so that it counts against the connection limits. */
         private final CountedConnection placed;
+
         private final InetAddress address;
         private boolean hasReceived;
         private Runnable closeListener = () -> {};
@@ -229,11 +232,11 @@ public final class AcceptStage implements ConnectionHandler {
                     client.initialIdentities(pluginCalls.during(() -> initialIdentities(peer)));
                 }
             }
-            boolean more = decode.received(client, bytes);
+            boolean continuesReading = decode.received(client, bytes);
             // A direct buffer is outside the heap. A buffer on the heap grows in steps, so it has spare capacity.
             memory.chargeInput(
                     client.memory(), bytes.isDirect() ? 0 : (int) Math.min(bytes.capacity(), 2L * bytes.remaining()));
-            return more;
+            return continuesReading;
         }
 
         @Override

@@ -116,9 +116,8 @@ public final class ClientPort implements AutoCloseable {
         }
     }
 
-    
-/** Runs one step of the worker, and returns the delay in milliseconds before the next one. */
-private long rebindStep() {
+    /** Runs one step of the worker, and returns the delay in milliseconds before the next one. */
+    private long rebindStep() {
         String address = takeRequestedAddress();
         if (address == null) {
             return JobRunner.OVER;
@@ -138,9 +137,8 @@ private long rebindStep() {
         return retryMillis;
     }
 
-    
-/** Returns and clears the requested address. If there is none, the worker ends, so its handle is cleared too. */
-private synchronized @Nullable String takeRequestedAddress() {
+    /** Returns and clears the requested address. If there is none, the worker ends, so its handle is cleared too. */
+    private synchronized @Nullable String takeRequestedAddress() {
         String next = closed ? null : requestedAddress;
         requestedAddress = null;
         if (next == null) {

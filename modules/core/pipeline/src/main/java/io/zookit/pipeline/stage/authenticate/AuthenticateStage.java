@@ -145,9 +145,10 @@ public final class AuthenticateStage implements AutoCloseable, MetricRegistry.So
     private final class Attempt {
         private final long number = attemptCounter.incrementAndGet();
         private final long deadlineMillis = clock.monotonicMillis() + timeoutMillis;
-        
-/** The time at which the attempt becomes slow. */
-private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
+
+        /** The time at which the attempt becomes slow. */
+        private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
+
         private final AtomicBoolean decided = new AtomicBoolean();
         private final ClientConnection connection;
         private final MemoryAccount memory;
@@ -158,9 +159,9 @@ private final long slowMillis = deadlineMillis - timeoutMillis + SLOW_MILLIS;
         private final int chargedBytes;
         private final AuthExecutor authExecutor;
         private final FutureTask<Void> task = new FutureTask<>(this::verify, null);
-        
-/** Whether to close the connection without a response, so that the client retries instead of ending its session. */
-private boolean closesForRetry;
+
+        /** Whether to close the connection without a response, so that the client retries instead of ending its session. */
+        private boolean closesForRetry;
         /** Whether a thread of the scheme has started this attempt. */
         private volatile boolean started;
 
@@ -241,7 +242,7 @@ private boolean closesForRetry;
                 List<Id> ids = List.copyOf(authenticated.ids()).stream()
                         .map(id -> new Id(packet.scheme().intern(), id))
                         .toList();
-                BooleanSupplier reauthenticateWhen = exchange.reauthenticateWhen();
+                BooleanSupplier reauth = exchange.reauthenticateWhen();
                 return new AuthVerdict(
                         null,
                         ids,
@@ -250,7 +251,7 @@ private boolean closesForRetry;
                         exchange.finalToken(),
                         this::denied,
                         ids.isEmpty() ? packet.scheme() : null,
-                        reauthenticateWhen == null ? null : guarded(reauthenticateWhen, "reauthenticateWhen", "the connection is kept"));
+                        reauth == null ? null : guarded(reauth, "reauthenticateWhen", "the connection is kept"));
             }
             if (step instanceof AuthStep.Continue challenge) {
                 connection.exchange().put(packet.scheme(), exchange);

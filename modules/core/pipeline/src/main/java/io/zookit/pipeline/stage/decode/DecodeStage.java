@@ -104,9 +104,8 @@ public final class DecodeStage {
         return continuesReading;
     }
 
-    
-/** Decodes the complete frames and leaves an incomplete one in the buffer. Returns whether to continue reading. */
-private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
+    /** Decodes the complete frames and leaves an incomplete one in the buffer. Returns whether to continue reading. */
+    private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
         int start = bytes.position();
         while (bytes.remaining() >= LENGTH_BYTES) {
             if (!acceptsInput(connection)) {
@@ -138,8 +137,9 @@ private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
                 return false;
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
-                // The frame is incomplete. If it is buffered on the heap, a large write must pass the gate as soon as its
-// opcode has arrived. Its rest would otherwise take the memory of the large write in progress.
+                // The frame is incomplete. If it is buffered on the heap, a large write must pass the gate as soon as
+                // its
+                // opcode has arrived. Its rest would otherwise take the memory of the large write in progress.
                 return !needsReservation
                         || bytes.isDirect()
                         || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
@@ -149,7 +149,7 @@ private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
                 return false;
             }
             int end = bytes.position() + LENGTH_BYTES + length;
-            if (!decodeFrame(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
+            if (!decode(connection, bytes.slice(bytes.position() + LENGTH_BYTES, length))) {
                 limits.exceeded(Limit.REQUESTS, () -> "requests are delayed until earlier ones complete");
                 paused.awaitSlot(connection, bytes.position() > start);
                 return false;
@@ -161,11 +161,12 @@ private boolean decodeFrames(ClientConnection connection, ByteBuffer bytes) {
             bytes.position(end);
         }
         return acceptsInput(connection);
-}
+    }
 
-private static boolean acceptsInput(ClientConnection connection) {
-return connection.input().phase() != Phase.CONNECTING && connection.input().phase() != Phase.ENDED;
-}
+    private static boolean acceptsInput(ClientConnection connection) {
+        return connection.input().phase() != Phase.CONNECTING
+                && connection.input().phase() != Phase.ENDED;
+    }
 
     /** Returns the connections that are not being read. The state thread resumes them. */
     public PausedConnections paused() {
@@ -271,9 +272,8 @@ return connection.input().phase() != Phase.CONNECTING && connection.input().phas
         return refuse(connection, "a frame of " + length + " bytes; jute.maxbuffer=" + frameBytesMax);
     }
 
-    
-/** Closes a connection because of its input. Always returns false, which tells the transport to stop reading. */
-private boolean refuse(ClientConnection connection, String reason) {
+    /** Closes a connection because of its input. Always returns false, which tells the transport to stop reading. */
+    private boolean refuse(ClientConnection connection, String reason) {
         LOG.debug("{} closed: {}", connection.peer().remoteAddress(), reason);
         connection.input().phase(Phase.ENDED);
         connection.closeDeliberately(reason);
@@ -293,8 +293,10 @@ private boolean refuse(ClientConnection connection, String reason) {
      *
      * @return false if the request ring is full and the frame must be offered again; true if it was published or refused
      */
-    private boolean decodeFrame(ClientConnection connection, ByteBuffer payload) {
-        return connection.input().phase() == Phase.NEW ? decodeConnect(connection, payload) : decodeRequest(connection, payload);
+    private boolean decode(ClientConnection connection, ByteBuffer payload) {
+        return connection.input().phase() == Phase.NEW
+                ? decodeConnect(connection, payload)
+                : decodeRequest(connection, payload);
     }
 
     private boolean decodeConnect(ClientConnection connection, ByteBuffer payload) {

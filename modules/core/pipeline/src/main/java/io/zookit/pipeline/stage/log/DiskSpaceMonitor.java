@@ -48,9 +48,10 @@ public final class DiskSpaceMonitor implements AutoCloseable, MetricRegistry.Sou
     private final Worker worker = new Worker();
     private @Nullable Measurement applied;
     private long floorBytes;
-    
-/** The log growth at the time of the applied measurement. */
-private long loggedBytes;
+
+    /** The log growth at the time of the applied measurement. */
+    private long loggedBytes;
+
     private long loggedBytesNextCheck = Long.MAX_VALUE;
     private FreeSpace free = FreeSpace.shared(Long.MAX_VALUE);
     private long reservedBytes;

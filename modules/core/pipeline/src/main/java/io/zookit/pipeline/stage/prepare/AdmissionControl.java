@@ -122,10 +122,12 @@ public final class AdmissionControl {
     }
 
     private static boolean isAllowedBeforeLogin(ClientConnection connection, Request request) {
-return request.code() == OpCode.SASL || (request.code() == OpCode.PING && connection.hasSlowLogin()) || connection.protocol().mayPrecedeLogin(request);
-}
+        return request.code() == OpCode.SASL
+                || (request.code() == OpCode.PING && connection.hasSlowLogin())
+                || connection.protocol().mayPrecedeLogin(request);
+    }
 
-/** Returns whether the client lacks an identity of a required scheme. */
+    /** Returns whether the client lacks an identity of a required scheme. */
     private boolean needsAuthentication(ClientConnection connection) {
         if (requiredSchemes.isEmpty()) {
             return false;

@@ -58,6 +58,7 @@ public final class PrepareStage implements RequestScheduler.Starter {
     public boolean startNext(ClientConnection connection) {
         RequestQueue queue = connection.queue();
         if (queue.isEmpty() || !conditions.mayStart(connection)) {
+            // The identities of a result that has to wait already take memory.
             Authentication waiting = queue.authentication();
             if (waiting != null && !connection.isClosed()) {
                 replies.chargeIdentities(connection, waiting.verdict().identityBytes());
@@ -94,8 +95,9 @@ public final class PrepareStage implements RequestScheduler.Starter {
         RequestQueue queue = connection.queue();
         long responseBytes = queue.responseBytes();
         queue.removeFirst();
-        int earlier = connection.waitingCount() == 0 ? 0 : queue.largestWriteBytes();
-        queue.largestWriteBytes(request.needsLeader() ? Math.max(earlier, request.frameBytes()) : earlier);
+        // Track the largest pending write, which bounds how much a znode can grow before a later read is executed.
+        int earlierBytes = connection.waitingCount() == 0 ? 0 : queue.largestWriteBytes();
+        queue.largestWriteBytes(request.needsLeader() ? Math.max(earlierBytes, request.frameBytes()) : earlierBytes);
         router.route(connection, request);
         if (responseBytes > 0) {
             responses.reserve(connection, request, responseBytes);

@@ -103,7 +103,7 @@ public final class StartConditions {
             return mayStart(connection, request);
         }
         // The entry is an authentication result, or else a connect request.
-Authentication result = connection.queue().authentication();
+        Authentication result = connection.queue().authentication();
         // Earlier requests must not see the new identities.
         return result == null
                 ? hasCredit(connection)
@@ -153,20 +153,21 @@ Authentication result = connection.queue().authentication();
         return false;
     }
 
-    
-/** Returns whether a proposal credit is available, and otherwise queues the connection for one. A connection with pending requests needs a spare credit. */
-private boolean hasCredit(ClientConnection connection) {
+    /**
+     * Returns whether a proposal credit is available, and otherwise queues the connection for one. A connection with pending
+     * requests needs a spare credit.
+     */
+    private boolean hasCredit(ClientConnection connection) {
         boolean isIdle = connection.waitingCount() == 0;
-if (isIdle ? proposals.hasCredit() : proposals.hasSpareCredit()) {
+        if (isIdle ? proposals.hasCredit() : proposals.hasSpareCredit()) {
             return true;
         }
         (isIdle ? awaitingCredit : awaitingSpareCredit).add(connection);
         return false;
     }
 
-    
-/** Returns whether the response to a read fits into memory, and otherwise queues the connection for memory. */
-private boolean hasMemory(ClientConnection connection, ReadRequest<?> read) {
+    /** Returns whether the response to a read fits into memory, and otherwise queues the connection for memory. */
+    private boolean hasMemory(ClientConnection connection, ReadRequest<?> read) {
         if (read.isSimple() && !memory.isOutputFull()) {
             return true;
         }

@@ -90,7 +90,7 @@ public final class ContainerReaper implements TimedTask {
             ttlZnodesLeft = state.tree().ttlZnodes().size();
         }
         scan();
-removeCandidates();
+        removeCandidates();
     }
 
     private boolean isIdle() {

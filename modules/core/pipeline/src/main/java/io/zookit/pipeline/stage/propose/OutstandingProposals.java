@@ -118,10 +118,10 @@ public final class OutstandingProposals {
     /**
      * Adjusts the number of writes that were forwarded to the leader. Each holds a credit.
      *
-     * @param more positive when writes are forwarded; negative when they are decided or abandoned
+     * @param delta positive when writes are forwarded; negative when they are decided or abandoned
      */
-    public void addForwarded(int more) {
-        forwarded += more;
+    public void addForwarded(int delta) {
+        forwarded += delta;
         Check.state(forwarded >= 0, "a forwarded write has released its credit twice");
     }
 

@@ -36,9 +36,9 @@ public final class ResponseSequencer {
     private final RunQueue runQueue;
     private final ReadExecutor reads;
     private final ResponseRecorder recorder;
-    
-/** The reads and barriers of all connections that wait for a zxid to be applied, oldest first. */
-private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
+
+    /** The reads and barriers of all connections that wait for a zxid to be applied, oldest first. */
+    private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
 
     public ResponseSequencer(
             ReplicaState state,
