@@ -55,18 +55,21 @@ final class Contenders {
     static List<Contender> ofLock(List<Node> children) {
         List<Contender> contenders = new ArrayList<>();
         Node firstWriter = null;
-        boolean afterAny = false;
+        boolean hasPredecessor = false;
         for (Node node : inOrder(children)) {
             if (node.sequence().isEmpty() || !node.matches(CONTENDER)) {
                 contenders.add(new Contender(node, Role.OWNER));
             } else if (!node.matches(COMPANION)) {
-                boolean reads = node.matches(READER);
+                boolean isReader = node.matches(READER);
                 // Curator gives a read lock the number of the write lock that its thread holds.
-                boolean waits =
-                        reads ? firstWriter != null && !firstWriter.sequence().equals(node.sequence()) : afterAny;
-                contenders.add(new Contender(node, waits ? Role.WAITER : reads ? Role.SHARED_HOLDER : Role.HOLDER));
-                firstWriter = firstWriter == null && !reads ? node : firstWriter;
-                afterAny = true;
+                boolean blocked = firstWriter != null && !firstWriter.sequence().equals(node.sequence());
+                if (isReader) {
+                    contenders.add(new Contender(node, blocked ? Role.WAITER : Role.SHARED_HOLDER));
+                } else {
+                    contenders.add(new Contender(node, hasPredecessor ? Role.WAITER : Role.HOLDER));
+                    firstWriter = firstWriter == null ? node : firstWriter;
+                }
+                hasPredecessor = true;
             }
         }
         return contenders;

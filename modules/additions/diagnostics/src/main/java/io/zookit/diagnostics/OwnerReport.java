@@ -29,11 +29,11 @@ final class OwnerReport {
         }
         // The inner lock of a semaphore only orders its waiters.
         String name = ZnodePath.name(path);
-        String top = (name.equals("locks") || name.equals("leases")) && isSemaphore(tree, ZnodePath.parent(path))
+        String recipeRoot = (name.equals("locks") || name.equals("leases")) && isSemaphore(tree, ZnodePath.parent(path))
                 ? ZnodePath.parent(path)
                 : path;
-        String leases = ZnodePath.child(top, "leases");
-        String locks = ZnodePath.child(top, "locks");
+        String leases = ZnodePath.child(recipeRoot, "leases");
+        String locks = ZnodePath.child(recipeRoot, "locks");
         if (Stream.of(path, leases, locks)
                 .map(tree::find)
                 .anyMatch(each -> each != null && each.childCount() > CHILDREN_MAX)) {
@@ -43,7 +43,7 @@ final class OwnerReport {
         List<Contender> contenders;
         if (node.isEphemeral()) {
             contenders = List.of(new Contender(node(path, node), Contenders.Role.OWNER));
-        } else if (isSemaphore(tree, top)) {
+        } else if (isSemaphore(tree, recipeRoot)) {
             contenders = Contenders.ofSemaphore(
                     children(tree, leases),
                     lastChildZxid(tree, leases),

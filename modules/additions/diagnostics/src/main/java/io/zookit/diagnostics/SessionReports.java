@@ -75,20 +75,21 @@ final class SessionReports {
         for (int scanned = 0; scanned < PAGE_SCANNED_MAX && rows.size() < PAGE_ROWS_MAX; scanned++) {
             Session<ClientConnection> global = state.sessions().next(lastId);
             Session<ClientConnection> local = state.localSessions().next(lastId);
+            // Merge the two tables in the order of their ids.
             Session<ClientConnection> session =
                     global == null || (local != null && local.id() < global.id()) ? local : global;
             if (session == null) {
                 return Map.of("sessions", rows);
             }
             lastId = session.id();
-            if (all || isHere(session) || sessions.isRevoked(lastId) || formerClients.containsKey(lastId)) {
+            if (all || isOnThisMember(session) || sessions.isRevoked(lastId) || formerClients.containsKey(lastId)) {
                 rows.add(row(session, sessions));
             }
         }
         return Map.of("sessions", rows, "next", Zxid.text(lastId));
     }
 
-    private static boolean isHere(Session<ClientConnection> session) {
+    private static boolean isOnThisMember(Session<ClientConnection> session) {
         return session.connection() != null || session.isLocal();
     }
 
@@ -106,6 +107,7 @@ final class SessionReports {
         return Map.of("sessions", List.of(row));
     }
 
+    /** Returns a limited number of the paths, shortened and sorted. */
     private static List<String> some(Collection<String> paths) {
         return paths.stream().limit(PATHS_MAX).map(ShortKey::of).sorted().toList();
     }
@@ -116,7 +118,7 @@ final class SessionReports {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("session", Zxid.text(session.id()));
         row.put("state", sessions.isRevoked(session.id()) ? "closing" : connection == null ? null : "connected");
-        row.put("member", isHere(session) ? serverId : null);
+        row.put("member", isOnThisMember(session) ? serverId : null);
         Client client = connection == null ? formerClients.get(session.id()) : client(connection);
         row.put("user", client == null ? null : client.user());
         row.put("address", client == null ? null : client.address());

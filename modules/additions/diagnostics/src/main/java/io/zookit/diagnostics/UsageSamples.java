@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * the state thread.
  */
 final class UsageSamples {
-    private static final int PER_SECOND = 2_000;
-    private static final int ZNODES = 64;
+    private static final int SAMPLES_PER_SECOND = 2_000;
+    private static final int TRACKED_ZNODES = 64;
     private static final int SUBTREE_DEPTH_MAX = 6;
     /** The length of the suffix of a sequential znode. */
     private static final int SEQUENCE_DIGITS = 10;
@@ -35,9 +35,9 @@ final class UsageSamples {
     private final WatchTable<Caller> watches;
     private final AdaptiveSampler sampling;
     private final Usage usage;
-    private final TopK<String> byChildren = new TopK<>(ZNODES);
-    private final TopK<String> byData = new TopK<>(ZNODES);
-    private final TopK<String> byWatches = new TopK<>(ZNODES);
+    private final TopK<String> byChildren = new TopK<>(TRACKED_ZNODES);
+    private final TopK<String> byData = new TopK<>(TRACKED_ZNODES);
+    private final TopK<String> byWatches = new TopK<>(TRACKED_ZNODES);
 
     /**
      * Creates a sampler.
@@ -49,7 +49,7 @@ final class UsageSamples {
         this.users = users;
         this.tree = tree;
         this.watches = watches;
-        this.sampling = new AdaptiveSampler(PER_SECOND, nowNanos);
+        this.sampling = new AdaptiveSampler(SAMPLES_PER_SECOND, nowNanos);
         this.usage = new Usage(nowNanos);
     }
 
@@ -65,31 +65,32 @@ final class UsageSamples {
             return;
         }
         if (usage.turns(nowNanos)) {
-            renew();
+            refreshTopZnodes();
         }
-        long allBytes = bytes * weight;
+        long weightedBytes = bytes * weight;
         String address = address(peer);
         List<String> names = users.of(caller.identities());
-        usage.add(By.CLIENT, address, weight, allBytes);
+        usage.add(By.CLIENT, address, weight, weightedBytes);
         usage.add(
                 By.SESSION,
                 Zxid.text(caller.sessionId()) + " " + address + " " + ShortKey.of(names.get(names.size() - 1)),
                 weight,
-                allBytes);
+                weightedBytes);
         for (String user : names) {
-            usage.add(By.USER, user, weight, allBytes);
+            usage.add(By.USER, user, weight, weightedBytes);
         }
         String path = request == null ? null : path(request);
         if (path != null) {
-            usage.add(By.PATH, withoutSequence(path), weight, allBytes);
+            usage.add(By.PATH, withoutSequence(path), weight, weightedBytes);
             Znode node = tree.get().find(path);
             sampleZnode(path, node);
-            addToSubtrees(path, node != null && node.childCount() > 0, weight, allBytes);
+            addToSubtrees(path, node != null && node.childCount() > 0, weight, weightedBytes);
         }
     }
 
     /** Counts a request for the ancestors of its path, except the root. A leaf is a subtree only at the top level. */
     private void addToSubtrees(String path, boolean hasChildren, int weight, long bytes) {
+        // The index of the slash that ends the current subtree, or -1 once the whole path is reached.
         int end = path.length() > 1 ? 0 : -1;
         for (int depth = 1; depth <= SUBTREE_DEPTH_MAX && end >= 0; depth++) {
             end = path.indexOf('/', end + 1);
@@ -106,8 +107,8 @@ final class UsageSamples {
 
     /** Returns the path of a request. A multi is attributed to the path of its first operation. */
     static @Nullable String path(RequestBody request) {
-        List<RequestBody> several = request.requests();
-        return several.isEmpty() ? request.path() : several.get(0).path();
+        List<RequestBody> operations = request.requests();
+        return operations.isEmpty() ? request.path() : operations.get(0).path();
     }
 
     /**
@@ -136,24 +137,24 @@ final class UsageSamples {
             int slash = path.lastIndexOf('/');
             if (slash >= 0 && path.length() > 1) {
                 String parent = slash == 0 ? ZnodePath.ROOT : path.substring(0, slash);
-                byChildren.offer(parent, children(parent));
+                byChildren.offer(parent, childCount(parent));
             }
         }
     }
 
-    private long children(String path) {
+    private long childCount(String path) {
         Znode node = tree.get().find(path);
         return node == null ? 0 : node.childCount();
     }
 
-    private long data(String path) {
+    private long dataLength(String path) {
         Znode node = tree.get().find(path);
         return node == null ? 0 : node.dataLength();
     }
 
-    private void renew() {
-        byChildren.renew(this::children);
-        byData.renew(this::data);
+    private void refreshTopZnodes() {
+        byChildren.renew(this::childCount);
+        byData.renew(this::dataLength);
         byWatches.renew(watches::watchesAt);
     }
 
@@ -169,13 +170,13 @@ final class UsageSamples {
 
     /** Returns the sampled znodes that currently have the most children. */
     List<Map.Entry<String, Long>> mostChildren(int count) {
-        byChildren.renew(this::children);
+        byChildren.renew(this::childCount);
         return most(byChildren.values(), count);
     }
 
     /** Returns the sampled znodes that currently have the most data. */
     List<Map.Entry<String, Long>> mostData(int count) {
-        byData.renew(this::data);
+        byData.renew(this::dataLength);
         return most(byData.values(), count);
     }
 

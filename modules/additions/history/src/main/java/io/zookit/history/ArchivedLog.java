@@ -59,8 +59,9 @@ final class ArchivedLog {
         boolean afterCorruption = false;
         for (int i = 0; i < segments.size(); i++) {
             boolean closed = i + 1 < segments.size();
-            Entry entry =
-                    summarize(segments.get(i), closed && segments.get(i + 1).firstZxid() <= zxidMax, zxidMax);
+            // An index describes a whole segment, so it is usable only if no record of the segment is ignored.
+            boolean indexable = closed && segments.get(i + 1).firstZxid() <= zxidMax;
+            Entry entry = summarize(segments.get(i), indexable, zxidMax);
             for (SegmentSummary.Run run : entry.summary().runs()) {
                 // After a corrupt segment, mark this range of zxids as preceded by a gap. The unreadable records may
                 // have been the last ones of an epoch, and the zxids alone would not reveal that they are missing.
@@ -104,8 +105,8 @@ final class ArchivedLog {
         }
     }
 
-    private Entry summarize(Segment segment, boolean closed, long zxidMax) {
-        try (SegmentIndex index = closed ? index(segment) : null) {
+    private Entry summarize(Segment segment, boolean indexable, long zxidMax) {
+        try (SegmentIndex index = indexable ? index(segment) : null) {
             if (index != null) {
                 return new Entry(segment, index.summary(), true);
             }
@@ -171,54 +172,55 @@ final class ArchivedLog {
      * visitor may also receive unrelated transactions.
      */
     void replay(Scope scope, long after, long last, Consumer<LoggedTxn> visitor) {
-        long done = after;
+        long doneZxid = after;
         for (Entry entry : entries) {
             long end = Math.min(last, entry.summary().lastZxid());
-            if (end <= done || entry.segment().firstZxid() > last) {
+            if (end <= doneZxid || entry.segment().firstZxid() > last) {
                 continue;
             }
             try (SegmentIndex index = entry.indexed() ? index(entry.segment()) : null;
                     SegmentReader reader = open(entry.segment())) {
                 if (index == null) {
-                    scan(reader, done, end, visitor);
+                    scan(reader, doneZxid, end, visitor);
                 } else {
-                    lookUp(reader, index, scope, done, end, visitor);
+                    lookUp(reader, index, scope, doneZxid, end, visitor);
                 }
             }
-            done = end;
+            doneZxid = end;
         }
     }
 
     private void scan(SegmentReader reader, long after, long last, Consumer<LoggedTxn> visitor) {
-        long done = after;
-        while (done < last) {
-            advance(reader, done + 1);
-            done = reader.zxid();
-            if (done <= last) {
+        long doneZxid = after;
+        while (doneZxid < last) {
+            advance(reader, doneZxid + 1);
+            doneZxid = reader.zxid();
+            if (doneZxid <= last) {
                 visitor.accept(Writes.decode(reader));
             }
         }
     }
 
+    /** Like {@link #scan}, but reads only the records that the index lists for the scope. */
     private void lookUp(
             SegmentReader reader, SegmentIndex index, Scope scope, long after, long last, Consumer<LoggedTxn> visitor) {
         long position = -1;
-        long done = after;
+        long doneZxid = after;
         for (int batch = 0; batch < index.batches(); batch++) {
             checkpoint.run();
             Postings found = index.find(batch, scope);
             for (int i = 0; i < found.size() && found.zxid(i) <= last; i++) {
-                if (found.zxid(i) <= done) {
+                if (found.zxid(i) <= doneZxid) {
                     continue;
                 }
                 if (found.position(i) != position) {
                     position = found.position(i);
                     reader.seek(position);
                 }
-                done = found.zxid(i);
-                advance(reader, done);
-                if (reader.zxid() != done) {
-                    throw new ChangedException(done);
+                doneZxid = found.zxid(i);
+                advance(reader, doneZxid);
+                if (reader.zxid() != doneZxid) {
+                    throw new ChangedException(doneZxid);
                 }
                 visitor.accept(Writes.decode(reader));
             }
@@ -259,22 +261,23 @@ final class ArchivedLog {
      */
     List<Long> crossings(long timeMillis, long end, int countMax) {
         List<Long> found = new ArrayList<>();
-        boolean passed = false;
+        boolean isPastTime = false;
         for (Entry entry : entries) {
             SegmentSummary summary = entry.summary();
             if (summary.timeMax() <= timeMillis) {
-                passed = false;
-            } else if (!passed || summary.timeMin() <= timeMillis) {
+                isPastTime = false;
+            } else if (!isPastTime || summary.timeMin() <= timeMillis) {
+                // The segment has a later record that may follow an earlier one, so it may hold a crossing.
                 try (SegmentReader reader = open(entry.segment())) {
                     long zxid = entry.segment().firstZxid() - 1;
                     do {
                         advance(reader, zxid + 1);
                         zxid = reader.zxid();
                         boolean later = Writes.timeMillis(reader) > timeMillis;
-                        if (later && !passed) {
+                        if (later && !isPastTime) {
                             found.add(zxid - 1);
                         }
-                        passed = later;
+                        isPastTime = later;
                         if (found.size() == countMax) {
                             return found;
                         }
@@ -282,7 +285,7 @@ final class ArchivedLog {
                 }
             }
         }
-        if (!passed) {
+        if (!isPastTime) {
             found.add(end);
         }
         return found;

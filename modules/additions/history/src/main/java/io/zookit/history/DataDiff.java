@@ -73,8 +73,8 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
     private static List<String> lines(String text, int skipped, long count) {
         List<String> lines = new ArrayList<>();
         for (int start = 0, number = 0; !text.isEmpty() && start <= text.length() && lines.size() < count; number++) {
-            int feed = text.indexOf('\n', start);
-            int end = feed < 0 ? text.length() : feed;
+            int lineEnd = text.indexOf('\n', start);
+            int end = lineEnd < 0 ? text.length() : lineEnd;
             if (number >= skipped) {
                 lines.add(text.substring(start, end));
             }
@@ -103,6 +103,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
         }
 
         DataDiff build(List<String> from, List<String> to, boolean binary) {
+            // A side that fills the compared range may have more lines.
             truncated = Math.max(from.size(), to.size()) == Math.max(COMPARED_LINES_MAX, linesMax);
             int shared = Math.min(from.size(), to.size());
             int head = 0;
@@ -116,7 +117,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
             align(from.subList(head, from.size() - tail), to.subList(head, to.size() - tail));
             from.subList(from.size() - tail, from.size()).forEach(line -> add(' ', line));
             for (int start = nextChange(0); start < edits.size(); ) {
-                start = hunk(start);
+                start = printHunk(start);
             }
             return new DataDiff(List.copyOf(lines), binary, truncated);
         }
@@ -126,19 +127,20 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
             int i = 0;
             int j = 0;
             if ((long) from.size() * to.size() <= ALIGNED_CELLS_MAX && !from.isEmpty() && !to.isEmpty()) {
-                int[][] common = new int[from.size() + 1][to.size() + 1];
+                // The length of the longest common subsequence of the lines from a and b onward.
+                int[][] commonLength = new int[from.size() + 1][to.size() + 1];
                 for (int a = from.size() - 1; a >= 0; a--) {
                     for (int b = to.size() - 1; b >= 0; b--) {
-                        common[a][b] = same(from.get(a), to.get(b))
-                                ? common[a + 1][b + 1] + 1
-                                : Math.max(common[a + 1][b], common[a][b + 1]);
+                        commonLength[a][b] = same(from.get(a), to.get(b))
+                                ? commonLength[a + 1][b + 1] + 1
+                                : Math.max(commonLength[a + 1][b], commonLength[a][b + 1]);
                     }
                 }
                 while (i < from.size() && j < to.size()) {
                     if (same(from.get(i), to.get(j))) {
                         add(' ', from.get(i++));
                         j++;
-                    } else if (common[i + 1][j] >= common[i][j + 1]) {
+                    } else if (commonLength[i + 1][j] >= commonLength[i][j + 1]) {
                         add('-', from.get(i++));
                     } else {
                         add('+', to.get(j++));
@@ -168,9 +170,10 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
         }
 
         /** Prints the hunk that begins with a change, and returns the index of the first change after it. */
-        private int hunk(int firstChange) {
+        private int printHunk(int firstChange) {
             int last = firstChange;
             int next = nextChange(last + 1);
+            // Changes whose context lines touch or overlap belong to one hunk.
             while (next < edits.size() && next - last <= 2 * CONTEXT_LINES + 1) {
                 last = next;
                 next = nextChange(last + 1);
@@ -184,7 +187,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
                     + (first.toLine() + Long.signum(added)) + "," + added + " @@");
             for (int i = 0; i < hunk.size(); i++) {
                 Edit edit = hunk.get(i);
-                print(edit.sign() + shortened(edit.text(), replacement(hunk, i)));
+                print(edit.sign() + shortened(edit.text(), counterpart(hunk, i)));
             }
             return next;
         }
@@ -193,7 +196,7 @@ public record DataDiff(List<String> lines, boolean binary, boolean truncated) {
          * Returns the counterpart of a changed line: the added line for a removed one, or the removed line for an added
          * one. Returns the line itself if it has no counterpart.
          */
-        private static String replacement(List<Edit> hunk, int index) {
+        private static String counterpart(List<Edit> hunk, int index) {
             char sign = hunk.get(index).sign();
             int other = sign == '-' ? index + 1 : index - 1;
             boolean paired = sign != ' '

@@ -24,7 +24,7 @@ final class DeletedZnodes {
     private static final long NEARBY_MILLIS = 10 * 60_000;
 
     private final Timeline timeline;
-    private final String top;
+    private final String root;
     private final Deletion deletion;
     private final NavigableMap<String, PastZnode> deleted = new TreeMap<>();
     private final boolean ofAllSessions;
@@ -35,10 +35,10 @@ final class DeletedZnodes {
     private long firstNearbyZxid;
 
     /** @param ofAllSessions whether the deletes of other sessions within the zxids of the deletion are collected too */
-    DeletedZnodes(Timeline timeline, String top, Deletion deletion, boolean ofAllSessions) {
+    DeletedZnodes(Timeline timeline, String root, Deletion deletion, boolean ofAllSessions) {
         this.ofAllSessions = ofAllSessions;
         this.timeline = timeline;
-        this.top = top;
+        this.root = root;
         this.deletion = deletion;
     }
 
@@ -49,7 +49,7 @@ final class DeletedZnodes {
      */
     DeletedSubtree collect(boolean withNearby) {
         // A deletion that was chosen from a list may be a small part of the listed subtree.
-        Scope scope = new Scope(withNearby ? top : deletion.root(), true, true);
+        Scope scope = new Scope(withNearby ? root : deletion.root(), true, true);
         SubtreeState state = timeline.stateAt(scope, deletion.firstZxid() - 1);
         timeline.log()
                 .replay(
@@ -57,26 +57,14 @@ final class DeletedZnodes {
                         deletion.firstZxid() - 1,
                         deletion.lastZxid(),
                         txn -> state.apply(txn, change -> add(change, state.budget())));
-        NavigableMap<String, PastZnode> ancestors = new TreeMap<>();
-        for (String path : deleted.keySet()) {
-            String parent = ZnodePath.parent(path);
-            for (; parent.length() > 1 && !ancestors.containsKey(parent); parent = ZnodePath.parent(parent)) {
-                if (deleted.containsKey(parent)) {
-                    break;
-                }
-                PastZnode znode = state.znodes().get(parent);
-                if (znode != null) {
-                    ancestors.put(parent, znode);
-                }
-            }
-        }
-        List<String> notes = new ArrayList<>(withNearby ? notes() : List.of());
+        NavigableMap<String, PastZnode> ancestors = survivingAncestors(state);
+        List<String> notes = new ArrayList<>(withNearby ? nearbyNotes() : List.of());
         if (!ofAllSessions && mayBeginEarlier()) {
             notes.add(
                     "The history begins, or resumes after a gap, shortly before this deletion, and znodes had been deleted by then. They cannot be restored from this server. Try another member or a backup.");
         }
         if (!ofAllSessions
-                && (withNearby || !deleted.containsKey(top))
+                && (withNearby || !deleted.containsKey(root))
                 && timeline.range().gaps().stream().anyMatch(this::mayHideDeletes)) {
             notes.add("The history has a gap after this deletion, which may hide more deletes. Try another member.");
         }
@@ -85,6 +73,22 @@ final class DeletedZnodes {
                     + " created with other data and deleted again. Only the first data is restored.");
         }
         return new DeletedSubtree(deletion, new PastSubtree(deletion.firstZxid() - 1, deleted, ancestors), notes);
+    }
+
+    /** Returns the ancestors of the deleted znodes that still exist after the deletion, except {@code /}. */
+    private NavigableMap<String, PastZnode> survivingAncestors(SubtreeState state) {
+        NavigableMap<String, PastZnode> ancestors = new TreeMap<>();
+        for (String path : deleted.keySet()) {
+            String parent = ZnodePath.parent(path);
+            while (parent.length() > 1 && !ancestors.containsKey(parent) && !deleted.containsKey(parent)) {
+                PastZnode znode = state.znodes().get(parent);
+                if (znode != null) {
+                    ancestors.put(parent, znode);
+                }
+                parent = ZnodePath.parent(parent);
+            }
+        }
+        return ancestors;
     }
 
     /**
@@ -98,13 +102,13 @@ final class DeletedZnodes {
             return;
         }
         String next = deleted.ceilingKey(Scope.prefix(znode.path()));
-        boolean isParent = next != null && Scope.isBelow(next, znode.path());
+        boolean hasRecordedDescendant = next != null && Scope.isBelow(next, znode.path());
         boolean selected = ofAllSessions
-                ? change.type() == OpCode.DELETE && !Scope.isBelow(top, znode.path())
+                ? change.type() == OpCode.DELETE && !Scope.isBelow(root, znode.path())
                 : change.header().sessionId() == deletion.sessionId();
         // No client has seen a znode that one multi created and deleted, such as the child that raises a counter.
         boolean temporary = znode.stat().czxid() == change.header().zxid();
-        if (isParent || (selected && !temporary)) {
+        if (hasRecordedDescendant || (selected && !temporary)) {
             PastZnode first = deleted.putIfAbsent(znode.path(), znode);
             if (first == null) {
                 budget.add(znode.heapBytes());
@@ -120,9 +124,10 @@ final class DeletedZnodes {
             return false;
         }
         NavigableMap<String, PastZnode> znodes =
-                timeline.stateAt(new Scope(top, true, true), gap.untilZxid()).znodes();
-        // If the top was missing after the gap, its nearest ancestor shows when it can have been deleted.
-        return znodes.tailMap(Objects.requireNonNullElse(znodes.floorKey(top), top)).values().stream()
+                timeline.stateAt(new Scope(root, true, true), gap.untilZxid()).znodes();
+        // If the root of the subtree was missing after the gap, its nearest ancestor shows when it can have been
+        // deleted.
+        return znodes.tailMap(Objects.requireNonNullElse(znodes.floorKey(root), root)).values().stream()
                 .anyMatch(znode -> znode.stat().pzxid() > gap.afterZxid());
     }
 
@@ -139,33 +144,34 @@ final class DeletedZnodes {
         }
         // A stored cversion counts the children that were ever created.
         NavigableMap<String, PastZnode> znodes =
-                timeline.stateAt(new Scope(top, true, false), start).znodes();
-        return znodes.values().stream()
-                        .mapToLong(znode -> znode.stat().cversion())
-                        .sum()
-                > znodes.keySet().stream()
-                        .filter(path -> !path.equals(top) && !ZnodePath.isReserved(path))
-                        .count();
+                timeline.stateAt(new Scope(root, true, false), start).znodes();
+        long everCreated = znodes.values().stream()
+                .mapToLong(znode -> znode.stat().cversion())
+                .sum();
+        long existing = znodes.keySet().stream()
+                .filter(path -> !path.equals(root) && !ZnodePath.isReserved(path))
+                .count();
+        return everCreated > existing;
     }
 
-    private List<String> notes() {
-        Scope scope = new Scope(top, true, false);
+    private List<String> nearbyNotes() {
+        Scope scope = new Scope(root, true, false);
         long from = timeline.log()
                 .crossings(deletion.firstTime() - NEARBY_MILLIS, timeline.lastZxid(), 1)
                 .get(0);
-        timeline.log().replay(scope, 0, deletion.lastZxid(), txn -> count(scope, txn, from));
+        timeline.log().replay(scope, 0, deletion.lastZxid(), txn -> countNearby(scope, txn, from));
         if (nearby == 0) {
             return List.of();
         }
-        return List.of("Not included: " + nearby + " other deletes below " + top + " during this deletion or the "
+        return List.of("Not included: " + nearby + " other deletes below " + root + " during this deletion or the "
                 + NEARBY_MILLIS / 60_000 + " minutes before it. "
-                + advice.text(top, Math.min(firstNearbyZxid, deletion.firstZxid())));
+                + advice.text(root, Math.min(firstNearbyZxid, deletion.firstZxid())));
     }
 
-    private void count(Scope scope, LoggedTxn logged, long afterZxid) {
+    private void countNearby(Scope scope, LoggedTxn logged, long afterZxid) {
         long zxid = logged.header().zxid();
         long sessionId = logged.header().sessionId();
-        boolean own = zxid >= deletion.firstZxid() && sessionId == deletion.sessionId();
+        boolean isPartOfDeletion = zxid >= deletion.firstZxid() && sessionId == deletion.sessionId();
         deletes.begin(logged.txn(), sessionId);
         for (Txn write : Writes.of(logged.txn())) {
             String path = Writes.path(write);
@@ -174,7 +180,7 @@ final class DeletedZnodes {
             }
             if (scope.contains(path)
                     && deletes.losesData(write, sessionId)
-                    && !own
+                    && !isPartOfDeletion
                     && zxid > afterZxid
                     && !deleted.containsKey(path)) {
                 advice.countDeletes(1);

@@ -25,9 +25,11 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
 
     private final Scope scope;
     private final long pauseMillis;
-    private final Map<Long, DeleteSeries> running = new LinkedHashMap<>();
+    private final Map<Long, DeleteSeries> openSeries = new LinkedHashMap<>();
     private @Nullable Deletion latest;
-    private @Nullable Deletion ofTop;
+    /** The last deletion that removed the root of the subtree. */
+    private @Nullable Deletion rootDeletion;
+
     private final ClientDeletes deletes = new ClientDeletes();
 
     /** The newest deletions by their first zxid, in the order of their last delete. */
@@ -36,17 +38,18 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
     private final DeletionRanking ranking = new DeletionRanking();
     private RecoveryAdvice advice = new RecoveryAdvice();
 
-    private long firstZxidAfterTop = -1;
+    /** The first client delete since the root was last deleted, or since the start of the log; -1 if there is none. */
+    private long firstZxidAfterRootDeletion = -1;
 
     DeletionFinder(Scope scope, long pauseMillis) {
         this.scope = scope;
         this.pauseMillis = pauseMillis;
     }
 
-    /** Returns the last deletion that removed the top of the subtree or, if none did, the last one below it. */
+    /** Returns the last deletion that removed the root of the subtree or, if none did, the last one below it. */
     @Nullable
     Deletion result() {
-        return ofTop != null ? ofTop : latest;
+        return rootDeletion != null ? rootDeletion : latest;
     }
 
     /** Returns the newest deletions, oldest first. */
@@ -58,7 +61,7 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
 
     /** Ends all series, and ranks the deletions. Call after the last transaction. */
     RankedDeletions ranked() {
-        List.copyOf(running.keySet()).forEach(this::end);
+        List.copyOf(openSeries.keySet()).forEach(this::endSeries);
         return ranking.result();
     }
 
@@ -70,20 +73,20 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
     /** Returns the first zxid of the deletions that the user may mean, or -1 if there is only one. */
     long ambiguousSince() {
         Deletion chosen = result();
-        if (chosen == null || firstZxidAfterTop < 0) {
+        if (chosen == null || firstZxidAfterRootDeletion < 0) {
             return -1;
         }
-        if (ofTop != null) {
-            return Math.min(ofTop.firstZxid(), firstZxidAfterTop);
+        if (rootDeletion != null) {
+            return Math.min(rootDeletion.firstZxid(), firstZxidAfterRootDeletion);
         }
-        return found.size() > 1 ? firstZxidAfterTop : -1;
+        return found.size() > 1 ? firstZxidAfterRootDeletion : -1;
     }
 
     @Override
     public void accept(LoggedTxn logged) {
         TxnHeader header = logged.header();
         if (logged.txn() instanceof Txn.CloseSession) {
-            end(header.sessionId());
+            endSeries(header.sessionId());
         }
         deletes.begin(logged.txn(), header.sessionId());
         for (Txn write : Writes.of(logged.txn())) {
@@ -94,62 +97,62 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
             advice.observe(write);
             boolean losesData = deletes.losesData(write, header.sessionId());
             if (!(write instanceof Txn.Delete)) {
-                end(header.sessionId());
+                endSeries(header.sessionId());
             } else if (write.type() == OpCode.DELETE_CONTAINER) {
-                removedByServer(header, path);
+                onServerDelete(header, path);
             } else if (losesData) {
-                deleted(header, path);
+                onClientDelete(header, path);
             }
         }
     }
 
     /**
-     * Handles a container or TTL znode that the server deleted. If the znode is the top of the subtree and a client
+     * Handles a container or TTL znode that the server deleted. If the znode is the root of the subtree and a client
      * emptied it before, selects that client's deletion as the one to revert.
      */
-    private void removedByServer(TxnHeader header, String path) {
+    private void onServerDelete(TxnHeader header, String path) {
         if (path.equals(scope.path())) {
-            boolean emptied = latest != null && (ofTop == null || latest.lastZxid() > ofTop.lastZxid());
+            boolean emptied = latest != null && (rootDeletion == null || latest.lastZxid() > rootDeletion.lastZxid());
             if (!emptied) {
-                ofTop = begin(header, path);
-                remember(ofTop);
-                ranking.add(new DeleteSeries(ofTop, path, false));
+                rootDeletion = start(header, path);
+                remember(rootDeletion);
+                ranking.add(new DeleteSeries(rootDeletion, path, false));
             } else {
-                ofTop = latest;
+                rootDeletion = latest;
             }
             advice = new RecoveryAdvice();
-            firstZxidAfterTop = -1;
+            firstZxidAfterRootDeletion = -1;
         }
     }
 
-    private void deleted(TxnHeader header, String path) {
-        DeleteSeries before = running.remove(header.sessionId());
+    private void onClientDelete(TxnHeader header, String path) {
+        DeleteSeries before = openSeries.remove(header.sessionId());
         if (before != null && Math.abs(header.timeMillis() - before.deletion().lastTime()) > pauseMillis) {
             ranking.add(before);
             before = null;
         }
         DeleteSeries series =
-                before == null ? new DeleteSeries(begin(header, path), path, false) : extend(before, header, path);
-        running.put(header.sessionId(), series);
+                before == null ? new DeleteSeries(start(header, path), path, false) : extend(before, header, path);
+        openSeries.put(header.sessionId(), series);
         latest = series.deletion();
         remember(latest);
         if (path.equals(scope.path())) {
-            ofTop = latest;
-            firstZxidAfterTop = -1;
+            rootDeletion = latest;
+            firstZxidAfterRootDeletion = -1;
             advice = new RecoveryAdvice();
             advice.countDeletes(series.deletion().znodes());
-            end(header.sessionId());
+            endSeries(header.sessionId());
         } else {
-            firstZxidAfterTop = firstZxidAfterTop < 0 ? header.zxid() : firstZxidAfterTop;
+            firstZxidAfterRootDeletion = firstZxidAfterRootDeletion < 0 ? header.zxid() : firstZxidAfterRootDeletion;
             advice.countDeletes(1);
         }
-        if (running.size() > SESSIONS_MAX) {
-            end(running.keySet().iterator().next());
+        if (openSeries.size() > SESSIONS_MAX) {
+            endSeries(openSeries.keySet().iterator().next());
         }
     }
 
-    private void end(long sessionId) {
-        DeleteSeries series = running.remove(sessionId);
+    private void endSeries(long sessionId) {
+        DeleteSeries series = openSeries.remove(sessionId);
         if (series != null) {
             ranking.add(series);
         }
@@ -184,7 +187,7 @@ final class DeletionFinder implements Consumer<LoggedTxn> {
         return common;
     }
 
-    private static Deletion begin(TxnHeader header, String path) {
+    private static Deletion start(TxnHeader header, String path) {
         return new Deletion(
                 header.sessionId(), header.zxid(), header.zxid(), header.timeMillis(), header.timeMillis(), 1, path);
     }

@@ -98,8 +98,12 @@ public final class History implements HistoryQueries {
             for (int i = 0; i < spans.size() && spans.get(i).first() <= last; i++) {
                 Timeline.Span span = spans.get(i);
                 long from = Math.max(after, doneZxid);
-                Timeline.Base newest = span.last() < from ? null : timeline.newestBase(span, scope, from);
-                Timeline.Base base = newest != null || span.last() < from ? newest : timeline.oldestBase(span, scope);
+                if (span.last() < from) {
+                    continue;
+                }
+                // Without a snapshot before the first wanted change, report as much as the span has.
+                Timeline.Base newest = timeline.newestBase(span, scope, from);
+                Timeline.Base base = newest != null ? newest : timeline.oldestBase(span, scope);
                 if (base == null) {
                     continue;
                 }
@@ -124,6 +128,7 @@ public final class History implements HistoryQueries {
             long zxid = at == null ? current.lastZxid() : current.zxidOf(at);
             NavigableMap<String, PastZnode> znodes =
                     current.stateAt(scope, zxid).znodes();
+            // The state includes the ancestors, which sort before the path. Move them to their own map.
             NavigableMap<String, PastZnode> above = znodes.headMap(path, false);
             NavigableMap<String, PastZnode> ancestors = new TreeMap<>(above);
             above.clear();
@@ -210,6 +215,7 @@ public final class History implements HistoryQueries {
                 : Math.min(timeline.boundOf(before.previous()), timeline.lastZxid());
     }
 
+    /** Runs a query, and repeats it on a new timeline if a file was purged or truncated in the meantime. */
     private <T> T query(Function<Timeline, T> query) {
         for (int attempt = 1; ; attempt++) {
             try {

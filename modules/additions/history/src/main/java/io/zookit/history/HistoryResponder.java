@@ -38,6 +38,7 @@ public final class HistoryResponder {
 
     /** Runs a query, and returns the action that writes its result. */
     private Runnable execute(HistoryQueries history, long appliedZxid, String path, HistoryRequest request) {
+        // The page size in bytes for changes, and the longest pause in milliseconds for deletions.
         long number = request.number();
         return switch (request.method()) {
             case RANGE -> writing(history.range(), range -> HistoryCodec.writeRange(out, range));

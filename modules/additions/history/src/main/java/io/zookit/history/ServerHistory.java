@@ -60,7 +60,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
     private static final int CHANGES_DEFAULT = 100;
     private static final int CHANGES_MAX = 1_000;
     private static final int PATHS_MAX = 100;
-    private static final String REPEATABLE = "The znodes created so far remain, and the undelete can be repeated.";
+    private static final String RETRY_HINT = "The znodes created so far remain, and the undelete can be repeated.";
 
     /**
      * The query's memory limit is divided by this number to get the limit for the data in a response. That data is held
@@ -75,7 +75,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
     private final Path indexDirectory;
     private final ServerClock clock;
     private final long heapBytesMax;
-    private final Semaphore running = new Semaphore(1, true);
+    private final Semaphore queryPermit = new Semaphore(1, true);
 
     ServerHistory(
             WatchedServer server,
@@ -193,7 +193,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
                         Reason.REJECTED,
                         "This server accepts no writes (NOT_READ_ONLY). On a shadow, run zkTool.sh --config SHADOW_DIR undelete PATH --server MEMBER with your credentials.");
             }
-            throw new HistoryException(Reason.REJECTED, "Cannot restore " + rejected.getMessage() + " " + REPEATABLE);
+            throw new HistoryException(Reason.REJECTED, "Cannot restore " + rejected.getMessage() + " " + RETRY_HINT);
         } catch (MemoryLimitException tooLarge) {
             throw new HistoryException(Reason.TOO_LARGE, "Use zkTool.sh, because " + tooLarge.getMessage() + ".");
         }
@@ -223,7 +223,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
                 throw new HistoryException(
                         Reason.REJECTED,
                         "Restored " + created + " of " + report.missing() + " missing znodes. "
-                                + String.join(" ", notes) + " " + REPEATABLE);
+                                + String.join(" ", notes) + " " + RETRY_HINT);
             }
         }
         fields.put("deletion", HistoryFields.of(deletion));
@@ -306,7 +306,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
 
     private <T> T exclusively(long waitSecondsMax, Runnable checkCancelled, Supplier<T> work) {
         try {
-            for (long seconds = 1; !running.tryAcquire(1, TimeUnit.SECONDS); seconds++) {
+            for (long seconds = 1; !queryPermit.tryAcquire(1, TimeUnit.SECONDS); seconds++) {
                 checkCancelled.run();
                 if (seconds == waitSecondsMax) {
                     throw new HistoryException(Reason.UNAVAILABLE, "Another history query is running. Retry later.");
@@ -323,7 +323,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
             return work.get();
         } finally {
             state.ifPresent(account -> account.chargeMemory(-heapBytesMax));
-            running.release();
+            queryPermit.release();
         }
     }
 
@@ -363,16 +363,16 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         return path;
     }
 
-    private static boolean flag(Map<String, String> parameters, String name, boolean absent) {
-        return switch (parameters.getOrDefault(name, Boolean.toString(absent))) {
+    private static boolean flag(Map<String, String> parameters, String name, boolean defaultValue) {
+        return switch (parameters.getOrDefault(name, Boolean.toString(defaultValue))) {
             case "true" -> true;
             case "false" -> false;
             default -> throw new HistoryException(Reason.INVALID, "The parameter " + name + " must be true or false.");
         };
     }
 
-    private static long number(Map<String, String> parameters, String name, long absent, long max) {
-        String text = parameters.getOrDefault(name, Long.toString(absent));
+    private static long number(Map<String, String> parameters, String name, long defaultValue, long max) {
+        String text = parameters.getOrDefault(name, Long.toString(defaultValue));
         long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
         if (number < 1 || number > max) {
             throw new HistoryException(Reason.INVALID, "The parameter " + name + " must be from 1 to " + max + ".");

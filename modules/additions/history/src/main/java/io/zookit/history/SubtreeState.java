@@ -106,8 +106,9 @@ final class SubtreeState implements SnapshotSink {
             if (scope.contains(path)) {
                 PastZnode before = znodes.get(path);
                 PastZnode after = applyWrite(header, part, before);
-                boolean known = header.zxid() > newestZxid && !(part instanceof Txn.Create);
-                listener.accept(new ZnodeChange(header, part.type(), inMulti, path, known ? before : null, after));
+                // The previous state is not exact while the fuzzy snapshot may already contain this transaction.
+                boolean isExact = header.zxid() > newestZxid && !(part instanceof Txn.Create);
+                listener.accept(new ZnodeChange(header, part.type(), inMulti, path, isExact ? before : null, after));
             }
         }
     }
@@ -165,7 +166,7 @@ final class SubtreeState implements SnapshotSink {
         if (parent != null) {
             childrenChanged(parent, parent.stat().cversion(), header.zxid());
         }
-        forget(znodes.remove(path));
+        release(znodes.remove(path));
     }
 
     /**
@@ -205,7 +206,7 @@ final class SubtreeState implements SnapshotSink {
     }
 
     private PastZnode put(PastZnode znode) {
-        forget(znodes.put(znode.path(), znode));
+        release(znodes.put(znode.path(), znode));
         budget.add(znode.heapBytes());
         if (znode.isEphemeral()) {
             ephemerals
@@ -215,7 +216,8 @@ final class SubtreeState implements SnapshotSink {
         return znode;
     }
 
-    private void forget(@Nullable PastZnode znode) {
+    /** Removes a replaced or deleted znode from the heap budget and from its session's ephemeral znodes. */
+    private void release(@Nullable PastZnode znode) {
         if (znode != null) {
             budget.add(-znode.heapBytes());
             Set<String> owned = ephemerals.get(znode.stat().ephemeralOwner());

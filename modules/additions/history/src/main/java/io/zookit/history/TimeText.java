@@ -23,9 +23,13 @@ import java.util.regex.Pattern;
  * <p>A local time that occurs twice when daylight saving time ends is refused.
  */
 final class TimeText {
+    /**
+     * A time of day. The groups are the hour, the minutes with optional seconds, A or P for AM or PM, and the zone.
+     */
     private static final Pattern CLOCK =
             Pattern.compile("(?:^|[ T])(\\d{1,2}):(\\d\\d(?::\\d\\d(?:[.,]\\d+)?)?)(?: ([AP])M\\b)?"
                     + " ?((?:GMT|UTC)?[-+]\\d\\d(?::?\\d\\d)?|[A-Z]{1,5})?");
+
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
                     "[EEE ][uuuu-MM-dd][MMM d uuuu][d MMM uuuu]", Locale.US)
             .withResolverStyle(ResolverStyle.STRICT);
@@ -37,9 +41,9 @@ final class TimeText {
     static long unixMillis(String text) {
         BigDecimal number = new BigDecimal(text);
         int digits = number.toBigInteger().toString().length();
-        return number.movePointRight(digits <= 11 ? 3 : digits <= 14 ? 0 : digits <= 17 ? -3 : -6)
-                .toBigInteger()
-                .longValueExact();
+        // Seconds have up to 11 digits, milliseconds 14 and microseconds 17. Longer numbers are nanoseconds.
+        int shiftToMillis = digits <= 11 ? 3 : digits <= 14 ? 0 : digits <= 17 ? -3 : -6;
+        return number.movePointRight(shiftToMillis).toBigInteger().longValueExact();
     }
 
     /**
@@ -64,20 +68,22 @@ final class TimeText {
         String day = (text.substring(0, clock.start()) + text.substring(clock.end()))
                 .replace(",", "")
                 .strip();
-        String name = clock.group(4);
-        if (name != null && name.matches("Z|UTC|GMT|.*\\d")) {
-            ZoneId fixed = ZoneId.of(name);
+        String zoneName = clock.group(4);
+        // A fixed offset is unambiguous.
+        if (zoneName != null && zoneName.matches("Z|UTC|GMT|.*\\d")) {
+            ZoneId fixed = ZoneId.of(zoneName);
             return date(day, LocalDate.ofInstant(now, fixed))
                     .atTime(time)
                     .atZone(fixed)
                     .toInstant();
         }
         LocalDateTime local = date(day, LocalDate.ofInstant(now, zone)).atTime(time);
+        // Look for an abbreviation in the given zone first, and then in all zones.
         List<ZoneOffset> offsets =
-                name == null ? zone.getRules().getValidOffsets(local) : offsets(name, local, List.of(zone));
-        if (name != null && offsets.isEmpty()) {
+                zoneName == null ? zone.getRules().getValidOffsets(local) : offsets(zoneName, local, List.of(zone));
+        if (zoneName != null && offsets.isEmpty()) {
             offsets = offsets(
-                    name,
+                    zoneName,
                     local,
                     ZoneId.getAvailableZoneIds().stream().map(ZoneId::of).toList());
         }
@@ -100,11 +106,11 @@ final class TimeText {
     }
 
     /** Returns the offsets of those zones that have an abbreviation, such as CET, at a local time. */
-    private static List<ZoneOffset> offsets(String name, LocalDateTime local, Collection<ZoneId> zones) {
+    private static List<ZoneOffset> offsets(String zoneName, LocalDateTime local, Collection<ZoneId> zones) {
         return zones.stream()
                 .flatMap(zone -> zone.getRules().getValidOffsets(local).stream()
                         .filter(offset -> ZONE.format(local.toInstant(offset).atZone(zone))
-                                .equals(name)))
+                                .equals(zoneName)))
                 .distinct()
                 .toList();
     }

@@ -45,7 +45,7 @@ final class Timeline {
     }
 
     private final SnapshotStore snapshots;
-    private final NavigableSet<Long> stored;
+    private final NavigableSet<Long> snapshotZxids;
     private final ArchivedLog log;
     private final QueryLimits limits;
     private final List<Span> spans = new ArrayList<>();
@@ -55,23 +55,25 @@ final class Timeline {
     /**
      * Computes the spans.
      *
-     * @param stored the zxids of the snapshots. The caller must list the snapshots first and the log files afterwards,
+     * @param snapshotZxids the zxids of the snapshots. The caller must list the snapshots first and the log files afterwards,
      *     so that no snapshot is newer than the end of the log
      */
-    Timeline(SnapshotStore snapshots, NavigableSet<Long> stored, ArchivedLog log, QueryLimits limits) {
+    Timeline(SnapshotStore snapshots, NavigableSet<Long> snapshotZxids, ArchivedLog log, QueryLimits limits) {
         this.snapshots = snapshots;
-        this.stored = stored;
+        this.snapshotZxids = snapshotZxids;
         this.log = log;
         this.limits = limits;
         warnings.addAll(log.warnings());
-        NavigableSet<Long> bases = new TreeSet<>(stored);
+        NavigableSet<Long> bases = new TreeSet<>(snapshotZxids);
         if (beginsWithEmptyTree()) {
             bases.add(0L);
         } else if (bases.size() > 1) {
+            // A snapshot at zxid 0 is no base for a log that starts later.
             bases.remove(0L);
         }
+        // Each span starts at the oldest remaining base, and takes all bases that the log reaches from there.
         while (!bases.isEmpty()) {
-            long last = reach(bases.first());
+            long last = lastReachableZxid(bases.first());
             NavigableSet<Long> within = bases.headSet(last, true);
             spans.add(new Span(new TreeSet<>(within), last));
             within.clear();
@@ -92,14 +94,14 @@ final class Timeline {
      */
     private boolean beginsWithEmptyTree() {
         if (log.runs().isEmpty()) {
-            return stored.isEmpty();
+            return snapshotZxids.isEmpty();
         }
         SegmentSummary.Run run = log.runs().get(0);
-        Long older = stored.lower(run.first());
+        Long older = snapshotZxids.lower(run.first());
         if (!Zxid.follows(run.first(), 0) || run.previous() != 0 || (older != null && older != 0)) {
             return false;
         }
-        if (older != null || stored.isEmpty()) {
+        if (older != null || snapshotZxids.isEmpty()) {
             return true;
         }
         LoggedTxn first = log.firstAfter(0);
@@ -111,7 +113,7 @@ final class Timeline {
     }
 
     /** Returns the last zxid that can be reached by replaying the log from a snapshot without a gap. */
-    private long reach(long base) {
+    private long lastReachableZxid(long base) {
         long last = base;
         for (SegmentSummary.Run run : log.runs()) {
             if (run.last() <= last) {
@@ -119,11 +121,11 @@ final class Timeline {
             }
             // The zxids do not show whether the log has all transactions of an epoch. If a snapshot lies between two
             // epochs, assume a gap, because the snapshot may contain transactions that the log lacks.
-            Long snapshot = stored.higher(last);
-            boolean nextEpoch = Zxid.follows(run.first(), last)
+            Long snapshot = snapshotZxids.higher(last);
+            boolean continuesInNextEpoch = Zxid.follows(run.first(), last)
                     && run.previous() <= last
                     && (snapshot == null || snapshot >= run.first());
-            if (run.first() > last + 1 && !nextEpoch) {
+            if (run.first() > last + 1 && !continuesInNextEpoch) {
                 break;
             }
             last = run.last();
@@ -177,7 +179,7 @@ final class Timeline {
         for (int i = spans.size() - 1; i >= 0; i--) {
             Span span = spans.get(i);
             if (zxid >= span.first()) {
-                return zxid <= span.last() || (i + 1 < spans.size() && !hasGapBefore(i + 1)) ? span : null;
+                return (zxid <= span.last() || (i + 1 < spans.size() && !hasGapBefore(i + 1))) ? span : null;
             }
         }
         return null;
@@ -210,7 +212,7 @@ final class Timeline {
     private @Nullable Base load(long zxid, Scope scope) {
         SubtreeState state = new SubtreeState(scope, limits);
         try {
-            if (stored.contains(zxid)) {
+            if (snapshotZxids.contains(zxid)) {
                 snapshots.read(zxid, state);
             } else {
                 state.loadEmptyTree();
@@ -259,6 +261,9 @@ final class Timeline {
         return -1;
     }
 
+    /**
+     * Returns the zxids at which the tree can be reconstructed exactly: the usable spans, and the gaps between them.
+     */
     HistoryRange range() {
         long from = -1;
         long to = -1;
@@ -271,6 +276,7 @@ final class Timeline {
             if (from < 0) {
                 from = first;
             } else if (to != spans.get(i - 1).last() || first != spans.get(i).first() || hasGapBefore(i)) {
+                // The previous span is unusable, this one is inexact at its start, or transactions are missing.
                 gaps.add(new HistoryRange.Gap(to, first));
             }
             to = spans.get(i).last();
@@ -339,27 +345,39 @@ final class Timeline {
     /** Returns the zxid of the state at a moment. */
     long zxidOf(Moment moment) {
         long zxid = boundOf(moment);
-        // A zxid between two epochs, or below the first one, is a mistake rather than the state before it.
-        if (!moment.isTime() && !isLogged(zxid) && !isLogged(zxid + 1) && !stored.contains(zxid)) {
-            throw unreachable(moment.toString());
+        boolean available;
+        if (moment.isTime()) {
+            available = !mayFallIntoGap(moment.value(), zxid) && spanOf(zxid) != null;
+        } else {
+            // A zxid between two epochs, or below the first one, is a mistake rather than the state before it.
+            available = isLogged(zxid) || isLogged(zxid + 1) || snapshotZxids.contains(zxid);
         }
-        for (int i = 0; moment.isTime() && i < spans.size(); i++) {
-            // The time of the snapshot at the start of a span is unknown, so a time that precedes the span's first
-            // logged transaction may fall into a gap.
-            long first = spans.get(i).first();
-            boolean beforeSpan = zxid >= first
-                    && (first == 0
-                            ? !isLogged(zxid) && moment.value() < timeAfter(0)
-                            : log.runs().stream().noneMatch(run -> run.first() <= zxid && run.last() >= first)
-                                    && moment.value() < timeAfter(first));
-            if (beforeSpan && (i == 0 || hasGapBefore(i))) {
-                throw unreachable(moment.toString());
-            }
-        }
-        if (moment.isTime() && spanOf(zxid) == null) {
+        if (!available) {
             throw unreachable(moment.toString());
         }
         return zxid;
+    }
+
+    /**
+     * Returns whether a time, which {@link #boundOf} has converted to the given zxid, may precede its span. The time of
+     * the snapshot at the start of a span is unknown, so only the span's first logged transaction can rule that out.
+     */
+    private boolean mayFallIntoGap(long timeMillis, long zxid) {
+        for (int i = 0; i < spans.size(); i++) {
+            long first = spans.get(i).first();
+            boolean precedesLog = zxid >= first && !isLoggedSince(first, zxid) && timeMillis < timeAfter(first);
+            if (precedesLog && (i == 0 || hasGapBefore(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the log has a transaction from a span's base up to a zxid. For base 0, only that zxid counts. */
+    private boolean isLoggedSince(long base, long zxid) {
+        return base == 0
+                ? isLogged(zxid)
+                : log.runs().stream().anyMatch(run -> run.first() <= zxid && run.last() >= base);
     }
 
     private HistoryException unreachable(String moment) {

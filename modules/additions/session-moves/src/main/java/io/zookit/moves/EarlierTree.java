@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class EarlierTree implements TreeReader {
     private final DataTree tree;
     private final long laterZxid;
+    /** Whether {@link #find} has been called before. Later calls use the index. */
     private boolean searched;
 
     /** The earlier state of each znode that has changed since, by parent and name. */
@@ -49,6 +50,7 @@ final class EarlierTree implements TreeReader {
         Map<String, Version> changed = changedIn(asParent(path));
         for (int i = names.size() - 1; i >= 0; i--) {
             if (changed.containsKey(names.get(i))) {
+                // Remove the name by moving the last one into its slot.
                 names.set(i, names.get(names.size() - 1));
                 names.remove(names.size() - 1);
             }
@@ -71,6 +73,7 @@ final class EarlierTree implements TreeReader {
         int count = Math.max(0, tree.descendantCount(path));
         for (Version version : changed()) {
             if (version.path().startsWith(prefix)) {
+                // Add a znode that existed then, and subtract one that exists now.
                 count += (version.stat() == null ? 0 : 1) - (tree.find(version.path()) == null ? 0 : 1);
             }
         }

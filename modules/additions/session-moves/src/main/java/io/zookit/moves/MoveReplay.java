@@ -58,6 +58,7 @@ final class MoveReplay {
         } else if (request.xid() != Xid.RELAY_WATCHES) {
             return continueReplay(relay, replay, request, context);
         } else {
+            // The request holds watches to restore.
             replay.skipTo(request);
             if (!replay.add(request, context)) {
                 relay.refuseMove(MoveRefusal.permanent("the watches are malformed or exceed a limit"));
@@ -70,6 +71,10 @@ final class MoveReplay {
         return true;
     }
 
+    /**
+     * Sends the events up to the session's next executed write, then responds to the request from the history. If no
+     * such write remains, activates the watches and ends the replay. Returns like {@link #handle}.
+     */
     private boolean continueReplay(MovingConnection relay, WatchReplay replay, Request request, ReadContext context) {
         ClientConnection connection = relay.connection;
         SessionTxnWindow<MoveHistory.Write> writes = history.writes();
@@ -80,16 +85,16 @@ final class MoveReplay {
         MoveHistory.Write executed = writes.next(connection.sessionId(), replay.zxid());
         boolean precedesWrite =
                 executed != null && request instanceof ReadRequest<?> && RelayConnect.isRepeatable(request.code());
-        long target = context.tree().lastZxid();
+        long targetZxid = context.tree().lastZxid();
         if (executed != null) {
-            target = precedesWrite ? executed.previousZxid() : executed.zxid();
+            targetZxid = precedesWrite ? executed.previousZxid() : executed.zxid();
         }
-        if (!replay.advance(target, context)) {
+        if (!replay.advance(targetZxid, context)) {
             relay.refuseMove(MoveRefusal.permanent("the member no longer has the missed events"));
         } else if (executed != null && precedesWrite) {
             repeatRead(relay, replay, (ReadRequest<?>) request, executed.zxid(), context);
         } else if (executed != null) {
-            respond(relay, request, executed);
+            respondFromHistory(relay, request, executed);
         } else if (!replay.activate(context)) {
             relay.refuseMove(MoveRefusal.permanent("the watches exceed a limit"));
         } else if (relay.state.finishReplay()) {
@@ -108,15 +113,15 @@ final class MoveReplay {
             MovingConnection relay, WatchReplay replay, ReadRequest<?> read, long writeZxid, ReadContext context) {
         if (context.tree().recentVersions().covers(writeZxid)) {
             ReadContext earlier = replay.context(context, new EarlierTree(context.tree(), writeZxid));
-            ErrorCode size = reads.checkSize(relay.connection, read, earlier);
+            ErrorCode sizeError = reads.checkSize(relay.connection, read, earlier);
             JuteWriter body = replies.begin(relay.connection, read.xid(), replay.zxid());
-            replies.end(relay.connection, size == ErrorCode.OK ? read.respond(earlier, body) : size);
+            replies.end(relay.connection, sizeError == ErrorCode.OK ? read.respond(earlier, body) : sizeError);
         } else {
             relay.refuseMove(MoveRefusal.permanent("the member no longer has the state before a write"));
         }
     }
 
-    private void respond(MovingConnection relay, Request request, MoveHistory.Write executed) {
+    private void respondFromHistory(MovingConnection relay, Request request, MoveHistory.Write executed) {
         ClientConnection connection = relay.connection;
         if (!(request instanceof WriteRequest<?> write) || RelayConnect.cxid(write.xid()) != executed.cxid()) {
             // The old member refused this request without a transaction. It must not execute after a later write.

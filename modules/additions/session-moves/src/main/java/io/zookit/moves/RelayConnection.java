@@ -182,7 +182,7 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
 
     /** Writes a notice. All events and responses to writes up to the zxid must have been written; 0 leaves the relay's cursor as it is. */
     void notice(Kind kind, long zxid, byte[] data) {
-        if (takesNotices()) {
+        if (acceptsNotices()) {
             new RelayNotice(kind, zxid, flags(), data).write(replies.protocolOutput(connection));
         }
     }
@@ -197,9 +197,10 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
         replies.disconnect(connection);
     }
 
+    /** Closes the relay protocol, and returns its final notice, or {@code null} if the peer accepts none. */
     private byte @Nullable [] lastNotice(Kind kind, int moreFlags, String reason) {
         byte[] frame = null;
-        if (takesNotices()) {
+        if (acceptsNotices()) {
             JuteWriter writer = new JuteWriter(256);
             new RelayNotice(kind, 0, flags() | moreFlags, reason.getBytes(StandardCharsets.UTF_8)).write(writer);
             frame = writer.toByteArray();
@@ -212,7 +213,7 @@ sealed class RelayConnection implements ConnectionProtocol permits MovingConnect
         return frame;
     }
 
-    private boolean takesNotices() {
+    private boolean acceptsNotices() {
         return negotiated && state.phase() != RelayState.Phase.CLOSED && !connection.isClosed();
     }
 

@@ -49,7 +49,7 @@ final class RelayHeartbeats implements TimedTask {
     void add(RelayConnection relay) {
         relays.add(relay);
         count = relays.size();
-        beat(relay);
+        sendHeartbeat(relay);
         schedule(relay, server.clock().monotonicMillis());
         if (member != null && member.role.isDraining() && !relay.connection.isAdministrative()) {
             dismissOrClose(relay);
@@ -109,12 +109,12 @@ final class RelayHeartbeats implements TimedTask {
             } else if (nowMillis >= relay.state.leaveMillis()) {
                 replies.disconnect(relay.connection, Closure.TRY_ANOTHER_SERVER, "the time to leave has passed");
             } else {
+                boolean isDue = nowMillis >= relay.state.heartbeatMillis()
+                        || relay.state.hasOldCursor(
+                                nowMillis, server.state().tree().lastZxid());
                 // Unread output already shows that this member is alive, and must not grow.
-                if ((nowMillis >= relay.state.heartbeatMillis()
-                                || relay.state.hasOldCursor(
-                                        nowMillis, server.state().tree().lastZxid()))
-                        && relay.connection.transport().pendingBytes() == 0) {
-                    beat(relay);
+                if (isDue && relay.connection.transport().pendingBytes() == 0) {
+                    sendHeartbeat(relay);
                 }
                 schedule(relay, nowMillis);
             }
@@ -129,7 +129,7 @@ final class RelayHeartbeats implements TimedTask {
         nextMillis = Math.min(nextMillis, Math.min(relay.state.heartbeatMillis(), relay.state.leaveMillis()));
     }
 
-    private void beat(RelayConnection relay) {
+    private void sendHeartbeat(RelayConnection relay) {
         if (member != null) {
             if (member.role.serves()) {
                 relay.state.logsMoves(member.leaderChecksMoves());

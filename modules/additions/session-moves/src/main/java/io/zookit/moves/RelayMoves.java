@@ -145,6 +145,7 @@ final class RelayMoves {
                 : move.cursor() >= changes.knownAfter();
     }
 
+    /** Returns whether this member still has the state before the session's first write after the cursor, if any. */
     private boolean hasVersions(long sessionId, Move move) {
         MoveHistory.Write first = history.writes().next(sessionId, move.cursor());
         RecentVersions versions = state.tree().recentVersions();

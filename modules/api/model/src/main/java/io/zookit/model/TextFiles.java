@@ -39,13 +39,13 @@ public final class TextFiles {
             throw new IOException(
                     "it is larger than " + (BYTES_MAX >> 20) + " MB, which is too large for a configuration file");
         }
-        if (begins(bytes, 0xef, 0xbb, 0xbf)) {
+        if (startsWith(bytes, 0xef, 0xbb, 0xbf)) {
             return new String(bytes, 3, bytes.length - 3, encoding);
         }
-        if (begins(bytes, 0xff, 0xfe, 0, 0) || begins(bytes, 0, 0, 0xfe, 0xff)) {
+        if (startsWith(bytes, 0xff, 0xfe, 0, 0) || startsWith(bytes, 0, 0, 0xfe, 0xff)) {
             return wide.apply(decode(bytes, Charset.forName("UTF-32")));
         }
-        if (begins(bytes, 0xff, 0xfe) || begins(bytes, 0xfe, 0xff)) {
+        if (startsWith(bytes, 0xff, 0xfe) || startsWith(bytes, 0xfe, 0xff)) {
             return wide.apply(decode(bytes, StandardCharsets.UTF_16));
         }
         String text = new String(bytes, encoding);
@@ -83,7 +83,7 @@ public final class TextFiles {
         }
     }
 
-    private static boolean begins(byte[] bytes, int... mark) {
+    private static boolean startsWith(byte[] bytes, int... mark) {
         for (int i = 0; i < mark.length; i++) {
             if (i >= bytes.length || (bytes[i] & 0xff) != mark[i]) {
                 return false;

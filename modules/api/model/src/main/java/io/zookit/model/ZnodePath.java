@@ -63,6 +63,7 @@ public final class ZnodePath {
         return dots ? "relative component at position " + start : null;
     }
 
+    /** Like ZooKeeper, forbids control characters, surrogates, the private use area and the specials block. */
     private static boolean isForbidden(char c) {
         return c <= '\u001f' || (c >= '\u007f' && c <= '\u009f') || (c >= '\ud800' && c <= '\uf8ff') || c >= '\ufff0';
     }

@@ -56,10 +56,10 @@ public final class ChangeStream implements AutoCloseable {
 
     private TreeComparison comparison;
     private Phase phase = Phase.DISCONNECTED;
-    /** A connection counter, used to ignore responses to requests from an earlier connection. */
-    private int connection;
+    /** Changes at each connection loss and restart, so that responses to earlier requests are ignored. */
+    private int generation;
     /** Whether the subtree must be read before the stream can continue. */
-    private boolean compares;
+    private boolean needsComparison;
     /** All changes up to this zxid have been delivered. */
     private volatile long deliveredUpTo;
     /**
@@ -70,6 +70,7 @@ public final class ChangeStream implements AutoCloseable {
     private long newestZxid = WatchEvent.NO_ZXID;
 
     private final List<WatchEvent> newest = new ArrayList<>();
+    /** The changes of {@code newest} that the current replay or comparison must still skip. */
     private ArrayDeque<WatchEvent> alreadyDelivered = new ArrayDeque<>();
 
     /** @param since the zxid up to which the listener already has all changes, or {@link #FROM_SNAPSHOT} */
@@ -78,8 +79,8 @@ public final class ChangeStream implements AutoCloseable {
         this.listener = listener;
         this.requests = requests;
         this.deliveredUpTo = since;
-        this.compares = since == FROM_SNAPSHOT;
-        this.comparison = new TreeComparison(compares, this::deliverDifference);
+        this.needsComparison = since == FROM_SNAPSHOT;
+        this.comparison = new TreeComparison(needsComparison, this::deliverDifference);
     }
 
     /**
@@ -125,7 +126,7 @@ public final class ChangeStream implements AutoCloseable {
             deliveredUpTo = Math.max(deliveredUpTo, settled);
         }
         phase = Phase.DISCONNECTED;
-        connection++;
+        generation++;
         if (!comparison.lost()) {
             end(new ClientException(
                     ErrorCode.CONNECTION_LOSS, path, false, "The connection was lost repeatedly at the same znode."));
@@ -135,7 +136,7 @@ public final class ChangeStream implements AutoCloseable {
     /** Ends the stream because it has failed or the session has ended. */
     void end(ClientException why) {
         if (phase != Phase.ENDED) {
-            deliver(() -> listener.ended(why));
+            callListener(() -> listener.ended(why));
             phase = Phase.ENDED;
             requests.unwatch(path, watcher);
         }
@@ -143,7 +144,7 @@ public final class ChangeStream implements AutoCloseable {
 
     private void begin() {
         phase = Phase.CATCHING_UP;
-        connection++;
+        generation++;
         alreadyDelivered = new ArrayDeque<>(newest);
         onResponse(requests.watch(path, watcher), serverZxid -> {
             if (serverZxid < deliveredUpTo) {
@@ -163,7 +164,7 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private void resume() {
-        if (compares) {
+        if (needsComparison) {
             compare();
         } else {
             catchUp();
@@ -175,32 +176,32 @@ public final class ChangeStream implements AutoCloseable {
      * with the server's.
      */
     private void startOver() {
-        long foreign = deliveredUpTo;
+        long foreignZxid = deliveredUpTo;
         deliveredUpTo = FROM_SNAPSHOT;
         newestZxid = WatchEvent.NO_ZXID;
         newest.clear();
         alreadyDelivered.clear();
         comparison = new TreeComparison(false, this::deliverDifference);
-        miss(foreign);
+        reportMissed(foreignZxid);
     }
 
     private void catchUp() {
-        onResponse(requests.changes(path, deliveredUpTo), this::take, failure -> {
+        onResponse(requests.changes(path, deliveredUpTo), this::onReplayPart, failure -> {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
-                miss(deliveredUpTo);
+                reportMissed(deliveredUpTo);
             } else {
-                refused(failure);
+                onRequestFailed(failure);
             }
         });
     }
 
-    private void take(StreamRequests.Part part) {
+    private void onReplayPart(StreamRequests.Part part) {
         if (part.knownAfter() == ChangesRequest.UNKNOWN_HISTORY) {
             startOver();
             return;
         }
         if (part.knownAfter() > deliveredUpTo) {
-            miss(deliveredUpTo);
+            reportMissed(deliveredUpTo);
             return;
         }
         for (WatchEvent change : part.changes()) {
@@ -216,9 +217,9 @@ public final class ChangeStream implements AutoCloseable {
         }
     }
 
-    private void miss(long afterZxid) {
-        deliver(() -> listener.missed(afterZxid));
-        compares = true;
+    private void reportMissed(long afterZxid) {
+        callListener(() -> listener.missed(afterZxid));
+        needsComparison = true;
         compare();
     }
 
@@ -233,15 +234,15 @@ public final class ChangeStream implements AutoCloseable {
             String znode = next;
             onResponse(requests.list(znode), listing -> {
                 comparison.take(znode, listing);
-                listed(listing.newest());
+                onListed(listing.newest());
             });
         }
     }
 
-    private void listed(long serverZxid) {
+    private void onListed(long serverZxid) {
         if (phase == Phase.COMPARING && comparison.isDone()) {
             comparison.completed();
-            compares = false;
+            needsComparison = false;
             deliveredUpTo = Math.max(deliveredUpTo, serverZxid);
             live();
         } else {
@@ -252,15 +253,15 @@ public final class ChangeStream implements AutoCloseable {
     private void live() {
         if (phase != Phase.ENDED) {
             phase = Phase.LIVE;
-            deliver(() -> listener.upToDate(deliveredUpTo));
+            callListener(() -> listener.upToDate(deliveredUpTo));
         }
     }
 
     private void onWatchEvent(WatchEvent event) {
-        guard(() -> event(event));
+        guard(() -> handleEvent(event));
     }
 
-    private void event(WatchEvent event) {
+    private void handleEvent(WatchEvent event) {
         boolean accepting = phase == Phase.LIVE || phase == Phase.COMPARING;
         if (event.type() == WatchEvent.Type.PERSISTENT_WATCH_REMOVED) {
             removed();
@@ -310,11 +311,11 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private void notifyListener(WatchEvent change) {
-        deliver(() -> listener.changed(change));
+        callListener(() -> listener.changed(change));
     }
 
     /** Calls the listener. An exception is logged and does not end the stream. */
-    private void deliver(Runnable callback) {
+    private void callListener(Runnable callback) {
         if (phase != Phase.ENDED) {
             try {
                 callback.run();
@@ -325,20 +326,20 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     private <T> void onResponse(CompletableFuture<T> response, Consumer<T> next) {
-        onResponse(response, next, this::refused);
+        onResponse(response, next, this::onRequestFailed);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // guard() catches every failure.
-    private <T> void onResponse(CompletableFuture<T> response, Consumer<T> next, Consumer<ClientException> refusal) {
-        int requestConnection = connection;
+    private <T> void onResponse(CompletableFuture<T> response, Consumer<T> next, Consumer<ClientException> onFailure) {
+        int requestGeneration = generation;
         response.whenComplete((value, failure) -> guard(() -> {
-            if (requestConnection != connection || phase == Phase.ENDED) {
+            if (requestGeneration != generation || phase == Phase.ENDED) {
                 return;
             }
             if (failure == null) {
                 next.accept(value);
             } else if (cause(failure) instanceof ClientException known) {
-                refusal.accept(known);
+                onFailure.accept(known);
             } else {
                 throw new IllegalStateException("a request failed with an unexpected exception", failure);
             }
@@ -349,7 +350,7 @@ public final class ChangeStream implements AutoCloseable {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
-    private void refused(ClientException failure) {
+    private void onRequestFailed(ClientException failure) {
         switch (failure.code()) {
             case CONNECTION_LOSS, SESSION_EXPIRED, AUTH_FAILED -> {
                 // Nothing to do: the stream is notified separately of the connection loss or the end of the session.

@@ -65,7 +65,7 @@ final class ClientSession {
     private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
     private static final Duration TIMEOUT_MAX = Duration.ofMillis(Integer.MAX_VALUE);
 
-    private final int wantedTimeout;
+    private final int requestedTimeout;
     private final boolean readOnlyAccepted;
     private final ServerList servers;
     private final Callbacks callbacks;
@@ -76,7 +76,7 @@ final class ClientSession {
     private final OutputBuffer frames = new OutputBuffer();
     private final Heartbeats heartbeats;
     private final WatcherDispatcher watchers;
-    private final RequestDispatcher exchange;
+    private final RequestDispatcher requests;
     private final Credentials credentials = new Credentials();
     private final SessionCredentials sessionCredentials;
     private final ConnectFailures connectFailures = new ConnectFailures();
@@ -87,20 +87,20 @@ final class ClientSession {
     private long connectSentAt;
     private long closeDeadline = NEVER;
     private @Nullable SaslHandshake sasl;
-    private LongConsumer lossListener = settled -> {};
+    private LongConsumer lossListener = settledZxid -> {};
 
     ClientSession(ClientOptions options, ServerList servers, Callbacks callbacks) {
-        this.wantedTimeout = timeoutMillis(options.sessionTimeout());
+        this.requestedTimeout = timeoutMillis(options.sessionTimeout());
         this.readOnlyAccepted = options.readOnly();
         this.servers = servers;
         this.sessionCredentials = new SessionCredentials(options);
         this.callbacks = callbacks;
         this.troubleListener = options.troubleListener();
         this.stateHolder = new SessionStateHolder(callbacks, options.stateListener());
-        this.timers = new SessionTimers(wantedTimeout);
+        this.timers = new SessionTimers(requestedTimeout);
         this.heartbeats = new Heartbeats(frames, timers);
         this.watchers = new WatcherDispatcher(servers, callbacks);
-        this.exchange =
+        this.requests =
                 new RequestDispatcher(watchers, sessionCredentials, frames, heartbeats, timers, stateHolder, callbacks);
     }
 
@@ -128,11 +128,11 @@ final class ClientSession {
 
     /** Returns the feature flags of the current connection. Thread-safe. */
     KeeperFeatures features() {
-        return exchange.features();
+        return requests.features();
     }
 
     boolean supportsIndependentWatches() {
-        return exchange.supportsIndependentWatches();
+        return requests.supportsIndependentWatches();
     }
 
     /** Returns the output buffer, which the driver sends and clears. */
@@ -177,14 +177,14 @@ final class ClientSession {
         if (stateHolder.isOver()) {
             stateHolder.fail(call, false);
         } else {
-            exchange.submit(call, now);
+            requests.submit(call, now);
         }
     }
 
     /** Removes one watcher, and the server's watch if no other watcher needs it. */
     void unwatch(Call.WatcherRemoval watcherRemoval, long now) {
         if (!stateHolder.isOver()) {
-            exchange.unwatch(watcherRemoval, now);
+            requests.unwatch(watcherRemoval, now);
         }
     }
 
@@ -244,7 +244,7 @@ final class ClientSession {
     }
 
     ConnectRequest connectRequest() {
-        return sessionCredentials.request(position.seen(), wantedTimeout, readOnlyAccepted);
+        return sessionCredentials.request(position.seen(), requestedTimeout, readOnlyAccepted);
     }
 
     /** Returns whether a frame starts the relay protocol. The bit is set in such a connect response, and in the xid of a refusal notice. */
@@ -262,26 +262,26 @@ final class ClientSession {
     }
 
     /** Records a failed connection attempt. */
-    void unreachable(String why) {
-        connectFailures.add(why);
+    void unreachable(String reason) {
+        connectFailures.add(reason);
     }
 
     /** Reports, once per outage, that all servers have been tried without success. */
     void unserved() {
         if (connectFailures.markReported() && !stateHolder.isOver()) {
-            String why = connectFailures.text(servers);
-            callbacks.later(() -> troubleListener.accept(why));
+            String reason = connectFailures.text(servers);
+            callbacks.later(() -> troubleListener.accept(reason));
         }
     }
 
     /** Handles a connection loss. */
-    void disconnected(String why, long now) {
+    void disconnected(String reason, long now) {
         link = Link.DOWN;
-        connectFailures.add(why);
+        connectFailures.add(reason);
         frames.out().clear();
-        long settled = position.settled();
-        callbacks.later(() -> lossListener.accept(settled));
-        if (exchange.lost(why, now)) {
+        long settledZxid = position.settled();
+        callbacks.later(() -> lossListener.accept(settledZxid));
+        if (requests.lost(reason, now)) {
             end(SessionState.CLOSED);
         }
         if (!stateHolder.isOver()) {
@@ -317,17 +317,17 @@ final class ClientSession {
             timers.suspendLease();
         }
         switch (xid) {
-            case Xid.PING -> exchange.pinged(error == 0, now);
+            case Xid.PING -> requests.pinged(error == 0, now);
             case Xid.SET_WATCHES -> {
                 if (error != 0) {
                     callbacks.warn("The server did not restore all watches after a reconnect: " + codeOf(error));
                 }
             }
-            case Xid.NOTIFICATION -> exchange.event(zxid, frame);
+            case Xid.NOTIFICATION -> requests.event(zxid, frame);
             case Xid.AUTH -> handleAuthResponse(zxid, error);
             default -> {
                 ErrorCode code = keeper.isTimeout(error) ? ErrorCode.OPERATION_TIMEOUT : codeOf(error);
-                if (exchange.answered(xid, zxid, code, frame, now)) {
+                if (requests.answered(xid, zxid, code, frame, now)) {
                     end(SessionState.CLOSED);
                 }
             }
@@ -351,7 +351,7 @@ final class ClientSession {
             return "the session is closed";
         }
         if (link == Link.DOWN) {
-            List<Call<?>> timedOut = exchange.takeTimedOut(now);
+            List<Call<?>> timedOut = requests.takeTimedOut(now);
             timedOut.addAll(credentials.takeTimedOut(now));
             for (Call<?> call : timedOut) {
                 callbacks.complete(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
@@ -374,7 +374,7 @@ final class ClientSession {
     long nextTick() {
         long next = closeDeadline == NEVER ? NEVER : closeDeadline + 1;
         if (link == Link.DOWN) {
-            next = Math.min(next, Math.min(exchange.nextTimeout(), credentials.nextTimeout()));
+            next = Math.min(next, Math.min(requests.nextTimeout(), credentials.nextTimeout()));
             return sessionCredentials.isKnownToAll() ? Math.min(next, timers.expiryDeadline()) : next;
         }
         next = Math.min(next, timers.readDeadline());
@@ -382,14 +382,14 @@ final class ClientSession {
     }
 
     private void handleConnectResponse(JuteReader frame, long now) {
-        int granted = sessionCredentials.read(frame);
-        if (granted == 0) {
+        int grantedTimeout = sessionCredentials.read(frame);
+        if (grantedTimeout == 0) {
             // The session no longer exists. If the client was closing it, report CLOSED: the close request may have
             // succeeded, and its response may have been lost with the previous connection.
             end(closeDeadline == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
             return;
         }
-        timers.granted(granted);
+        timers.granted(grantedTimeout);
         timers.acknowledged(connectSentAt);
         if (keeper.handshakeAccepted()) {
             link = Link.IDENTIFYING;
@@ -411,18 +411,18 @@ final class ClientSession {
         }
     }
 
-    private void continueSasl(SaslHandshake by, byte @Nullable [] body, long now) {
-        if (!by.refusal().isEmpty()) {
-            refuse(by.refusal());
+    private void continueSasl(SaslHandshake handshake, byte @Nullable [] body, long now) {
+        if (!handshake.refusal().isEmpty()) {
+            failAuthentication(handshake.refusal());
         } else if (body == null) {
             serve(now);
         } else {
-            exchange.continueSasl(body);
+            requests.continueSasl(body);
         }
     }
 
-    private void refuse(String why) {
-        stateHolder.refused(why);
+    private void failAuthentication(String reason) {
+        stateHolder.refused(reason);
         end(SessionState.AUTH_FAILED);
     }
 
@@ -431,14 +431,14 @@ final class ClientSession {
         link = Link.UP;
         connectFailures.end();
         credentials.sendAll().forEach(body -> frames.write(Xid.AUTH, OpCode.AUTH, body));
-        position.begin(exchange.begin(position.settled(), now));
+        position.begin(requests.begin(position.settled(), now));
         stateHolder.transitionTo(
                 sessionCredentials.isReadOnly() ? SessionState.CONNECTED_READ_ONLY : SessionState.CONNECTED);
     }
 
     private void handleAuthResponse(long renewalKey, int error) {
         if (error != 0) {
-            refuse("the server rejected the credentials");
+            failAuthentication("the server rejected the credentials");
             return;
         }
         Call.Completion completion = credentials.accepted(renewalKey);
@@ -452,10 +452,10 @@ final class ClientSession {
         end(SessionState.CLOSED);
     }
 
-    private void end(SessionState last) {
+    private void end(SessionState finalState) {
         if (!stateHolder.isOver()) {
-            stateHolder.transitionTo(last);
-            exchange.end();
+            stateHolder.transitionTo(finalState);
+            requests.end();
             credentials.takeOpen().forEach(call -> stateHolder.fail(call, false));
         }
     }

@@ -88,7 +88,7 @@ final class MultiRequests {
      */
     static List<Change.Result> results(JuteReader response, List<Change> changes, UnaryOperator<String> toClient) {
         List<Change.Result> results = new ArrayList<>();
-        for (OpCode type = next(response); type != null; type = next(response)) {
+        for (OpCode type = nextOperation(response); type != null; type = nextOperation(response)) {
             if (results.size() == changes.size()) {
                 throw new WireFormatException(
                         "the response to a multi of " + changes.size() + " operations has too many results");
@@ -97,7 +97,7 @@ final class MultiRequests {
             results.add(
                     switch (type) {
                         case ERROR -> {
-                            checkRefusal(ClientSession.codeOf(response.readInt()), path);
+                            throwIfCause(ClientSession.codeOf(response.readInt()), path);
                             yield new Change.Result(path, null);
                         }
                         case CREATE -> new Change.Result(toClient.apply(response.readRequiredString()), null);
@@ -117,14 +117,14 @@ final class MultiRequests {
      * Throws if the code shows that this change caused the multi to fail. The codes of the other changes only mean that
      * they were not applied.
      */
-    private static void checkRefusal(ErrorCode code, String path) {
+    private static void throwIfCause(ErrorCode code, String path) {
         if (code != ErrorCode.OK && code != ErrorCode.RUNTIME_INCONSISTENCY) {
             throw new ClientException(code, path, false, ClientException.messageOf(code, path));
         }
     }
 
     /** Reads the next header and returns its operation, or {@code null} at the end. */
-    private static @Nullable OpCode next(JuteReader response) {
+    private static @Nullable OpCode nextOperation(JuteReader response) {
         int type = response.readInt();
         boolean done = response.readBoolean();
         response.readInt();

@@ -78,15 +78,16 @@ final class PendingCalls {
         if (first != null) {
             first.losses++;
         }
+        // Go from the newest request to the oldest, so that each read knows whether a write follows it.
         boolean writeFollows = false;
         while (!outstanding.isEmpty()) {
             Call<?> call = outstanding.removeLast();
             writeFollows |= call.isWrite();
-            boolean repeats = call.isRepeatable() && call.losses < LOSSES_MAX;
-            if (repeats && writeFollows && call.operation != OpCode.CLOSE_SESSION) {
+            boolean mayRetry = call.isRepeatable() && call.losses < LOSSES_MAX;
+            if (mayRetry && writeFollows && call.operation != OpCode.CLOSE_SESSION) {
                 call.overtaken = true;
                 lost.addFirst(call);
-            } else if (repeats) {
+            } else if (mayRetry) {
                 call.connectionDeadline = connectionDeadline;
                 unsent.addFirst(call);
             } else {
@@ -100,11 +101,11 @@ final class PendingCalls {
     List<Call<?>> takeTimedOut(long now) {
         List<Call<?>> timedOut = new ArrayList<>();
         unsent.removeIf(call -> {
-            boolean over = now > call.connectionDeadline;
-            if (over) {
+            boolean expired = now > call.connectionDeadline;
+            if (expired) {
                 timedOut.add(call);
             }
-            return over;
+            return expired;
         });
         return timedOut;
     }

@@ -27,12 +27,12 @@ final class RequestDispatcher {
     private final SessionTimers timers;
     private final SessionStateHolder stateHolder;
     private final ClientSession.Callbacks callbacks;
-    private boolean open;
+    private boolean connected;
     /**
      * False once a server turns out not to support {@code removeWatches}. Apache ZooKeeper before 3.5 closes the
      * connection on that request.
      */
-    private boolean removesWatches = true;
+    private boolean supportsRemoveWatches = true;
 
     private volatile boolean independentWatches;
 
@@ -79,7 +79,7 @@ final class RequestDispatcher {
             return;
         }
         call.connectionDeadline = now + timers.timeoutMillis();
-        if (open && !heartbeats.isProbing()) {
+        if (connected && !heartbeats.isProbing()) {
             send(call, now);
         } else {
             calls.hold(call);
@@ -92,7 +92,7 @@ final class RequestDispatcher {
             callbacks.complete(call.refused(ErrorCode.NO_WATCHER));
             return true;
         }
-        if (open || !watchRemoval.evenAlone()) {
+        if (connected || !watchRemoval.evenAlone()) {
             return false;
         }
         watchers.remove(watchRemoval);
@@ -127,11 +127,11 @@ final class RequestDispatcher {
      * @return the number of {@code setWatches} requests sent
      */
     int begin(long settledZxid, long now) {
-        open = true;
+        connected = true;
         independentWatches = sessionCredentials.supportsChanges();
-        SetWatchesBatches parts = watchers.parts(SET_WATCHES_BYTES, settledZxid);
-        List<byte[]> bodies = parts.bodies();
-        bodies.forEach(body -> frames.write(Xid.SET_WATCHES, parts.operation(), body));
+        SetWatchesBatches batches = watchers.parts(SET_WATCHES_BYTES, settledZxid);
+        List<byte[]> bodies = batches.bodies();
+        bodies.forEach(body -> frames.write(Xid.SET_WATCHES, batches.operation(), body));
         sendWaiting(now);
         return bodies.size();
     }
@@ -162,21 +162,23 @@ final class RequestDispatcher {
         if (call.watcherRemoval == null) {
             watchers.answered(call, code);
         } else if (WatcherDispatcher.isSet(call, code)) {
+            // The watcher was removed while its request was in flight, and the server has now set the watch.
             boolean wasRecursive = call.watching != null && call.watching.kind() == Watches.Kind.PERSISTENT_RECURSIVE;
             removeWatch(call.watcherRemoval, wasRecursive, now);
         }
-        callbacks.complete(code == ErrorCode.OK ? read(call, body) : call.refused(code));
+        callbacks.complete(code == ErrorCode.OK ? decode(call, body) : call.refused(code));
         if (call.operation != OpCode.CLOSE_SESSION && code == ErrorCode.UNIMPLEMENTED) {
             // removeWatches and createContainer were introduced in the same ZooKeeper version, so a server that lacks
             // either one does not support removeWatches.
-            removesWatches &= call.operation != OpCode.REMOVE_WATCHES && call.operation != OpCode.CREATE_CONTAINER;
+            supportsRemoveWatches &=
+                    call.operation != OpCode.REMOVE_WATCHES && call.operation != OpCode.CREATE_CONTAINER;
             heartbeats.probe(now);
         }
         return call.operation == OpCode.CLOSE_SESSION;
     }
 
     /** Decodes a response. A malformed one fails its call, and the rethrown exception closes the connection. */
-    private Call.Completion read(Call<?> call, JuteReader body) {
+    private Call.Completion decode(Call<?> call, JuteReader body) {
         try {
             return call.answered(body);
         } catch (WireFormatException | IllegalArgumentException unreadable) {
@@ -201,10 +203,9 @@ final class RequestDispatcher {
      */
     private void removeWatch(Call.WatcherRemoval watcherRemoval, boolean wasRecursive, long now) {
         String path = watcherRemoval.path();
-        WatchType type = wasRecursive && independentWatches && isWatched(watcherRemoval.type(), path)
-                ? WatchType.PERSISTENT_RECURSIVE
-                : watcherRemoval.type();
-        if (open && removesWatches && !isWatched(type, path)) {
+        boolean recursiveOnly = wasRecursive && independentWatches && isWatched(watcherRemoval.type(), path);
+        WatchType type = recursiveOnly ? WatchType.PERSISTENT_RECURSIVE : watcherRemoval.type();
+        if (connected && supportsRemoveWatches && !isWatched(type, path)) {
             submit(watcherRemoval.removal().apply(type), now);
         }
     }
@@ -218,8 +219,8 @@ final class RequestDispatcher {
      *
      * @return whether the response to the close request was lost with it
      */
-    boolean lost(String why, long now) {
-        open = false;
+    boolean lost(String reason, long now) {
+        connected = false;
         features.reset();
         boolean closed = false;
         for (Call<?> call : calls.lose(now + timers.timeoutMillis())) {
@@ -229,7 +230,7 @@ final class RequestDispatcher {
                 callbacks.complete(call.failed(
                         ErrorCode.CONNECTION_LOSS,
                         !call.isRepeatable(),
-                        "The connection was lost before the response arrived: " + why));
+                        "The connection was lost before the response arrived: " + reason));
             }
         }
         return closed;
@@ -248,7 +249,7 @@ final class RequestDispatcher {
 
     /** Fails all pending requests because the session has ended. */
     void end() {
-        open = false;
+        connected = false;
         for (Call<?> call : calls.takeOutstanding()) {
             if (call.operation != OpCode.CLOSE_SESSION) {
                 stateHolder.fail(call, !call.isRepeatable());

@@ -117,17 +117,17 @@ final class ServerChannel {
         if (established && (sending.hasRemaining() || wire.isFull())) {
             wire.write(sending);
         }
-        boolean more = wire.isFull() || (established && (sending.hasRemaining() || pending.size() > 0));
-        int wanted = (more ? SelectionKey.OP_WRITE : 0) | (reads || !established ? SelectionKey.OP_READ : 0);
-        if (key.interestOps() != wanted) {
-            key.interestOps(wanted);
+        boolean hasUnsent = wire.isFull() || (established && (sending.hasRemaining() || pending.size() > 0));
+        int interestOps = (hasUnsent ? SelectionKey.OP_WRITE : 0) | (reads || !established ? SelectionKey.OP_READ : 0);
+        if (key.interestOps() != interestOps) {
+            key.interestOps(interestOps);
         }
     }
 
-    void close(String why) {
+    void close(String reason) {
         SocketChannel old = socket;
         if (!closed && old != null) {
-            LOG.debug("Connection to {} closed: {}", endpoint, why);
+            LOG.debug("Connection to {} closed: {}", endpoint, reason);
             try (old) {
                 if (wire != null) {
                     wire.end();

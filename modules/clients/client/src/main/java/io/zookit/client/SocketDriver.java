@@ -46,8 +46,10 @@ final class SocketDriver implements Runnable {
     private final Selector selector;
     private final WritableServerProbe writableProbe;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+    /** Whether the I/O thread will check for tasks before it blocks, so that no selector wake-up is needed. */
     private final AtomicBoolean awake = new AtomicBoolean();
-    private volatile boolean over;
+
+    private volatile boolean terminated;
 
     /** The session's connection, unless the mover has taken it over. */
     private @Nullable ServerChannel channel;
@@ -63,7 +65,7 @@ final class SocketDriver implements Runnable {
 
     private long connectAt;
     private long connectDeadline;
-    private long servedSince;
+    private long connectedSince;
 
     /**
      * @param security the TLS and SASL configuration
@@ -91,7 +93,7 @@ final class SocketDriver implements Runnable {
     /** Runs a task on the I/O thread. */
     void execute(Runnable task) {
         tasks.add(task);
-        if (over) {
+        if (terminated) {
             runTasksAfterEnd();
         } else if (!awake.getAndSet(true)) {
             selector.wakeup();
@@ -128,7 +130,7 @@ final class SocketDriver implements Runnable {
             session.abandon();
             writableProbe.stop();
             close("the session has ended");
-            over = true;
+            terminated = true;
             runTasksAfterEnd();
         }
     }
@@ -141,13 +143,13 @@ final class SocketDriver implements Runnable {
         callbacks.dispatch(0);
         awake.set(false);
         if (tasks.isEmpty() && !session.state().isFinal()) {
-            selector.select(Math.max(1, wakeAt() - now()));
+            selector.select(Math.max(1, nextWakeUp() - now()));
         }
-        for (SelectionKey ready : selector.selectedKeys()) {
-            if (ready.attachment() instanceof WritableServerProbe search) {
-                search.ready(ready);
-            } else if (ready.isValid() && ready.attachment() instanceof ServerChannel from) {
-                ready(from, ready);
+        for (SelectionKey key : selector.selectedKeys()) {
+            if (key.attachment() instanceof WritableServerProbe probe) {
+                probe.ready(key);
+            } else if (key.isValid() && key.attachment() instanceof ServerChannel from) {
+                onSelected(from, key);
             }
         }
         selector.selectedKeys().clear();
@@ -161,14 +163,14 @@ final class SocketDriver implements Runnable {
         if (mover != null) {
             mover.tick(callbacks.isBehind(), now);
         }
-        String gone = session.tick(now);
-        if (gone != null && callbacks.isBehind() && !session.state().isFinal()) {
+        String closeReason = session.tick(now);
+        if (closeReason != null && callbacks.isBehind() && !session.state().isFinal()) {
             LOG.warn(
                     "A watcher or listener is blocked and the callback queue is full. Disconnecting from {}", endpoint);
             close("a watcher or listener is blocked and the callback queue is full");
-        } else if (gone != null) {
-            close(gone);
-        } else if (isConnecting() && !session.isServed() && now > connectDeadline) {
+        } else if (closeReason != null) {
+            close(closeReason);
+        } else if (hasConnection() && !session.isServed() && now > connectDeadline) {
             close("timed out waiting for a response");
         }
         if (session.state() == SessionState.CONNECTED_READ_ONLY) {
@@ -179,14 +181,14 @@ final class SocketDriver implements Runnable {
                 connectAt = now;
             }
         }
-        if (!isConnecting() && !session.state().isFinal() && now >= connectAt) {
+        if (!hasConnection() && !session.state().isFinal() && now >= connectAt) {
             connect(now);
         }
     }
 
-    private long wakeAt() {
+    private long nextWakeUp() {
         long tick = Math.min(session.nextTick(), mover == null ? Long.MAX_VALUE : mover.deadlineMillis());
-        if (!isConnecting()) {
+        if (!hasConnection()) {
             return Math.min(tick, connectAt);
         }
         if (mover != null && mover.hasWork()) {
@@ -207,7 +209,7 @@ final class SocketDriver implements Runnable {
     }
 
     /** Returns whether the session has a connection, or is opening one. */
-    private boolean isConnecting() {
+    private boolean hasConnection() {
         return channel != null || mover != null;
     }
 
@@ -221,7 +223,7 @@ final class SocketDriver implements Runnable {
         } catch (UnknownHostException failure) {
             session.unreachable(failure.toString());
             recordFailedAttempt();
-            pause();
+            scheduleReconnect();
         }
     }
 
@@ -233,15 +235,15 @@ final class SocketDriver implements Runnable {
     private void open(ServerChannel next) {
         try {
             if (next.open(selector)) {
-                begin(next);
+                startHandshake(next);
             }
         } catch (IOException failure) {
-            failed(next, failure);
+            onFailure(next, failure);
         }
     }
 
     /** Starts the session handshake on an established channel. */
-    private void begin(ServerChannel established) throws IOException {
+    private void startHandshake(ServerChannel established) throws IOException {
         if (mover == null) {
             Endpoint at = established.endpoint();
             // This may block while it contacts a Kerberos server.
@@ -252,30 +254,30 @@ final class SocketDriver implements Runnable {
         }
     }
 
-    private void ready(ServerChannel from, SelectionKey ready) {
+    private void onSelected(ServerChannel from, SelectionKey key) {
         try {
             if (!from.isEstablished()) {
                 if (from.establish()) {
-                    begin(from);
+                    startHandshake(from);
                 }
-            } else if (ready.isReadable()) {
+            } else if (key.isReadable()) {
                 receive(from);
             }
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            failed(from, failure);
+            onFailure(from, failure);
         }
     }
 
-    private void failed(ServerChannel from, Exception failure) {
+    private void onFailure(ServerChannel from, Exception failure) {
         if (mover != null && failure instanceof IOException) {
-            mover.failed(from, text(failure));
+            mover.failed(from, describe(failure));
         } else {
-            close(text(failure));
+            close(describe(failure));
         }
     }
 
     /** Describes a failure. The message is enough for an I/O error; other exceptions also need their class name. */
-    private static String text(Exception failure) {
+    private static String describe(Exception failure) {
         String message = failure.getMessage();
         return message == null || !(failure instanceof IOException) ? failure.toString() : message;
     }
@@ -284,22 +286,22 @@ final class SocketDriver implements Runnable {
      * Reads until no input is left, because the selector does not report bytes that the TLS layer has already buffered.
      */
     private void receive(ServerChannel from) throws IOException {
-        boolean before = session.isServed();
-        boolean full = true;
-        while (full && from.isEstablished() && !session.state().isFinal() && !callbacks.isBehind()) {
-            full = from.read();
-            takeFrames(from);
+        boolean wasServed = session.isServed();
+        boolean mayHaveMore = true;
+        while (mayHaveMore && from.isEstablished() && !session.state().isFinal() && !callbacks.isBehind()) {
+            mayHaveMore = from.read();
+            processFrames(from);
         }
-        from.paused(full && from.isEstablished());
-        if (!before && session.isServed()) {
-            servedSince = now();
+        from.paused(mayHaveMore && from.isEstablished());
+        if (!wasServed && session.isServed()) {
+            connectedSince = now();
             failedAttempts = 0;
             LOG.debug("Connected to {}", from.endpoint());
-            writableProbe.begin(servedSince);
+            writableProbe.begin(connectedSince);
         }
     }
 
-    private void takeFrames(ServerChannel from) {
+    private void processFrames(ServerChannel from) {
         int bytes = 0;
         try {
             for (ByteBuffer frame = from.nextFrame(); frame != null && from.isEstablished(); frame = from.nextFrame()) {
@@ -346,16 +348,16 @@ final class SocketDriver implements Runnable {
             }
             to.flush(to == channel ? session.out() : to.out(), !callbacks.isBehind());
         } catch (IOException | WireFormatException | IllegalArgumentException failure) {
-            failed(to, failure);
+            onFailure(to, failure);
         }
     }
 
     /** Ends the session's connection, and schedules a reconnect. */
-    private void close(String why) {
+    private void close(String reason) {
         if (mover != null) {
-            mover.closeChannels(why);
+            mover.closeChannels(reason);
         } else if (channel != null) {
-            channel.close(why);
+            channel.close(reason);
         } else {
             return;
         }
@@ -364,15 +366,15 @@ final class SocketDriver implements Runnable {
         writableProbe.stop();
         long now = now();
         boolean served = session.isServed();
-        session.disconnected(endpoint + ": " + why, now);
+        session.disconnected(endpoint + ": " + reason, now);
         if (!served) {
             recordFailedAttempt();
         }
-        if (served && now - servedSince >= STABLE_CONNECTION_MILLIS) {
+        if (served && now - connectedSince >= STABLE_CONNECTION_MILLIS) {
             addresses.forget();
             connectAt = now;
         } else {
-            pause();
+            scheduleReconnect();
         }
     }
 
@@ -384,7 +386,7 @@ final class SocketDriver implements Runnable {
     }
 
     /** Schedules the next attempt: immediately, or after a backoff if all servers have been tried. */
-    private void pause() {
+    private void scheduleReconnect() {
         connectAt = now();
         if (addresses.isRoundOver()) {
             connectAt +=

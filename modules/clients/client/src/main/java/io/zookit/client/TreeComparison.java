@@ -32,7 +32,7 @@ final class TreeComparison {
     private final Consumer<WatchEvent> listener;
     private final KnownZnodes known = new KnownZnodes();
     /** Whether {@code known} contains every znode that the stream may have reported. */
-    private boolean complete;
+    private boolean knowsAllReported;
 
     /** The paths still to be read, each mapped to whether its descendants must be read too. */
     private final Map<String, Boolean> unread = new HashMap<>();
@@ -41,14 +41,14 @@ final class TreeComparison {
     private final Deque<String> inFlight = new ArrayDeque<>();
     private String root = "";
     private long deliveredUpTo;
-    private String lostAt = "";
-    private int losses;
+    private String lastLostPath = "";
+    private int consecutiveLosses;
 
     /**
-     * @param complete whether the stream starts by reporting the whole subtree, so that the listener has no prior state
+     * @param knowsAllReported whether the stream starts by reporting the whole subtree, so that the listener has no prior state
      */
-    TreeComparison(boolean complete, Consumer<WatchEvent> listener) {
-        this.complete = complete;
+    TreeComparison(boolean knowsAllReported, Consumer<WatchEvent> listener) {
+        this.knowsAllReported = knowsAllReported;
         this.listener = listener;
     }
 
@@ -68,16 +68,17 @@ final class TreeComparison {
         read(path, false);
     }
 
-    private void read(String path, boolean deep) {
-        Boolean before = unread.put(path, deep);
-        if (before == null) {
+    private void read(String path, boolean recursive) {
+        Boolean wasRecursive = unread.put(path, recursive);
+        if (wasRecursive == null) {
             // Subtrees go depth first to keep the queue short. Single znodes keep the order of their events.
-            if (deep) {
+            if (recursive) {
                 queued.addFirst(path);
             } else {
                 queued.addLast(path);
             }
-        } else if (before) {
+        } else if (wasRecursive) {
+            // A pending read of the subtree must not become a read of one znode.
             unread.put(path, true);
         }
     }
@@ -100,8 +101,8 @@ final class TreeComparison {
 
     /** Records that a full comparison has finished, so that all readable znodes are now known. */
     void completed() {
-        complete = true;
-        losses = 0;
+        knowsAllReported = true;
+        consecutiveLosses = 0;
     }
 
     /** Returns whether a znode is still to be read, which makes an event for it redundant. */
@@ -112,10 +113,10 @@ final class TreeComparison {
         if (unread.containsKey(path)) {
             return true;
         }
-        String above = path;
-        while (!above.equals(ZnodePath.ROOT)) {
-            above = ZnodePath.parent(above);
-            if (unread.getOrDefault(above, false)) {
+        String ancestor = path;
+        while (!ancestor.equals(ZnodePath.ROOT)) {
+            ancestor = ZnodePath.parent(ancestor);
+            if (unread.getOrDefault(ancestor, false)) {
                 return true;
             }
         }
@@ -125,7 +126,7 @@ final class TreeComparison {
     /** Records a change that the stream delivers from an event or a replay. */
     void delivered(WatchEvent change) {
         String path = change.path();
-        if (!complete && unread.isEmpty()) {
+        if (!knowsAllReported && unread.isEmpty()) {
             // No comparison has run yet, so do not track the znode. Tracking costs memory per znode and may never be
             // needed.
             return;
@@ -142,8 +143,8 @@ final class TreeComparison {
                 }
             }
             case DATA_CHANGED -> {
-                KnownZnodes.Zxids facts = known.find(path);
-                known.put(path, facts == null ? WatchEvent.NO_ZXID : facts.czxid(), change.zxid());
+                KnownZnodes.Zxids zxids = known.find(path);
+                known.put(path, zxids == null ? WatchEvent.NO_ZXID : zxids.czxid(), change.zxid());
             }
             default -> {
                 // Other events do not change the znode itself.
@@ -155,73 +156,73 @@ final class TreeComparison {
     boolean lost() {
         if (!inFlight.isEmpty()) {
             String at = inFlight.getFirst();
-            losses = at.equals(lostAt) ? losses + 1 : 1;
-            lostAt = at;
+            consecutiveLosses = at.equals(lastLostPath) ? consecutiveLosses + 1 : 1;
+            lastLostPath = at;
         }
         unread.clear();
         queued.clear();
         inFlight.clear();
-        return losses < LOSSES_MAX;
+        return consecutiveLosses < LOSSES_MAX;
     }
 
     /** Handles the response for one znode. */
     void take(String path, StreamRequests.Listing listing) {
         inFlight.remove(path);
-        boolean deep = Boolean.TRUE.equals(unread.remove(path));
+        boolean recursive = Boolean.TRUE.equals(unread.remove(path));
         if (listing.children() != null) {
-            found(path, listing.children(), deep);
+            compareWithChildren(path, listing.children(), recursive);
         } else if (listing.refusal() == ErrorCode.NO_NODE) {
-            boolean mayBeHeld = !complete && known.find(path) == null;
-            gone(path);
-            if (mayBeHeld && path.equals(root)) {
+            boolean listenerMayKnow = !knowsAllReported && known.find(path) == null;
+            reportDeleted(path);
+            if (listenerMayKnow && path.equals(root)) {
                 // Report the root's deletion directly. Its parent is outside the subtree, so no CHILDREN_CHANGED event
                 // can report it.
                 report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
-            } else if (mayBeHeld) {
+            } else if (listenerMayKnow) {
                 // The znode was deleted after its parent was read, and the event was ignored because this read was
                 // pending. Make the listener list the parent's children again.
                 report(WatchEvent.Type.CHILDREN_CHANGED, ZnodePath.parent(path), WatchEvent.NO_ZXID);
             }
-        } else if (deep) {
+        } else if (recursive) {
             // The znode is unreadable, but its known descendants may still be readable.
             known.children(path).forEach(child -> read(child, true));
         }
     }
 
-    private void found(String path, Children children, boolean deep) {
+    private void compareWithChildren(String path, Children children, boolean recursive) {
         boolean isNew = compare(path, children.stat());
-        if (deep || isNew) {
+        if (recursive || isNew) {
             Set<String> names = new HashSet<>(children.names());
             for (String child : known.children(path)) {
                 if (!names.contains(child.substring(child.lastIndexOf('/') + 1))) {
-                    gone(child);
+                    reportDeleted(child);
                 }
             }
             names.stream().sorted(Comparator.reverseOrder()).forEach(name -> read(ZnodePath.child(path, name), true));
         }
     }
 
-    private void gone(String path) {
+    private void reportDeleted(String path) {
         known.remove(path).forEach(each -> report(WatchEvent.Type.DELETED, each, WatchEvent.NO_ZXID));
     }
 
     /** Reports the differences of one znode, and returns whether it is new or has replaced the known one. */
     private boolean compare(String path, Stat stat) {
         KnownZnodes.Zxids before = known.find(path);
-        boolean other = before != null && before.czxid() != WatchEvent.NO_ZXID && before.czxid() != stat.czxid();
-        boolean isNew = other || (before == null && (complete || stat.czxid() > deliveredUpTo));
-        if (other) {
-            replaced(path, stat.czxid());
+        boolean isReplaced = before != null && before.czxid() != WatchEvent.NO_ZXID && before.czxid() != stat.czxid();
+        boolean isNew = isReplaced || (before == null && (knowsAllReported || stat.czxid() > deliveredUpTo));
+        if (isReplaced) {
+            reportReplaced(path, stat.czxid());
         }
         if (isNew) {
-            created(path, stat);
+            reportCreated(path, stat);
         } else {
-            changed(path, stat, before == null ? deliveredUpTo : before.mzxid());
+            reportIfChanged(path, stat, before == null ? deliveredUpTo : before.mzxid());
         }
         // Make the listener list the children again. The listener may hold children that the stream has never seen,
         // including the children of an earlier znode at this path, and those that an interrupted comparison did not
         // read.
-        if (!complete && (isNew || stat.pzxid() > deliveredUpTo)) {
+        if (!knowsAllReported && (isNew || stat.pzxid() > deliveredUpTo)) {
             report(WatchEvent.Type.CHILDREN_CHANGED, path, stat.pzxid());
         }
         known.put(path, stat.czxid(), stat.mzxid());
@@ -232,28 +233,28 @@ final class TreeComparison {
      * Reports the deletion of a replaced znode and its old descendants. Descendants of the new znode may already have
      * been read, and are kept.
      */
-    private void replaced(String path, long czxid) {
+    private void reportReplaced(String path, long czxid) {
         removeOlder(path, czxid);
         report(WatchEvent.Type.DELETED, path, WatchEvent.NO_ZXID);
     }
 
     private void removeOlder(String path, long czxid) {
         for (String child : known.children(path)) {
-            KnownZnodes.Zxids facts = known.find(child);
-            if (facts == null) {
+            KnownZnodes.Zxids zxids = known.find(child);
+            if (zxids == null) {
                 removeOlder(child, czxid);
-            } else if (facts.czxid() < czxid) {
-                gone(child);
+            } else if (zxids.czxid() < czxid) {
+                reportDeleted(child);
             }
         }
     }
 
-    private void created(String path, Stat stat) {
+    private void reportCreated(String path, Stat stat) {
         report(WatchEvent.Type.CREATED, path, stat.czxid());
-        changed(path, stat, stat.czxid());
+        reportIfChanged(path, stat, stat.czxid());
     }
 
-    private void changed(String path, Stat stat, long deliveredZxid) {
+    private void reportIfChanged(String path, Stat stat, long deliveredZxid) {
         if (stat.mzxid() > deliveredZxid) {
             report(WatchEvent.Type.DATA_CHANGED, path, stat.mzxid());
         }

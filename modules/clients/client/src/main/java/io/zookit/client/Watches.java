@@ -46,7 +46,7 @@ final class Watches {
     }
 
     void add(Kind kind, String path, Consumer<WatchEvent> watcher) {
-        of(kind).computeIfAbsent(path, absent -> new LinkedHashSet<>()).add(watcher);
+        byPath(kind).computeIfAbsent(path, absent -> new LinkedHashSet<>()).add(watcher);
     }
 
     /**
@@ -57,11 +57,11 @@ final class Watches {
     boolean remove(WatchType type, String path, Consumer<WatchEvent> watcher) {
         boolean found = false;
         for (Kind kind : Kind.values()) {
-            Set<Consumer<WatchEvent>> watchers = kind.isOf(type) ? of(kind).get(path) : null;
+            Set<Consumer<WatchEvent>> watchers = kind.isOf(type) ? byPath(kind).get(path) : null;
             if (watchers != null && watchers.remove(watcher)) {
                 found = true;
                 if (watchers.isEmpty()) {
-                    of(kind).remove(path);
+                    byPath(kind).remove(path);
                 }
             }
         }
@@ -89,8 +89,8 @@ final class Watches {
 
     /** Returns the requests that restore all watches, split to fit any server's size limit. */
     SetWatchesBatches parts(int bytesMax, long lastZxid) {
-        boolean persistent =
-                !of(Kind.PERSISTENT).isEmpty() || !of(Kind.PERSISTENT_RECURSIVE).isEmpty();
+        boolean persistent = !byPath(Kind.PERSISTENT).isEmpty()
+                || !byPath(Kind.PERSISTENT_RECURSIVE).isEmpty();
         SetWatchesBatches parts = new SetWatchesBatches(bytesMax, lastZxid, persistent);
         byKind.forEach((kind, watchers) -> watchers.keySet().forEach(path -> parts.add(kind, path)));
         return parts;
@@ -100,30 +100,30 @@ final class Watches {
     Set<Consumer<WatchEvent>> take(WatchEvent.Type type, String path) {
         Set<Consumer<WatchEvent>> triggered = new LinkedHashSet<>();
         if (type != WatchEvent.Type.CHILDREN_CHANGED) {
-            takeOnce(Kind.DATA, path, triggered);
-            takeOnce(Kind.ABSENCE, path, triggered);
+            takeOneTime(Kind.DATA, path, triggered);
+            takeOneTime(Kind.ABSENCE, path, triggered);
         }
         if (type == WatchEvent.Type.CHILDREN_CHANGED || type == WatchEvent.Type.DELETED) {
-            takeOnce(Kind.CHILDREN, path, triggered);
+            takeOneTime(Kind.CHILDREN, path, triggered);
         }
-        triggered.addAll(of(Kind.PERSISTENT).getOrDefault(path, Set.of()));
+        triggered.addAll(byPath(Kind.PERSISTENT).getOrDefault(path, Set.of()));
         if (type != WatchEvent.Type.CHILDREN_CHANGED
-                && !of(Kind.PERSISTENT_RECURSIVE).isEmpty()) {
-            for (String above : withAncestors(path)) {
-                triggered.addAll(of(Kind.PERSISTENT_RECURSIVE).getOrDefault(above, Set.of()));
+                && !byPath(Kind.PERSISTENT_RECURSIVE).isEmpty()) {
+            for (String ancestor : withAncestors(path)) {
+                triggered.addAll(byPath(Kind.PERSISTENT_RECURSIVE).getOrDefault(ancestor, Set.of()));
             }
         }
         return triggered;
     }
 
-    private void takeOnce(Kind kind, String path, Set<Consumer<WatchEvent>> triggered) {
-        Set<Consumer<WatchEvent>> watchers = of(kind).remove(path);
+    private void takeOneTime(Kind kind, String path, Set<Consumer<WatchEvent>> triggered) {
+        Set<Consumer<WatchEvent>> watchers = byPath(kind).remove(path);
         if (watchers != null) {
             triggered.addAll(watchers);
         }
     }
 
-    private Map<String, Set<Consumer<WatchEvent>>> of(Kind kind) {
+    private Map<String, Set<Consumer<WatchEvent>>> byPath(Kind kind) {
         return byKind.getOrDefault(kind, Map.of());
     }
 

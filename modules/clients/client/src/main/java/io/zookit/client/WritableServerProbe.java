@@ -22,23 +22,23 @@ final class WritableServerProbe {
     private static final Logger LOG = LoggerFactory.getLogger(WritableServerProbe.class);
 
     private static final byte[] COMMAND = "isro".getBytes(StandardCharsets.US_ASCII);
-    private static final String YES = "rw";
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long LAST_PAUSE_MILLIS = 60_000;
+    private static final String RW = "rw";
+    private static final long BACKOFF_MILLIS_MIN = 100;
+    private static final long BACKOFF_MILLIS_MAX = 60_000;
     private static final long RESPONSE_TIMEOUT_MILLIS = 1_000;
 
     private final Selector selector;
     private final AddressSelector addresses;
     private final ClientSecurity security;
-    private final ByteBuffer response = ByteBuffer.allocate(YES.length());
+    private final ByteBuffer response = ByteBuffer.allocate(RW.length());
 
     private @Nullable SocketChannel channel;
     private @Nullable Wire wire;
     private boolean commandSent;
     private @Nullable Endpoint probed;
     private @Nullable Endpoint found;
-    private long pause = FIRST_PAUSE_MILLIS;
-    private long next;
+    private long backoffMillis = BACKOFF_MILLIS_MIN;
+    private long nextProbeMillis;
 
     WritableServerProbe(Selector selector, AddressSelector addresses, ClientSecurity security) {
         this.selector = selector;
@@ -48,13 +48,13 @@ final class WritableServerProbe {
 
     /** Starts a search. */
     void begin(long now) {
-        pause = FIRST_PAUSE_MILLIS;
-        next = now + pause;
+        backoffMillis = BACKOFF_MILLIS_MIN;
+        nextProbeMillis = now + backoffMillis;
     }
 
     /** Returns the time at which to call {@link #search} next. */
     long next() {
-        return next;
+        return nextProbeMillis;
     }
 
     /**
@@ -68,10 +68,10 @@ final class WritableServerProbe {
             found = null;
             return writable;
         }
-        if (now >= next) {
+        if (now >= nextProbeMillis) {
             stop();
-            pause = Math.min(pause * 2, LAST_PAUSE_MILLIS);
-            next = now + Math.max(pause, RESPONSE_TIMEOUT_MILLIS);
+            backoffMillis = Math.min(backoffMillis * 2, BACKOFF_MILLIS_MAX);
+            nextProbeMillis = now + Math.max(backoffMillis, RESPONSE_TIMEOUT_MILLIS);
             probe();
         }
         return null;
@@ -96,21 +96,21 @@ final class WritableServerProbe {
 
     /** Handles a readiness event of the probe's socket. */
     void ready(SelectionKey key) {
-        SocketChannel ready = channel;
+        SocketChannel socket = channel;
         Endpoint endpoint = probed;
-        if (ready == null || endpoint == null || !key.isValid()) {
+        if (socket == null || endpoint == null || !key.isValid()) {
             return;
         }
         try {
-            Wire by = wire;
-            if (by == null) {
-                if (ready.finishConnect()) {
-                    connected(ready, endpoint);
+            Wire stream = wire;
+            if (stream == null) {
+                if (socket.finishConnect()) {
+                    connected(socket, endpoint);
                 }
             } else if (!commandSent) {
-                sendCommand(ready, by);
-            } else if (by.read(response) < 0 || !response.hasRemaining()) {
-                if (new String(response.array(), 0, response.position(), StandardCharsets.US_ASCII).equals(YES)) {
+                sendCommand(socket, stream);
+            } else if (stream.read(response) < 0 || !response.hasRemaining()) {
+                if (new String(response.array(), 0, response.position(), StandardCharsets.US_ASCII).equals(RW)) {
                     found = probed;
                 }
                 stop();
@@ -120,20 +120,21 @@ final class WritableServerProbe {
         }
     }
 
-    private void connected(SocketChannel to, Endpoint endpoint) throws IOException {
-        Wire made =
-                security.wire(to, endpoint.server().host(), endpoint.server().port());
-        wire = made;
-        sendCommand(to, made);
+    private void connected(SocketChannel socket, Endpoint endpoint) throws IOException {
+        Wire stream = security.wire(
+                socket, endpoint.server().host(), endpoint.server().port());
+        wire = stream;
+        sendCommand(socket, stream);
     }
 
-    private void sendCommand(SocketChannel to, Wire by) throws IOException {
-        if (by.handshake()) {
+    private void sendCommand(SocketChannel socket, Wire stream) throws IOException {
+        if (stream.handshake()) {
             // Four bytes always fit in the buffer of a new socket.
-            by.write(ByteBuffer.wrap(COMMAND));
+            stream.write(ByteBuffer.wrap(COMMAND));
             commandSent = true;
         }
-        to.register(selector, by.isFull() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ, this);
+        socket.register(
+                selector, stream.isFull() ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ, this);
     }
 
     private void failed(IOException unreachable) {

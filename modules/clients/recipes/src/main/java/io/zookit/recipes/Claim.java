@@ -64,9 +64,10 @@ final class Claim {
                 throw failure;
             }
         }
+        // The quota has no capacity for two znodes, so try without the marker.
         hasMarker = false;
         createAll(List.of(ephemeral(path, acl)), requests);
-        Optional<Long> token = requests.ifExists(this::ownToken).flatMap(own -> own);
+        Optional<Long> token = requests.ifExists(this::ownToken).flatMap(found -> found);
         if (token.isEmpty()) {
             forget();
         }
@@ -82,6 +83,7 @@ final class Claim {
             if (failure.code() != ErrorCode.NODE_EXISTS) {
                 throw failure;
             }
+            // The marker is unique, so it exists only if an attempt with a lost response has succeeded.
             return failure.path().equals(marker);
         }
     }

@@ -22,11 +22,12 @@ final class InheritedAcl {
         /** A counter or a barrier, whose data the participants set. */
         STATE(PARTICIPANT, Permissions.DELETE | Permissions.WRITE);
 
-        private final int held;
+        private final int required;
         private final int added;
 
-        Use(int held, int added) {
-            this.held = held;
+        /** An entry of the parent's ACL that has all required permissions gets the added ones on the child. */
+        Use(int required, int added) {
+            this.required = required;
             this.added = added;
         }
     }
@@ -54,14 +55,16 @@ final class InheritedAcl {
         return acl.isEmpty()
                 ? Acl.OPEN_UNSAFE
                 : acl.stream()
-                        .map(entry ->
-                                grants(entry, use.held) ? new Acl(entry.permissions() | use.added, entry.id()) : entry)
+                        .map(entry -> grants(entry, use.required)
+                                ? new Acl(entry.permissions() | use.added, entry.id())
+                                : entry)
                         .toList();
     }
 
     /**
      * Handles digest entries whose hash is hidden. Those of administrators are omitted, provided that the other users can
-     * do without them. A single other one that must be the caller's own is replaced with {@code auth}.
+     * do without them. A single other one that must be the caller's own is replaced with {@code auth}. Returns {@code null}
+     * if the hidden entries can be neither omitted nor replaced.
      */
     private static @Nullable List<Acl> withoutHiddenDigests(List<Acl> acl, Use use) {
         if (acl.stream().noneMatch(InheritedAcl::isHidden)) {
@@ -70,16 +73,19 @@ final class InheritedAcl {
         List<Acl> users = acl.stream()
                 .filter(entry -> !isHidden(entry) || !grants(entry, Permissions.ADMIN))
                 .toList();
-        if (users.size() < acl.size()
-                && (use == Use.MARKER
-                        || users.stream().noneMatch(entry -> grants(entry, PARTICIPANT | Permissions.DELETE)))) {
+        boolean omitsAdministrators = users.size() < acl.size();
+        boolean usersSuffice =
+                use != Use.MARKER && users.stream().anyMatch(entry -> grants(entry, PARTICIPANT | Permissions.DELETE));
+        if (omitsAdministrators && !usersSuffice) {
             return null;
         }
         List<Acl> hidden = users.stream().filter(InheritedAcl::isHidden).toList();
         List<Acl> creators = users.stream()
                 .filter(entry -> grants(entry, Permissions.CREATE))
                 .toList();
-        if (!hidden.isEmpty() && !(hidden.size() == 1 && hidden.equals(creators))) {
+        // The caller creates children, so the only entry that may do so must be its own.
+        boolean hiddenIsCaller = hidden.size() == 1 && hidden.equals(creators);
+        if (!hidden.isEmpty() && !hiddenIsCaller) {
             return null;
         }
         return users.stream()
@@ -90,7 +96,7 @@ final class InheritedAcl {
     /** Returns whether everyone has the permissions that the recipe needs, so that omitting a user locks nobody out. */
     private static boolean isOpenEnough(List<Acl> acl, Use use) {
         return acl.stream()
-                .anyMatch(entry -> entry.id().equals(Id.ANYONE) && grants(entry, use.held | Permissions.READ));
+                .anyMatch(entry -> entry.id().equals(Id.ANYONE) && grants(entry, use.required | Permissions.READ));
     }
 
     private static boolean isHidden(Acl entry) {

@@ -92,6 +92,7 @@ final class ItemSearch {
         claimedItems.clear();
         Iterator<String> names = items.names().iterator();
         List<String> batch = new ArrayList<>();
+        // A miss is a listed item that has been completed since. Every batch after the first has the full size.
         for (int misses = 0; misses <= missesMax; batchSize = ItemStates.BATCH_MAX) {
             while (batch.size() < batchSize && names.hasNext()) {
                 batch.add(ZnodePath.child(path, names.next()));

@@ -179,6 +179,7 @@ final class Requests {
         String unique = prefix + client.environment().randomUuid() + "-";
         List<Change> creates = sequentialCreates(parent, unique, suffixes, data);
         RetryLimit limit = retryLimit();
+        // Whether this call may have created znodes that it has not returned.
         boolean mayExist = false;
         try {
             while (true) {
@@ -212,10 +213,10 @@ final class Requests {
 
     private List<Change> sequentialCreates(
             String parent, String unique, List<String> suffixes, byte @Nullable [] data) {
-        List<Acl> own = aclBelow(parent, data == null ? InheritedAcl.Use.MARKER : InheritedAcl.Use.DATA);
+        List<Acl> newAcl = aclBelow(parent, data == null ? InheritedAcl.Use.MARKER : InheritedAcl.Use.DATA);
         return suffixes.stream()
                 .<Change>map(suffix -> new Change.Create(
-                        ZnodePath.child(parent, unique + suffix), data, CreateMode.EPHEMERAL_SEQUENTIAL, own, 0))
+                        ZnodePath.child(parent, unique + suffix), data, CreateMode.EPHEMERAL_SEQUENTIAL, newAcl, 0))
                 .toList();
     }
 
@@ -268,9 +269,9 @@ final class Requests {
     }
 
     private void create(String path, CreateMode mode, InheritedAcl.Use use) {
-        List<Acl> own = aclBelow(ZnodePath.parent(path), use);
+        List<Acl> newAcl = aclBelow(ZnodePath.parent(path), use);
         try {
-            retry(() -> client.create(path, null, mode, own, 0));
+            retry(() -> client.create(path, null, mode, newAcl, 0));
         } catch (ClientException failure) {
             // NO_NODE: the server has just removed the empty parent container. The caller checks again.
             if (failure.code() != ErrorCode.NODE_EXISTS && failure.code() != ErrorCode.NO_NODE) {

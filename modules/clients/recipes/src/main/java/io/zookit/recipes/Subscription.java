@@ -43,7 +43,7 @@ final class Subscription<T> implements AutoCloseable {
     private final Consumer<WatchEvent> watcher = this::changed;
 
     private final Consumer<SessionState> sessionListener = this::sessionChanged;
-    private final CompletableFuture<T> first = new CompletableFuture<>();
+    private final CompletableFuture<T> firstValue = new CompletableFuture<>();
     private volatile @Nullable T newest;
     private volatile boolean stopped;
 
@@ -51,6 +51,7 @@ final class Subscription<T> implements AutoCloseable {
     private final RetryLimit firstReadLimit = new RetryLimit(() -> false);
     private final Backoff backoff;
     private boolean reading;
+    /** Whether a change was reported during the current read, so that another read must follow. */
     private boolean stale;
 
     private Subscription(
@@ -84,7 +85,7 @@ final class Subscription<T> implements AutoCloseable {
         subscription.client.addStateListener(subscription.sessionListener);
         subscription.client.later(subscription::read);
         try {
-            subscription.listeners.first(Requests.of(client).await(subscription.first));
+            subscription.listeners.first(Requests.of(client).await(subscription.firstValue));
             return subscription;
         } catch (RuntimeException | Error failure) {
             subscription.close();
@@ -121,10 +122,10 @@ final class Subscription<T> implements AutoCloseable {
         CompletableFuture<T> value = client.state().isFinal()
                 ? client.sync(path).thenCompose(synced -> reader.read(watcher))
                 : reader.read(watcher);
-        var unused = value.whenComplete(this::completed);
+        var unused = value.whenComplete(this::onReadCompleted);
     }
 
-    private void completed(T value, @Nullable Throwable failure) {
+    private void onReadCompleted(T value, @Nullable Throwable failure) {
         reading = false;
         if (stopped) {
             // This read may have set its watch after close() removed the previous one.
@@ -134,7 +135,7 @@ final class Subscription<T> implements AutoCloseable {
         } else {
             backoff.reset();
             newest = value;
-            if (!first.complete(value)) {
+            if (!firstValue.complete(value)) {
                 listeners.next(value);
             }
             if (stale) {
@@ -145,11 +146,13 @@ final class Subscription<T> implements AutoCloseable {
 
     private void readFailed(Throwable failure) {
         ClientException cause = Backoff.cause(failure);
-        if (first.isDone() ? Backoff.isTransient(failure) : cause != null && firstReadLimit.allows(cause)) {
+        // The first read has a retry limit, because start() waits for it. Later reads retry every transient failure.
+        if (firstValue.isDone() ? Backoff.isTransient(failure) : cause != null && firstReadLimit.allows(cause)) {
             backoff.retry(failure, this::read);
             return;
         }
-        boolean started = !first.completeExceptionally(cause == null ? failure : cause);
+        // A failure of the first read goes to the caller of start(), and a later one to the listener.
+        boolean started = !firstValue.completeExceptionally(cause == null ? failure : cause);
         if (started && cause != null) {
             listeners.fail(cause);
         }

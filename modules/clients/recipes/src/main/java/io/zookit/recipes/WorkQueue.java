@@ -41,7 +41,7 @@ public final class WorkQueue {
     private final Client client;
     private final String path;
     private final @Nullable List<Acl> acl;
-    private final ContentionBackoff wakeUps;
+    private final ContentionBackoff wakeUpBackoff;
     private final AtomicBoolean quotaReported = new AtomicBoolean();
     private final AtomicReference<ItemListing> listing = new AtomicReference<>(ItemListing.empty());
 
@@ -61,7 +61,7 @@ public final class WorkQueue {
         this.acl = acl == null ? null : List.copyOf(acl);
         this.client = client.direct();
         this.path = path;
-        this.wakeUps = new ContentionBackoff(client.environment());
+        this.wakeUpBackoff = new ContentionBackoff(client.environment());
     }
 
     /**
@@ -88,16 +88,16 @@ public final class WorkQueue {
         }
     }
 
-    private List<Change> creates(String marker, byte @Nullable [] data, Requests requests) {
-        List<Acl> own = requests.aclBelow(path, InheritedAcl.Use.ITEM);
+    private List<Change> createOperations(String marker, byte @Nullable [] data, Requests requests) {
+        List<Acl> childAcl = requests.aclBelow(path, InheritedAcl.Use.ITEM);
         return List.of(
-                new Change.Create(marker, null, CreateMode.EPHEMERAL, own, 0),
-                new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, own, 0));
+                new Change.Create(marker, null, CreateMode.EPHEMERAL, childAcl, 0),
+                new Change.Create(ZnodePath.child(path, ITEM), data, CreateMode.PERSISTENT_SEQUENTIAL, childAcl, 0));
     }
 
     private void store(String marker, byte @Nullable [] data) {
         Requests requests = Requests.of(client).withAcl(acl);
-        List<Change> creates = creates(marker, data, requests);
+        List<Change> creates = createOperations(marker, data, requests);
         WriteAttempts attempts = new WriteAttempts(requests.retryLimit());
         while (true) {
             try {
@@ -109,7 +109,7 @@ public final class WorkQueue {
                     return;
                 } else if (failure.code() == ErrorCode.NO_NODE) {
                     requests.ensure(path);
-                    creates = creates(marker, data, requests);
+                    creates = createOperations(marker, data, requests);
                 } else {
                     attempts.failed(failure);
                 }
@@ -149,7 +149,7 @@ public final class WorkQueue {
         private final Requests requests;
         private final ItemSearch search;
         private final QueueWatch watch;
-        private final ContentionBackoff races = new ContentionBackoff(client.environment());
+        private final ContentionBackoff claimBackoff = new ContentionBackoff(client.environment());
         private boolean sawOtherClaim;
         private boolean hasWaited;
         /** Whether the last attempt was for an item that the recursive watch has reported. */
@@ -163,7 +163,7 @@ public final class WorkQueue {
         }
 
         Optional<Item> run() throws InterruptedException {
-            if (wakeUps.hasLost() && requests.deadline().remainingNanos() > 0) {
+            if (wakeUpBackoff.hasLost() && requests.deadline().remainingNanos() > 0) {
                 // This take will probably wait too, and then need not search twice.
                 watch.start(requests);
             }
@@ -173,9 +173,9 @@ public final class WorkQueue {
                     watch.clear();
                     Optional<Item> item = search.attempt();
                     if (item.isPresent()) {
-                        wakeUps.won();
+                        wakeUpBackoff.won();
                     } else if (wasWoken) {
-                        wakeUps.lost();
+                        wakeUpBackoff.lost();
                     }
                     wasWoken = false;
                     if (item.isPresent()
@@ -196,8 +196,8 @@ public final class WorkQueue {
         /** Returns false at the timeout, which does not end a take while items may be free. */
         private boolean awaitNextAttempt(long attemptNanos) throws InterruptedException {
             if (search.isContended()) {
-                races.lost();
-                races.pause(attemptNanos, Integer.MAX_VALUE, Long.MAX_VALUE);
+                claimBackoff.lost();
+                claimBackoff.pause(attemptNanos, Integer.MAX_VALUE, Long.MAX_VALUE);
                 return true;
             }
             if (requests.deadline().remainingNanos() <= 0) {
@@ -209,6 +209,8 @@ public final class WorkQueue {
             // One-time watches need fewer requests as long as there is no sign of other consumers.
             boolean competes = hasWaited || !search.claimedItems().isEmpty();
             hasWaited = true;
+            // Search again at once if the recursive watch has just been set, because it does not report earlier
+            // changes, or if a claim has already ended. Otherwise wait for an event.
             return (competes && watch.start(requests)) || !watchClaims() || signal.await();
         }
 
@@ -218,7 +220,7 @@ public final class WorkQueue {
                     client.environment(), search.claimedItems().isEmpty() ? Deadline.NO_LIMIT : CLAIM_RECHECK);
             do {
                 if (watch.needsSearch()) {
-                    wakeUps.pause(
+                    wakeUpBackoff.pause(
                             attemptNanos, watch.claims(), requests.deadline().remainingNanos());
                     wasWoken = watch.needsSearch();
                 }

@@ -39,10 +39,10 @@ record ClientListener(
             OptionalInt securePort,
             Ensemble ensemble,
             OptionalLong serverId,
-            boolean alone) {
+            boolean standalone) {
         Optional<String> host = Optional.ofNullable(entries.get(BasicKey.CLIENT_PORT_ADDRESS.key()))
                 .flatMap(entry -> specific(entry.value().isEmpty() ? LOOPBACK : entry.value()));
-        Optional<Member> own = ownLine(ensemble, serverId, alone);
+        Optional<Member> own = ownLine(ensemble, serverId, standalone);
         Optional<ClientAddress> line =
                 own.flatMap(member -> member.clients().stream().findFirst());
         if (line.isEmpty()) {
@@ -67,11 +67,11 @@ record ClientListener(
         return new ClientListener(host, ownPort, Optional.empty(), contradiction(key, own.get(), serverId.isPresent()));
     }
 
-    static Optional<Member> ownLine(Ensemble ensemble, OptionalLong serverId, boolean alone) {
+    static Optional<Member> ownLine(Ensemble ensemble, OptionalLong serverId, boolean standalone) {
         if (serverId.isPresent()) {
             return Optional.ofNullable(ensemble.members().get(serverId.getAsLong()));
         }
-        return alone ? ensemble.members().values().stream().findFirst() : Optional.empty();
+        return standalone ? ensemble.members().values().stream().findFirst() : Optional.empty();
     }
 
     /**
@@ -79,12 +79,12 @@ record ClientListener(
      * an error. If the server id is unknown, the line may describe another server, so the key takes precedence and the
      * conflict is only a warning.
      */
-    private static Optional<Problem> contradiction(Optional<ConfigEntry> key, Member own, boolean certain) {
-        String what = "conflicts with " + own.entry().shown() + " about the client address. ";
-        return key.map(entry -> certain
-                ? Problem.error(entry, what + "Remove this line, or make both the same.")
+    private static Optional<Problem> contradiction(Optional<ConfigEntry> key, Member own, boolean serverIdKnown) {
+        String text = "conflicts with " + own.entry().shown() + " about the client address. ";
+        return key.map(entry -> serverIdKnown
+                ? Problem.error(entry, text + "Remove this line, or make both the same.")
                 : Problem.warning(
-                        entry, what + "This line takes effect, because there is no myid file. Make both the same."));
+                        entry, text + "This line takes effect, because there is no myid file. Make both the same."));
     }
 
     /** Returns the host without brackets, or empty if it is a wildcard address. */

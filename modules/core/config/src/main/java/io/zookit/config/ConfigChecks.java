@@ -36,13 +36,13 @@ final class ConfigChecks {
 
     static void check(Config config, List<Problem> problems) {
         ConfigChecks checks = new ConfigChecks(config, problems);
-        checks.checkTexts();
+        checks.checkTextValues();
         checks.checkDirectories();
         checks.checkPorts();
-        checks.checkTimes();
-        checks.checkLeastCounts();
-        checks.warnAboutDanger();
-        checks.noteWhatCountsOnlyHere();
+        checks.checkSessionTimeouts();
+        checks.checkMinimumCounts();
+        checks.warnAboutUnsafeSettings();
+        checks.noteKeysThatZooKeeperIgnores();
         checks.checkRequiredSchemes();
         checks.checkAuditLogger();
         checks.checkRates();
@@ -51,7 +51,7 @@ final class ConfigChecks {
     }
 
     /** Warns about text values that look like a syntax mistake. They are still used as written. */
-    private void checkTexts() {
+    private void checkTextValues() {
         for (ConfigEntry entry : config.entries()) {
             Key key = KeyCatalogue.find(entry.key()).orElse(null);
             boolean used = key != null
@@ -71,15 +71,13 @@ final class ConfigChecks {
                     Problem.error("dataDir is not set. Set dataDir=<path> to the directory for the server's data."));
         }
         for (DeclaredKey key : List.of(BasicKey.DATA_DIR, BasicKey.DATA_LOG_DIR)) {
-            ConfigEntry entry = written(key);
+            ConfigEntry entry = entryOf(key);
             if (entry == null) {
                 continue;
             }
             if (entry.value().isEmpty() || path(entry.value()).isEmpty()) {
                 problems.add(Problem.error(entry, noPath(entry.value())));
-            } else if (!Path.of(entry.value()).isAbsolute()
-                    && !entry.value().startsWith(".")
-                    && !entry.value().matches("[A-Za-z]:.*")
+            } else if (isImplicitlyRelative(entry.value())
                     && SyntaxHint.inValue(entry.value()).isEmpty()) {
                 problems.add(Problem.warning(
                         entry,
@@ -87,6 +85,11 @@ final class ConfigChecks {
                                 + " if a relative path is intended."));
             }
         }
+    }
+
+    /** Returns whether a path is relative, and starts with neither a dot nor a Windows drive letter. */
+    private static boolean isImplicitlyRelative(String path) {
+        return !Path.of(path).isAbsolute() && !path.startsWith(".") && !path.matches("[A-Za-z]:.*");
     }
 
     /**
@@ -111,22 +114,20 @@ final class ConfigChecks {
 
     private void checkPorts() {
         config.clientContradiction().ifPresent(problems::add);
-        ConfigEntry address = written(BasicKey.CLIENT_PORT_ADDRESS);
+        ConfigEntry address = entryOf(BasicKey.CLIENT_PORT_ADDRESS);
         if (address != null && address.value().isEmpty()) {
             problems.add(Problem.warning(
                     address,
                     "is empty, so only clients on this machine can connect. Specify an address, or remove the line to"
                             + " listen on all interfaces."));
         }
-        boolean inServerLines =
+        boolean hasPortInServerLines =
                 (config.mode() == Mode.QUORUM || config.secureClientPort().isPresent())
                         && config.ensemble().members().values().stream()
                                 .anyMatch(member -> !member.clients().isEmpty());
         checkSecurePort();
-        if (config.clientPort().isEmpty()
-                && (config.secureClientPort().isEmpty() || address != null)
-                && !inServerLines
-                && !BasicKey.CLIENT_PORT.isSet(config)) {
+        boolean tlsOnly = config.secureClientPort().isPresent() && address == null;
+        if (config.clientPort().isEmpty() && !tlsOnly && !hasPortInServerLines && !BasicKey.CLIENT_PORT.isSet(config)) {
             problems.add(
                     address == null
                             ? Problem.warning(
@@ -150,7 +151,7 @@ final class ConfigChecks {
         }
     }
 
-    private void checkTimes() {
+    private void checkSessionTimeouts() {
         if (config.minSessionTimeoutMillis() > config.maxSessionTimeoutMillis()) {
             String where = BasicKey.MIN_SESSION_TIMEOUT
                     .entry(config)
@@ -164,19 +165,19 @@ final class ConfigChecks {
         }
     }
 
-    private void checkLeastCounts() {
+    private void checkMinimumCounts() {
         warnBelow(StorageKey.SNAP_COUNT, Config.SNAP_COUNT_MIN);
         warnBelow(BasicKey.AUTOPURGE_SNAP_RETAIN_COUNT, Config.SNAP_RETAIN_COUNT_MIN);
     }
 
-    private void warnBelow(DeclaredKey key, int least) {
-        ConfigEntry entry = written(key);
-        if (entry != null && ValueText.number(entry.value()).orElse(least) < least) {
-            problems.add(Problem.warning(entry, "is too low; " + least + " is used."));
+    private void warnBelow(DeclaredKey key, int minimum) {
+        ConfigEntry entry = entryOf(key);
+        if (entry != null && ValueText.number(entry.value()).orElse(minimum) < minimum) {
+            problems.add(Problem.warning(entry, "is too low; " + minimum + " is used."));
         }
     }
 
-    private @Nullable ConfigEntry written(DeclaredKey key) {
+    private @Nullable ConfigEntry entryOf(DeclaredKey key) {
         return key.entry(config).orElse(null);
     }
 
@@ -184,7 +185,7 @@ final class ConfigChecks {
      * Adds a note for each key that is set in the file but that Apache ZooKeeper accepts only as a system property.
      * Such a key takes effect only in Zookit, which matters when migrating or running a mixed ensemble.
      */
-    private void noteWhatCountsOnlyHere() {
+    private void noteKeysThatZooKeeperIgnores() {
         for (ConfigEntry entry : config.entries()) {
             Key key = KeyCatalogue.find(entry.key()).orElse(null);
             if (key != null
@@ -198,7 +199,7 @@ final class ConfigChecks {
     }
 
     /** Warns about valid settings that weaken security or durability. */
-    private void warnAboutDanger() {
+    private void warnAboutUnsafeSettings() {
         warnIf(
                 SecurityKey.SKIP_ACL,
                 "true",
@@ -211,15 +212,15 @@ final class ConfigChecks {
                         + " unless this is intended.");
     }
 
-    private void warnIf(DeclaredKey key, String meaning, String what) {
-        ConfigEntry entry = written(key);
-        if (entry != null && config.meaning(entry).equals(meaning)) {
-            problems.add(Problem.warning(entry, what));
+    private void warnIf(DeclaredKey key, String unsafeValue, String warning) {
+        ConfigEntry entry = entryOf(key);
+        if (entry != null && config.meaning(entry).equals(unsafeValue)) {
+            problems.add(Problem.warning(entry, warning));
         }
     }
 
     private void checkAuditLogger() {
-        ConfigEntry entry = written(MonitoringKey.AUDIT_IMPL_CLASS);
+        ConfigEntry entry = entryOf(MonitoringKey.AUDIT_IMPL_CLASS);
         if (entry != null
                 && !entry.value().equals(MonitoringKey.AUDIT_IMPL_CLASS.defaultValue())
                 && MonitoringKey.AUDIT_ENABLE.flag(config)) {
@@ -246,14 +247,14 @@ final class ConfigChecks {
     }
 
     private void checkRequiredSchemes() {
-        ConfigEntry required = written(SecurityKey.ENFORCE_AUTH_ENABLED);
+        ConfigEntry required = entryOf(SecurityKey.ENFORCE_AUTH_ENABLED);
         if (required != null
                 && config.flag(required.key())
                 && config.requiredAuthSchemes().isEmpty()) {
             problems.add(Problem.error(
                     required, "requires an authentication scheme. Add enforce.auth.schemes=<scheme>,..."));
         }
-        ConfigEntry digest = written(SecurityKey.DIGEST_AUTH_ENABLED);
+        ConfigEntry digest = entryOf(SecurityKey.DIGEST_AUTH_ENABLED);
         if (digest != null
                 && !SecurityKey.DIGEST_AUTH_ENABLED.flag(config)
                 && config.requiredAuthSchemes().equals(Set.of("digest"))) {
@@ -274,7 +275,7 @@ final class ConfigChecks {
 
     private void checkEnsemble() {
         Ensemble ensemble = config.ensemble();
-        ConfigEntry type = written(EnsembleKey.PEER_TYPE);
+        ConfigEntry type = entryOf(EnsembleKey.PEER_TYPE);
         if (type != null
                 && !List.of("participant", "observer").contains(type.value().toLowerCase(Locale.ROOT))) {
             problems.add(Problem.error(type, "expected participant or observer."));
@@ -294,8 +295,8 @@ final class ConfigChecks {
         checkTtlIds(ensemble);
         checkLowBytes(ensemble);
         int voters = ensemble.voterCount();
-        boolean alone = voters == 1 && config.standaloneEnabled();
-        if (voters == 0 || (alone && ensemble.members().size() > 1)) {
+        boolean standalone = voters == 1 && config.standaloneEnabled();
+        if (voters == 0 || (standalone && ensemble.members().size() > 1)) {
             ConfigEntry observer = ensemble.members().values().stream()
                     .filter(member -> member.role() == Ensemble.Role.OBSERVER)
                     .map(Member::entry)
@@ -304,8 +305,8 @@ final class ConfigChecks {
             problems.add(Problem.error(observer, "an observer needs at least two voters. Add server.N entries."));
         }
         if (config.mode() == Mode.QUORUM) {
-            checkLimit(EnsembleKey.INIT_LIMIT, 10);
-            checkLimit(EnsembleKey.SYNC_LIMIT, 5);
+            requireLimit(EnsembleKey.INIT_LIMIT, 10);
+            requireLimit(EnsembleKey.SYNC_LIMIT, 5);
             if (voters > 0 && voters % 2 == 0) {
                 problems.add(Problem.warning("the ensemble has " + voters
                         + " voters, which tolerates no more failures than " + (voters - 1) + ". Use an odd number."));
@@ -343,10 +344,11 @@ final class ConfigChecks {
         }
     }
 
-    private void checkLimit(DeclaredKey limit, int usual) {
+    private void requireLimit(DeclaredKey limit, int suggested) {
         if (limit.number(config) == 0) {
             String key = limit.key();
-            problems.add(Problem.error(key + " is not set, and an ensemble needs it. Set " + key + "=" + usual + "."));
+            problems.add(
+                    Problem.error(key + " is not set, and an ensemble needs it. Set " + key + "=" + suggested + "."));
         }
     }
 
@@ -359,7 +361,7 @@ final class ConfigChecks {
      * connection that it has opened.
      */
     private void checkShadow() {
-        ConfigEntry entry = written(EnsembleKey.SHADOW_ENABLED);
+        ConfigEntry entry = entryOf(EnsembleKey.SHADOW_ENABLED);
         if (entry == null || !config.flag(entry.key())) {
             return;
         }

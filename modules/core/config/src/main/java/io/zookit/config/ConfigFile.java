@@ -94,10 +94,10 @@ final class ConfigFile {
             problems.add(
                     Problem.error(shown + ": this user may not read it. Make the file readable by the server's user."));
         } catch (IOException unreadable) {
-            boolean explained = unreadable.getClass() == IOException.class && unreadable.getMessage() != null;
+            boolean hasOwnMessage = unreadable.getClass() == IOException.class && unreadable.getMessage() != null;
             String reason = Files.isDirectory(file)
                     ? "it is a directory"
-                    : explained ? unreadable.getMessage() : unreadable.toString();
+                    : hasOwnMessage ? unreadable.getMessage() : unreadable.toString();
             problems.add(Problem.error(shown + ": cannot be read, because " + reason + "."));
         }
         return Optional.empty();

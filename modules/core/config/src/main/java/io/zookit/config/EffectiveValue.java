@@ -23,8 +23,8 @@ record EffectiveValue(String text, Optional<Problem> problem) {
         return new EffectiveValue(value.toString(), Optional.empty());
     }
 
-    private static EffectiveValue warning(Object value, ConfigEntry entry, String what) {
-        return new EffectiveValue(value.toString(), Optional.of(Problem.warning(entry, withCause(entry, what))));
+    private static EffectiveValue warning(Object value, ConfigEntry entry, String message) {
+        return new EffectiveValue(value.toString(), Optional.of(Problem.warning(entry, withCause(entry, message))));
     }
 
     /**
@@ -34,10 +34,10 @@ record EffectiveValue(String text, Optional<Problem> problem) {
         return new EffectiveValue(key.defaultValue(), Optional.of(Problem.error(entry, withCause(entry, expected))));
     }
 
-    private static String withCause(ConfigEntry entry, String what) {
+    private static String withCause(ConfigEntry entry, String message) {
         return SyntaxHint.inValue(entry.value())
-                .map(cause -> what + " " + cause)
-                .orElse(what);
+                .map(cause -> message + " " + cause)
+                .orElse(message);
     }
 
     /** Interprets the value of a key that the server or a plugin uses. */
@@ -75,15 +75,15 @@ record EffectiveValue(String text, Optional<Problem> problem) {
     private static EffectiveValue ofNumber(Key key, ConfigEntry entry) {
         ValueForm form = key.form();
         String expected = ValueText.expectedNumber(form.min(), form.max(), form.unit());
-        boolean property = key.spelling() != Spelling.FILE && !key.isOurs();
-        OptionalLong read = property ? ValueText.propertyNumber(entry.value()) : ValueText.number(entry.value());
-        if (read.isEmpty() && form == Forms.HOURS) {
-            read = hoursRoundedUp(entry.value());
+        boolean isProperty = key.spelling() != Spelling.FILE && !key.isOurs();
+        OptionalLong parsed = isProperty ? ValueText.propertyNumber(entry.value()) : ValueText.number(entry.value());
+        if (parsed.isEmpty() && form == Forms.HOURS) {
+            parsed = hoursRoundedUp(entry.value());
         }
-        if (read.isEmpty() || read.getAsLong() > form.max()) {
-            return property ? ofDefault(key, entry, expected) : refused(key, entry, expected);
+        if (parsed.isEmpty() || parsed.getAsLong() > form.max()) {
+            return isProperty ? ofDefault(key, entry, expected) : refused(key, entry, expected);
         }
-        long number = read.getAsLong();
+        long number = parsed.getAsLong();
         if (number < form.min() && !Long.toString(number).equals(key.defaultValue())) {
             return switch (form.below()) {
                 case REFUSED -> refused(key, entry, expected);
@@ -94,7 +94,7 @@ record EffectiveValue(String text, Optional<Problem> problem) {
                 case DEFAULT -> ofDefault(key, entry, expected);
             };
         }
-        boolean octal = property
+        boolean octal = isProperty
                 && !Long.toString(number).equals(entry.value())
                 && entry.value().matches("-?0[0-7]+");
         return octal
@@ -120,6 +120,7 @@ record EffectiveValue(String text, Optional<Problem> problem) {
                     case "h" -> TimeUnit.HOURS;
                     default -> TimeUnit.DAYS;
                 };
+        // Ceiling division.
         return OptionalLong.of(
                 -Math.floorDiv(-unit.toMillis(Long.parseLong(interval.group(1))), TimeUnit.HOURS.toMillis(1)));
     }

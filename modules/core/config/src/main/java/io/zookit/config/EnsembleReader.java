@@ -21,24 +21,24 @@ import java.util.TreeMap;
 
 /** Reads the server, group and weight lines of a configuration, and reports each problem with its source line. */
 final class EnsembleReader {
-    private final boolean severalAddresses;
+    private final boolean multiAddress;
     private final List<Problem> problems;
     private final Map<Long, Member> members = new TreeMap<>();
     private final Map<Long, List<Long>> groups = new TreeMap<>();
     private final Map<Long, Long> weights = new TreeMap<>();
 
-    private EnsembleReader(boolean severalAddresses, List<Problem> problems) {
-        this.severalAddresses = severalAddresses;
+    private EnsembleReader(boolean multiAddress, List<Problem> problems) {
+        this.multiAddress = multiAddress;
         this.problems = problems;
     }
 
     /**
      * Parses the membership lines among the entries.
      *
-     * @param severalAddresses whether a server may have more than one address ({@code multiAddress.enabled})
+     * @param multiAddress whether a server may have more than one address ({@code multiAddress.enabled})
      */
-    static Ensemble read(Collection<ConfigEntry> entries, boolean severalAddresses, List<Problem> problems) {
-        EnsembleReader reader = new EnsembleReader(severalAddresses, problems);
+    static Ensemble read(Collection<ConfigEntry> entries, boolean multiAddress, List<Problem> problems) {
+        EnsembleReader reader = new EnsembleReader(multiAddress, problems);
         for (ConfigEntry entry : entries) {
             if (Ensemble.isMembership(entry.key())) {
                 reader.readEntry(entry);
@@ -74,13 +74,14 @@ final class EnsembleReader {
 
     private Member member(long id, ConfigEntry entry) {
         ServerLine line = ServerLine.parse(id, entry.value());
-        if (line.addresses().size() > 1 && !severalAddresses) {
+        if (line.addresses().size() > 1 && !multiAddress) {
             throw new MembershipFormatException(
                     "several addresses need multiAddress.enabled=true. Add that line or keep one address.");
         }
         List<Address> addresses = new ArrayList<>();
         for (ServerLine.Address address : line.addresses()) {
-            addresses.add(new Address(address.host(), fixed(address.quorumPort()), fixed(address.electionPort())));
+            addresses.add(
+                    new Address(address.host(), fixedPort(address.quorumPort()), fixedPort(address.electionPort())));
         }
         Role role = line.voter() ? Role.PARTICIPANT : Role.OBSERVER;
         return new Member(
@@ -93,11 +94,11 @@ final class EnsembleReader {
     }
 
     private static List<ClientAddress> clients(Optional<Endpoint> binding) {
-        return binding.map(bound -> List.of(new ClientAddress(bound.host(), fixed(bound.port()))))
+        return binding.map(bound -> List.of(new ClientAddress(bound.host(), fixedPort(bound.port()))))
                 .orElse(List.of());
     }
 
-    private static int fixed(int port) {
+    private static int fixedPort(int port) {
         if (port == 0) {
             throw new MembershipFormatException("others cannot connect to port 0. Choose a fixed port.");
         }
@@ -129,12 +130,12 @@ final class EnsembleReader {
         }
     }
 
-    private void claim(Map<String, Member> owners, String place, Member member) {
-        Member other = owners.putIfAbsent(place, member);
+    private void claim(Map<String, Member> owners, String address, Member member) {
+        Member other = owners.putIfAbsent(address, member);
         if (other != null) {
-            String whose = other == member ? "twice in this line" : "also in server." + other.id();
+            String where = other == member ? "twice in this line" : "also in server." + other.id();
             problems.add(Problem.error(
-                    member.entry(), place + " appears " + whose + ". Each port belongs to one server and one use."));
+                    member.entry(), address + " appears " + where + ". Each port belongs to one server and one use."));
         }
     }
 
@@ -152,7 +153,7 @@ final class EnsembleReader {
         Set<Long> grouped = new HashSet<>();
         for (ConfigEntry entry : entries) {
             OptionalLong id = EnsembleKey.GROUP.matches(entry.key())
-                    ? ValueText.number(entry.key().substring(6))
+                    ? ValueText.number(entry.key().substring("group.".length()))
                     : OptionalLong.empty();
             if (id.isPresent()) {
                 for (long server : groups.getOrDefault(id.getAsLong(), List.of())) {

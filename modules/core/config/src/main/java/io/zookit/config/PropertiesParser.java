@@ -27,9 +27,9 @@ final class PropertiesParser {
      * @return the entries in file order, including duplicates; keys and values are trimmed, as in Apache ZooKeeper
      */
     static List<ConfigEntry> read(String file, String text, List<Problem> problems) {
-        PropertiesParser reader = new PropertiesParser(file, problems);
-        reader.readLines(text.split("\r\n|\r|\n", -1));
-        return reader.entries;
+        PropertiesParser parser = new PropertiesParser(file, problems);
+        parser.readLines(text.split("\r\n|\r|\n", -1));
+        return parser.entries;
     }
 
     private void readLines(String[] lines) {
@@ -40,18 +40,18 @@ final class PropertiesParser {
             if (line.isEmpty() || line.charAt(0) == '#' || line.charAt(0) == '!') {
                 continue;
             }
-            StringBuilder logical = new StringBuilder(line);
+            StringBuilder logicalLine = new StringBuilder(line);
             // A comment cannot be continued, and # is an ordinary character in a continuation line.
-            while (endsWithOddBackslashes(logical)) {
-                logical.setLength(logical.length() - 1);
+            while (endsWithOddBackslashes(logicalLine)) {
+                logicalLine.setLength(logicalLine.length() - 1);
                 // A line with only a backslash starts no entry, so the next line may still be a comment.
-                if (next == lines.length || logical.length() == 0) {
+                if (next == lines.length || logicalLine.length() == 0) {
                     break;
                 }
-                logical.append(withoutLeadingBlanks(lines[next++]));
+                logicalLine.append(withoutLeadingBlanks(lines[next++]));
             }
-            if (logical.length() > 0) {
-                readEntry(logical.toString(), first + 1);
+            if (logicalLine.length() > 0) {
+                readEntry(logicalLine.toString(), first + 1);
             }
         }
     }
@@ -62,6 +62,7 @@ final class PropertiesParser {
             keyEnd += line.charAt(keyEnd) == '\\' ? 2 : 1;
         }
         keyEnd = Math.min(keyEnd, line.length());
+        // Skip the whitespace and at most one separator between the key and the value.
         int valueStart = keyEnd;
         boolean separatorSeen = false;
         while (valueStart < line.length()) {
@@ -89,24 +90,26 @@ final class PropertiesParser {
         StringBuilder plain = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (c != '\\' || i + 1 == text.length()) {
-                if (c != '\\') {
-                    plain.append(c);
-                }
+            if (c != '\\') {
+                plain.append(c);
                 continue;
+            }
+            if (i + 1 == text.length()) {
+                // A trailing backslash is dropped.
+                break;
             }
             char escaped = text.charAt(++i);
             if (escaped == 'u') {
-                plain.append(unicode(text, i + 1));
+                plain.append(parseUnicodeEscape(text, i + 1));
                 i += 4;
             } else {
-                plain.append(plainOf(escaped));
+                plain.append(unescape(escaped));
             }
         }
         return plain.toString();
     }
 
-    private static char plainOf(char escaped) {
+    private static char unescape(char escaped) {
         return switch (escaped) {
             case 't' -> '\t';
             case 'n' -> '\n';
@@ -116,7 +119,7 @@ final class PropertiesParser {
         };
     }
 
-    private static char unicode(String text, int start) {
+    private static char parseUnicodeEscape(String text, int start) {
         int code = 0;
         for (int i = start; i < start + 4; i++) {
             int digit = i < text.length() && text.charAt(i) < 128 ? Character.digit(text.charAt(i), 16) : -1;

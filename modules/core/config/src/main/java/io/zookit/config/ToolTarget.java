@@ -5,13 +5,13 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * How a command-line tool reaches the server of a configuration file on the same machine. Not part of the public API.
@@ -108,21 +108,25 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
      * {@link #portOffset}.
      */
     private static List<Endpoint> members(Config config, long id, boolean secure, int ownPort) {
-        boolean linesNameTlsPorts = secure && config.clientPort().isEmpty();
         return config.ensemble().members().values().stream()
-                .map(member -> {
-                    String host = member.addresses().get(0).host();
-                    return Stream.concat(
-                                    secure ? member.secureClients().stream() : Stream.empty(),
-                                    !secure || linesNameTlsPorts ? member.clients().stream() : Stream.empty())
-                            .findFirst()
-                            .map(line -> new Endpoint(
-                                    ClientListener.specific(line.host()).orElse(host), line.port()))
-                            .orElse(new Endpoint(
-                                    host, ownPort + (linesNameTlsPorts ? portOffset(config, id, member) : 0)));
-                })
+                .map(member -> endpointOf(config, id, member, secure, ownPort))
                 .distinct()
                 .toList();
+    }
+
+    private static Endpoint endpointOf(Config config, long id, Ensemble.Member member, boolean secure, int ownPort) {
+        // Without a plaintext port, the ordinary client address of a server line names the TLS port.
+        boolean linesNameTlsPorts = secure && config.clientPort().isEmpty();
+        List<Ensemble.ClientAddress> listed = new ArrayList<>(secure ? member.secureClients() : member.clients());
+        if (linesNameTlsPorts) {
+            listed.addAll(member.clients());
+        }
+        String host = member.addresses().get(0).host();
+        int impliedPort = ownPort + (linesNameTlsPorts ? portOffset(config, id, member) : 0);
+        return listed.stream()
+                .findFirst()
+                .map(line -> new Endpoint(ClientListener.specific(line.host()).orElse(host), line.port()))
+                .orElse(new Endpoint(host, impliedPort));
     }
 
     /** Members at one address cannot share a TLS port. Theirs are assumed to count up like their quorum ports, as {@code zkSetup.sh} assigns them. */

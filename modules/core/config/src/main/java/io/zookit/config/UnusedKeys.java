@@ -48,14 +48,14 @@ final class UnusedKeys {
     }
 
     static boolean isUnknown(String key, Set<String> pluginAliases) {
-        return !pluginAliases.contains(key) && KeyCatalogue.find(key).isEmpty() && !isOwn(key);
+        return !pluginAliases.contains(key) && KeyCatalogue.find(key).isEmpty() && !mayBelongToPlugin(key);
     }
 
     /**
      * Returns whether a key may belong to a plugin. The prefix {@code config.} does not qualify, because all its keys
      * are in the catalog.
      */
-    private static boolean isOwn(String key) {
+    private static boolean mayBelongToPlugin(String key) {
         return KeyCatalogue.isOwn(key) && !key.startsWith("config.");
     }
 
@@ -66,40 +66,40 @@ final class UnusedKeys {
 
     private static Problem ignored(ConfigEntry entry, Key key) {
         String text = "accepted, has no effect here, because " + key.reason() + ".";
-        boolean requested = Declarations.has(key.name(), KeyProperty.CONSEQUENTIAL)
+        boolean hasConsequences = Declarations.has(key.name(), KeyProperty.CONSEQUENTIAL)
                 && !entry.value().equalsIgnoreCase(key.defaultValue());
-        return requested ? Problem.warning(entry, text) : Problem.note(entry, text);
+        return hasConsequences ? Problem.warning(entry, text) : Problem.note(entry, text);
     }
 
     private static Problem unknown(ConfigEntry entry, Set<String> pluginAliases, boolean strict, boolean hasTls) {
         List<String> names = new ArrayList<>(KeyCatalogue.names());
         names.addAll(pluginAliases);
-        String question = SyntaxHint.inKey(entry.key())
+        String suggestion = SyntaxHint.inKey(entry.key())
                 .map(cause -> " " + cause)
                 .orElseGet(() -> NearestName.question(entry.key(), names));
         String unprefixed = entry.key().startsWith("zookeeper.") ? entry.key().substring("zookeeper.".length()) : "";
         if (names.contains(unprefixed)) {
-            question = " Here it is written " + unprefixed + ".";
+            suggestion = " Here it is written " + unprefixed + ".";
         }
         Optional<String> nearest = NearestName.of(entry.key(), names);
 
         // A client in the same process may read such a property.
         boolean isForClient =
                 entry.origin() instanceof Origin.SystemProperty && entry.key().equals("ssl.keyStore.keyLocation");
-        if (hasTls
-                && STORE.matcher(entry.key() + " " + nearest.orElse("")).matches()
-                && !entry.value().isEmpty()
-                && !isForClient) {
+        boolean resemblesStoreKey =
+                hasTls && STORE.matcher(entry.key() + " " + nearest.orElse("")).matches();
+        if (resemblesStoreKey && !entry.value().isEmpty() && !isForClient) {
             return Problem.error(
                     entry,
                     "unknown key for a key store or trust store."
-                            + (question.isEmpty() ? " Correct or remove it." : question));
+                            + (suggestion.isEmpty() ? " Correct or remove it." : suggestion));
         }
         return strict
                 ? Problem.error(
                         entry,
-                        "unknown key." + (question.isEmpty() ? " Remove it, or set config.strict=false." : question))
-                : Problem.warning(entry, "unknown key, ignored." + question);
+                        "unknown key."
+                                + (suggestion.isEmpty() ? " Remove it, or set config.strict=false." : suggestion))
+                : Problem.warning(entry, "unknown key, ignored." + suggestion);
     }
 
     private static boolean isTrue(ConfigEntry entry, DeclaredKey key) {

@@ -71,13 +71,13 @@ public final class ValueText {
      * @param unit the unit, or an empty string
      */
     public static String expectedNumber(long min, long max, String unit) {
-        boolean anyLarge = max == Integer.MAX_VALUE || max >= Long.MAX_VALUE / 1024;
-        boolean anySmall = min <= Integer.MIN_VALUE;
+        boolean noMaximum = max == Integer.MAX_VALUE || max >= Long.MAX_VALUE / 1024;
+        boolean noMinimum = min <= Integer.MIN_VALUE;
         String range;
         if (min == max) {
             range = Long.toString(min);
-        } else if (anyLarge) {
-            range = anySmall ? "a whole number" : "a whole number, at least " + min;
+        } else if (noMaximum) {
+            range = noMinimum ? "a whole number" : "a whole number, at least " + min;
         } else {
             range = "a whole number from " + min + " to " + max;
         }

@@ -35,12 +35,12 @@ final class CachedValues implements ValueStore {
     private final Map<String, byte[]> cache = new ConcurrentSkipListMap<>();
 
     /** Fair, so that background writes cannot keep an election from saving its epoch. */
-    private final Lock writing = new ReentrantLock(true);
+    private final Lock writeLock = new ReentrantLock(true);
 
     /** The values that were corrupt at startup, and that the server does not need. They count as absent. */
     private final Set<String> ignored;
 
-    /** The values whose last write has failed. Guarded by {@link #writing}. */
+    /** The values whose last write has failed. Guarded by {@link #writeLock}. */
     private final Map<String, byte[]> unsaved = new TreeMap<>();
 
     private final LongConsumer onOrigin;
@@ -102,12 +102,12 @@ final class CachedValues implements ValueStore {
 
     @Override
     public void put(String name, byte[] value) {
-        writing.lock();
+        writeLock.lock();
         try {
             unsaved.remove(name);
             boolean isDeferrable = DEFERRABLE.contains(name);
-            boolean isFloor = name.equals(StoredValue.COMMITTED.key());
-            if (isFloor) {
+            boolean isCommitFloor = name.equals(StoredValue.COMMITTED.key());
+            if (isCommitFloor) {
                 CommitMark mark = CommitMark.parse(new String(value, UTF_8)).orElse(CommitMark.NONE);
                 try {
                     onOrigin.accept(mark.origin());
@@ -122,7 +122,7 @@ final class CachedValues implements ValueStore {
                 stored.put(name, value);
             } catch (StorageException failure) {
                 // No retry heals a corrupt store. A member stops instead, and is repaired at its next startup.
-                if (!isDeferrable || (isFloor && failure.isDamage())) {
+                if (!isDeferrable || (isCommitFloor && failure.isDamage())) {
                     throw failure;
                 }
                 unsaved.put(name, value.clone());
@@ -135,25 +135,25 @@ final class CachedValues implements ValueStore {
                 put(StoredValue.MEMBERSHIP_COPY.key(), value);
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     /** Repeats the writes that have failed, and returns whether all values are stored now. */
     boolean retryFailedWrites() {
-        writing.lock();
+        writeLock.lock();
         try {
             new TreeMap<>(unsaved).forEach(this::put);
             return unsaved.isEmpty();
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     /** Writes each value again whose stored form is missing, corrupt or outdated, and returns their names. */
     List<String> rewriteDamaged() {
         List<String> rewritten = new ArrayList<>();
-        writing.lock();
+        writeLock.lock();
         try {
             cache.forEach((name, value) -> {
                 if (!unsaved.containsKey(name) && !Arrays.equals(value, StoredValues.ifIntact(stored, name))) {
@@ -162,7 +162,7 @@ final class CachedValues implements ValueStore {
                 }
             });
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
         return rewritten;
     }

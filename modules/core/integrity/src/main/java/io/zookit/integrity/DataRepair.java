@@ -57,7 +57,7 @@ public final class DataRepair implements AutoCloseable {
     /** Whether a write has reported damage, which the background check cannot see. */
     private volatile boolean writesFindDamage;
 
-    private final AtomicBoolean savesFail = new AtomicBoolean();
+    private final AtomicBoolean saveFailureLogged = new AtomicBoolean();
 
     private volatile Wait obstacle = NO_LEADER;
 
@@ -85,13 +85,13 @@ public final class DataRepair implements AutoCloseable {
      */
     public synchronized void open() {
         Optional<Map<String, byte[]>> unfinished = location.unfinishedSetAside();
-        if (unfinished.isPresent() && resume(unfinished.get())) {
+        if (unfinished.isPresent() && resumeRepair(unfinished.get())) {
             return;
         }
         InspectedData data = new InspectedData(files, options);
         inspected = data;
         if (!data.lostState().isEmpty()) {
-            distrust(data.lostState().get(0), data, true);
+            onStateLost(data.lostState().get(0), data, true);
             return;
         }
         for (Damage damage : data.findings()) {
@@ -106,7 +106,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /** Completes an interrupted repair. Returns false if the files are to be checked as usual. */
-    private boolean resume(Map<String, byte[]> kept) {
+    private boolean resumeRepair(Map<String, byte[]> kept) {
         LOG.warn("Resuming an interrupted repair of {}", files.location());
         try {
             var unused = location.setAside(kept);
@@ -142,7 +142,7 @@ public final class DataRepair implements AutoCloseable {
             if (data == null) {
                 throw failure;
             }
-            distrust(Damage.of(Damage.Cost.STATE, failure), data, failure instanceof UnreadableStorageException);
+            onStateLost(Damage.of(Damage.Cost.STATE, failure), data, failure instanceof UnreadableStorageException);
             return step.get();
         }
     }
@@ -197,7 +197,8 @@ public final class DataRepair implements AutoCloseable {
         }
     }
 
-    private void distrust(Damage damage, InspectedData data, boolean checkFindsDamage) {
+    /** Makes a member wait for a repair on an empty storage, or throws if there is no other member to copy from. */
+    private void onStateLost(Damage damage, InspectedData data, boolean checkFindsDamage) {
         StoredValues values = data.values();
         String message = damage.text() + ". " + values.remedy(options);
         if (!values.hasPeers(options)) {
@@ -216,11 +217,11 @@ public final class DataRepair implements AutoCloseable {
         kept.put(
                 StoredValue.COMMITTED.key(),
                 new CommitMark(committed, origin).text().getBytes(UTF_8));
-        await(kept);
+        awaitRepair(kept);
     }
 
     /** Replaces the storage with an empty one that waits for its repair. */
-    private void await(Map<String, byte[]> kept) {
+    private void awaitRepair(Map<String, byte[]> kept) {
         Map<String, byte[]> marked = new TreeMap<>(kept);
         marked.put(StoredValue.UNSYNCED.key(), StoredValues.DAMAGED.getBytes(UTF_8));
         storage.replace(ActiveData.empty(files.location(), marked));
@@ -230,7 +231,7 @@ public final class DataRepair implements AutoCloseable {
         LOG.error("The repair cannot proceed: {}. Retrying later", failure.getMessage());
         filesDamaged = true;
         obstacle = WaitReason.REPAIR_BLOCKED.with("the files cannot be replaced");
-        await(kept);
+        awaitRepair(kept);
     }
 
     /** Returns the values of a member that has no history, but keeps its membership and its promise to a leader. */
@@ -314,8 +315,8 @@ public final class DataRepair implements AutoCloseable {
         if (location.isAtRepairLimit()) {
             return Optional.of(WaitReason.REPAIR_NOT_AUTOMATIC.with("repair.maxPerDay is reached"));
         }
-        Optional<String> ofFiles = location.obstacle();
-        return ofFiles.map(WaitReason.REPAIR_BLOCKED::with);
+        Optional<String> fileObstacle = location.obstacle();
+        return fileObstacle.map(WaitReason.REPAIR_BLOCKED::with);
     }
 
     /**
@@ -438,7 +439,7 @@ public final class DataRepair implements AutoCloseable {
                 data.position().reached(logged);
             }
             if (data.position().saveAll()) {
-                savesFail.set(false);
+                saveFailureLogged.set(false);
             }
         } catch (StorageException failure) {
             saveFailed(failure);
@@ -449,7 +450,7 @@ public final class DataRepair implements AutoCloseable {
         if (failure.isDamage()) {
             writesFindDamage = true;
         }
-        if (!savesFail.getAndSet(true)) {
+        if (!saveFailureLogged.getAndSet(true)) {
             LOG.warn("Cannot save a value: {}. No data is lost; retrying in the background", failure.getMessage());
         }
     }

@@ -53,14 +53,14 @@ public final class IntegrityCheck {
                 found.add(new Damage(costOf(value, values), problem));
             }
         }
-        long accepted = values.epoch(StoredValue.ACCEPTED_EPOCH);
-        long required = Math.max(
+        long acceptedEpoch = values.epoch(StoredValue.ACCEPTED_EPOCH);
+        long requiredEpoch = Math.max(
                 values.epoch(StoredValue.CURRENT_EPOCH), values.position().acceptedEpoch());
         if (options.isMember()
-                && accepted < required
+                && acceptedEpoch < requiredEpoch
                 && !values.problems().containsKey(StoredValue.ACCEPTED_EPOCH.key())) {
             found.add(lostState(
-                    "the value acceptedEpoch is missing or outdated: epoch " + required + " had been accepted"));
+                    "the value acceptedEpoch is missing or outdated: epoch " + requiredEpoch + " had been accepted"));
         }
         if (options.isMember() && values.hasDiverged()) {
             found.add(lostState("the data has diverged from that of a quorum"));

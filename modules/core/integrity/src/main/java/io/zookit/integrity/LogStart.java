@@ -52,7 +52,8 @@ final class LogStart {
     }
 
     /**
-     * Returns empty if the transaction fits every tree. The first znode of a client is the first child that the root counts. The server
+     * Returns whether a transaction can be the first change of an empty tree, or empty if it fits every tree.
+     * The first znode of a client is the first child that the root counts. The server
      * itself creates znodes when it restores a snapshot, and then gives the root the counter in that snapshot.
      */
     private static Optional<Boolean> fitsEmptyTree(Storage storage, Txn txn, boolean byServer) {

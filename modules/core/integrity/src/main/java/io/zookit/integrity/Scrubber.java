@@ -61,7 +61,7 @@ public final class Scrubber {
                         rewritten,
                         storage.location());
             }
-            Optional<Damage> damage = read(throttle).isEmpty() ? Optional.empty() : confirm();
+            Optional<Damage> damage = findDamage(throttle).isEmpty() ? Optional.empty() : confirm();
             repair.atRisk(damage.isPresent());
             boolean intact = damage.isEmpty() || replace(damage.get());
             if (damage.isEmpty() && damagedLogZxid != 0) {
@@ -79,12 +79,13 @@ public final class Scrubber {
         }
     }
 
+    /** Writes snapshots until a restart no longer needs the damaged file, and returns whether that has succeeded. */
     private boolean replace(Damage damage) {
         repair.damageFound();
         LOG.warn("A file that a restart needs is corrupt: {}. Writing a new snapshot", damage.description());
         damagedLogZxid = damage.cost() == Damage.Cost.STATE ? storage.log().lastZxid() : 0;
         if (damagedLogZxid != 0) {
-            showDamageToTheLog();
+            makeLogDetectDamage();
         }
         for (int attempt = 1; attempt <= SNAPSHOTS_MAX; attempt++) {
             long zxid = snapshot();
@@ -104,15 +105,15 @@ public final class Scrubber {
     }
 
     /**
-     * Takes a snapshot, and leaves a damaged log file. Later writes must not go to a file that may have been deleted, and
+     * Takes a snapshot, and rolls a damaged log file over. Later writes must not go to a file that may have been deleted, and
      * history queries cannot read past the damage.
      */
     private long snapshot() {
         long zxid = takeSnapshot.getAsLong();
         if (damagedLogZxid != 0
                 && SnapshotStore.verify(storage.snapshots(), zxid, checkAborted).isEmpty()) {
-            boolean left = repair.log().leaveCurrentFile(zxid);
-            if (left
+            boolean rolledOver = repair.log().leaveCurrentFile(zxid);
+            if (rolledOver
                     || storage.archive()
                             .map(archive -> hasNewFileFor(zxid, archive))
                             .orElse(true)) {
@@ -122,8 +123,8 @@ public final class Scrubber {
         return zxid;
     }
 
-    /** Reads the open log, so that it knows of the damage and leaves the file. */
-    private void showDamageToTheLog() {
+    /** Reads the open log, so that it detects the damage and starts a new file. */
+    private void makeLogDetectDamage() {
         List<Long> snapshots = storage.snapshots().zxids();
         try (LogReader reader = storage.log().read(snapshots.isEmpty() ? 0 : snapshots.get(0))) {
             while (reader.next() && reader.zxid() < damagedLogZxid) {
@@ -143,7 +144,7 @@ public final class Scrubber {
     private Optional<Damage> confirm() {
         for (int attempt = 0; attempt < READS_MAX; attempt++) {
             List<Object> before = fileSet();
-            Optional<Damage> damage = read(checkAborted);
+            Optional<Damage> damage = findDamage(checkAborted);
             if (damage.isEmpty() || before.equals(fileSet())) {
                 return damage;
             }
@@ -151,6 +152,7 @@ public final class Scrubber {
         throw new CancellationException("the files keep changing");
     }
 
+    /** Returns a value that changes when files are purged or truncated, or a snapshot is added. */
     private List<Object> fileSet() {
         return List.of(
                 repair.log().truncations(),
@@ -158,15 +160,15 @@ public final class Scrubber {
                 storage.snapshots().zxids());
     }
 
-    private Optional<Damage> read(Runnable progress) {
+    private Optional<Damage> findDamage(Runnable progress) {
         long durableZxid = storage.log().lastZxid() == 0
                 ? repair.log().baseZxid()
                 : storage.log().lastZxid();
         try (Storage view = storage.readOnlyView().orElse(null)) {
             IntegrityCheck check = new IntegrityCheck(view == null ? storage : view, repair.options());
-            Optional<Damage> unopened = view == null ? Optional.empty() : check.open();
-            return unopened.or(() -> check.endsBefore(durableZxid))
-                    .or(() -> check.state(progress).stream().findFirst());
+            Optional<Damage> openFailure = view == null ? Optional.empty() : check.open();
+            return openFailure.or(() -> check.endsBefore(durableZxid)).or(() -> check.state(progress).stream()
+                    .findFirst());
         } catch (StorageException unreadable) {
             // A restart would fail too, for example because a file's permissions have changed.
             return Optional.of(new Damage(Damage.Cost.STATE, String.valueOf(unreadable.getMessage())));

@@ -88,22 +88,27 @@ public final class StateReader {
     /** Verifies that the log continues where the snapshot ends or, without a snapshot, starts at the beginning. */
     private void requireContinuation() {
         long first = storage.log().firstZxid();
-        if (first > snapshotZxid
-                && (!Zxid.follows(first, snapshotZxid)
-                        || storage.log().precedingZxid() > snapshotZxid
-                        || !skipped.subMap(snapshotZxid, false, first, false).isEmpty())) {
-            throw missing("the log begins with " + Zxid.text(first) + ", but the newest valid snapshot ends with "
-                    + Zxid.text(snapshotZxid) + ": the transactions in between are missing");
+        if (first > snapshotZxid && hasGapBefore(first)) {
+            throw missingDataError(
+                    "the log begins with " + Zxid.text(first) + ", but the newest valid snapshot ends with "
+                            + Zxid.text(snapshotZxid) + ": the transactions in between are missing");
         }
         if (!hasSnapshot && Zxid.epoch(first) != 0 && !LogStart.isEmptyTree(storage)) {
-            throw missing(
+            throw missingDataError(
                     "the log begins with " + Zxid.text(first) + ", and the snapshot of the state before it is missing");
         }
     }
 
+    /** Returns whether the zxids, the log's own record of its predecessor, or a skipped snapshot show a gap after the loaded one. */
+    private boolean hasGapBefore(long firstLogged) {
+        return !Zxid.follows(firstLogged, snapshotZxid)
+                || storage.log().precedingZxid() > snapshotZxid
+                || !skipped.subMap(snapshotZxid, false, firstLogged, false).isEmpty();
+    }
+
     private void requireEpochChange(long previous, long next, List<Long> epochEnds) {
         if (!Zxid.follows(next, previous) || epochEnds.stream().anyMatch(end -> end > previous && end < next)) {
-            throw missing("the log goes from " + Zxid.text(previous) + " to " + Zxid.text(next)
+            throw missingDataError("the log goes from " + Zxid.text(previous) + " to " + Zxid.text(next)
                     + "; transactions are missing");
         }
         requireNoSnapshotBetween(previous, next);
@@ -119,14 +124,14 @@ public final class StateReader {
             if (Zxid.counter(zxid) != 0
                     || !(failure instanceof CorruptStorageException)
                     || storage.log().lastZxid() == 0) {
-                throw missing("the snapshot of " + Zxid.text(zxid) + " is corrupt, and the log after "
+                throw missingDataError("the snapshot of " + Zxid.text(zxid) + " is corrupt, and the log after "
                         + Zxid.text(previous) + " skips that transaction");
             }
         });
     }
 
     /** Returns the exception for missing data, or the error of an unreadable snapshot, whose data may be intact. */
-    private StorageException missing(String problem) {
+    private StorageException missingDataError(String problem) {
         String reason =
                 skipped.isEmpty() ? "" : " (" + skipped.lastEntry().getValue().getMessage() + ")";
         CorruptStorageException missing = new CorruptStorageException(storage.location() + ": " + problem + reason);

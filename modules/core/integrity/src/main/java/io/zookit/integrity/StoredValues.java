@@ -27,7 +27,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The content of each {@link StoredValue} in a storage, and what follows from it. */
+/** The content of each {@link StoredValue} in a storage, and the epochs, zxids and membership derived from it. */
 public final class StoredValues {
     /** The sync mark of a member that cannot trust its data. */
     static final String DAMAGED = "damaged";
@@ -169,6 +169,7 @@ public final class StoredValues {
 
     /** Returns whether the member was still receiving the data from a leader. */
     public boolean isIncomplete() {
+        // Any other mark, such as LOST, means that the member has not finished a synchronization.
         return !List.of("", SYNCED, DAMAGED).contains(text(UNSYNCED));
     }
 

@@ -23,8 +23,11 @@ final class TrackedLog implements TransactionLog {
     private final AtomicLong truncations = new AtomicLong();
     private long appendedZxid = NOTHING_APPENDED;
     private volatile long baseZxid;
+    /** Whether appends are checked for the first client write of a standalone run on a former member's data. */
     private boolean marksNextWrite;
+    /** Whether this run has been recorded in the stored branches. */
     private boolean hasBranch;
+
     private String forkAtStartup = "";
 
     TrackedLog(Supplier<ActiveData> data) {
@@ -37,21 +40,22 @@ final class TrackedLog implements TransactionLog {
 
     @Override
     public synchronized void append(long zxid, byte[] record) {
-        appending(zxid, record, 0, record.length);
+        beforeAppend(zxid, record, 0, record.length);
         log().append(zxid, record);
     }
 
     @Override
     public synchronized void append(long zxid, byte[] bytes, int offset, int length) {
-        appending(zxid, bytes, offset, length);
+        beforeAppend(zxid, bytes, offset, length);
         log().append(zxid, bytes, offset, length);
     }
 
-    private void appending(long zxid, byte[] bytes, int offset, int length) {
+    private void beforeAppend(long zxid, byte[] bytes, int offset, int length) {
         if (marksNextWrite) {
             markFork(zxid, ByteBuffer.wrap(bytes, offset, length));
         }
         if (Zxid.counter(zxid) == 1) {
+            // The first transaction of an epoch ends the previous epoch.
             long logged = Math.max(appendedZxid, log().lastZxid());
             long previous = logged == 0 ? IntegrityCheck.lastZxid(data.get().storage()) : logged;
             if (previous != 0) {

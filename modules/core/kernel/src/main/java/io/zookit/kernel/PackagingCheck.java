@@ -86,19 +86,19 @@ public final class PackagingCheck {
     private void checkDescriptors() {
         for (ModuleReference module : directory.providerModules()) {
             ModuleDescriptor descriptor = module.descriptor();
-            String shown = directory.place() + ": module " + descriptor.name() + " ";
+            String prefix = directory.place() + ": module " + descriptor.name() + " ";
             if (descriptor.isAutomatic()) {
-                problems.add(shown + "has no module-info. Add one.");
+                problems.add(prefix + "has no module-info. Add one.");
                 continue;
             }
             // A package may be exported or opened to a named library, such as a JSON mapper.
             if (descriptor.exports().stream().anyMatch(exports -> !exports.isQualified())
                     || descriptor.opens().stream().anyMatch(opens -> !opens.isQualified())
                     || descriptor.isOpen()) {
-                problems.add(shown + "exports or opens a package. A plugin exports nothing.");
+                problems.add(prefix + "exports or opens a package. A plugin exports nothing.");
             }
             if (PluginLayer.compiledSpi(descriptor).isEmpty()) {
-                problems.add(shown
+                problems.add(prefix
                         + "does not declare the SPI version it was compiled for. Compile the module against"
                         + " the published jar of "
                         + SpiVersion.MODULE + " and require that module.");
@@ -107,7 +107,7 @@ public final class PackagingCheck {
                 ServiceFiles.differences(module)
                         .forEach(difference -> problems.add(directory.place() + ": " + difference));
             } catch (IOException unreadable) {
-                problems.add(shown + "cannot be read: " + unreadable);
+                problems.add(prefix + "cannot be read: " + unreadable);
             }
         }
     }
@@ -130,18 +130,18 @@ public final class PackagingCheck {
     private void checkSettings(DiscoveredPlugin candidate, List<Setting> settings) {
         Set<String> names = new HashSet<>();
         for (Setting setting : settings) {
-            String shown = candidate.name() + ": the setting \"" + setting.name() + "\" ";
+            String prefix = candidate.name() + ": the setting \"" + setting.name() + "\" ";
             if (!setting.name().matches("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*")) {
-                problems.add(shown + "cannot be written as a key. Use letters, digits, dots and dashes.");
+                problems.add(prefix + "cannot be written as a key. Use letters, digits, dots and dashes.");
             }
             if (!names.add(setting.name())) {
-                problems.add(shown + "is declared twice.");
+                problems.add(prefix + "is declared twice.");
             }
             if (setting.description().isBlank()) {
-                problems.add(shown + "has no description.");
+                problems.add(prefix + "has no description.");
             }
             if (setting.aliases().stream().anyMatch(alias -> alias.isBlank() || alias.startsWith("zookeeper."))) {
-                problems.add(shown + "has an alias that is empty or has the prefix zookeeper.");
+                problems.add(prefix + "has an alias that is empty or has the prefix zookeeper.");
             }
         }
     }
@@ -163,14 +163,14 @@ public final class PackagingCheck {
         Config config = Config.of(
                 Map.of(BasicKey.DATA_DIR.key(), workDirectory.toAbsolutePath().toString()));
         PluginSettings values = new PluginSettings(candidate, settings, config, new ArrayList<>());
-        Surroundings machine = Surroundings.ofMachine("packaging-check");
+        Surroundings surroundings = Surroundings.ofMachine("packaging-check");
         try {
             ContextLoader context = ContextLoader.of(candidate.provider());
             PluginContext environment = new ServerPluginContext(
                     values,
-                    machine.clock(),
-                    new SplittableRandom(machine.randomSeed()),
-                    machine.serverName(),
+                    surroundings.clock(),
+                    new SplittableRandom(surroundings.randomSeed()),
+                    surroundings.serverName(),
                     config.dataDir(),
                     config.dataLogDir(),
                     context.loader(),
@@ -178,14 +178,15 @@ public final class PackagingCheck {
                     new PluginMetrics(),
                     new ReadinessChecks(),
                     config);
-            Object product = context.call(() -> create(candidate.provider(), environment));
+            Object instance = context.call(() -> create(candidate.provider(), environment));
             // A closeable plugin must be safe to close even if it was never started.
-            if (product instanceof AutoCloseable closeable) {
+            if (instance instanceof AutoCloseable closeable) {
                 closeable.close();
-            } else if (product == null) {
+            } else if (instance == null) {
                 problems.add(candidate.name() + ": create returned null.");
             }
         } catch (SettingException missing) {
+            // A plugin may fail for lack of a setting that has no default.
             if (settings.stream().noneMatch(setting -> setting.defaultValue() == null)) {
                 problems.add(candidate.name() + ": rejects its own default settings: " + missing.getMessage());
             }

@@ -53,14 +53,14 @@ final class PluginAssembler {
     private final Surroundings surroundings;
     private final Set<PluginKind> kinds;
     private final StorageStack storages;
-    private final List<PluginSettings> resolved = new ArrayList<>();
+    private final List<PluginSettings> resolvedSettings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     /** The exception from the last plugin that rejected its settings. */
-    private @Nullable SettingException refused;
+    private @Nullable SettingException lastRejection;
 
-    private final PluginMetrics numbers = new PluginMetrics();
+    private final PluginMetrics metrics = new PluginMetrics();
     private final ReadinessChecks readiness = new ReadinessChecks();
-    private final StackAttribution blame = new StackAttribution();
+    private final StackAttribution attribution = new StackAttribution();
 
     /** @param kinds the kinds of plugin to load; configuration keys are validated only if all kinds are loaded */
     PluginAssembler(Config config, Surroundings surroundings, Set<PluginKind> kinds) {
@@ -79,7 +79,7 @@ final class PluginAssembler {
         problems.addAll(config.problems());
         Selection selection = Selection.of(config, problems);
         Map<PluginName, ConfigEntry> chosen = new LinkedHashMap<>(selection.chosen());
-        if (!isWhole()) {
+        if (!loadsAllKinds()) {
             chosen.keySet().removeIf(name -> !kinds.contains(name.kind()));
         }
         Discovery discovery = PluginSources.find(source, chosen.keySet(), problems);
@@ -92,11 +92,11 @@ final class PluginAssembler {
                 found.add(candidate.get());
             }
         }
-        blame.know(found);
-        Map<DiscoveredPlugin, Object> products = new LinkedHashMap<>();
-        LifecycleStalls.during("start", blame, thread -> 0, surroundings.serverName(), () -> {
+        attribution.know(found);
+        Map<DiscoveredPlugin, Object> instances = new LinkedHashMap<>();
+        LifecycleStalls.during("start", attribution, thread -> 0, surroundings.serverName(), () -> {
             Map<DiscoveredPlugin, List<Setting>> settings = Plugins.declared(found, problems);
-            if (isWhole()) {
+            if (loadsAllKinds()) {
                 checkKeys(settings, discovery.installed());
                 List<PluginName> names = new ArrayList<>();
                 for (DiscoveredPlugin each : found) {
@@ -104,22 +104,22 @@ final class PluginAssembler {
                 }
                 PortConflicts.check(config, names, problems);
             }
-            products.putAll(makeAll(settings));
-            SchemeNames.check(products, problems);
+            instances.putAll(createAll(settings));
+            SchemeNames.check(instances, problems);
         });
         return new Plugins(
-                products,
+                instances,
                 Plugins.installed(discovery),
-                numbers,
+                metrics,
                 readiness,
-                blame,
+                attribution,
                 surroundings.serverName(),
                 new LoadedPlugins(Set.copyOf(chosen.keySet()), discovery, source),
-                List.copyOf(resolved));
+                List.copyOf(resolvedSettings));
     }
 
     /** Returns whether all kinds are loaded, as for a server. A tool may load only some. */
-    private boolean isWhole() {
+    private boolean loadsAllKinds() {
         return kinds.size() == PluginKind.values().length;
     }
 
@@ -129,8 +129,8 @@ final class PluginAssembler {
      */
     StartException refusal(List<String> errors) {
         StartException refusal = new StartException(errors);
-        if (errors.size() == 1 && refused != null) {
-            refusal.initCause(refused);
+        if (errors.size() == 1 && lastRejection != null) {
+            refusal.initCause(lastRejection);
         }
         return refusal;
     }
@@ -141,6 +141,7 @@ final class PluginAssembler {
         }
         Optional<String> loss = selection.consequenceIfMissing(name);
         boolean byDefault = entry.origin() instanceof Origin.Default;
+        // The server can run without an optional plugin.
         if (loss.isPresent()) {
             if (!byDefault) {
                 problems.add(Problem.warning(
@@ -150,11 +151,11 @@ final class PluginAssembler {
             return;
         }
         String which = entry.value().equals(name.id()) ? "no such plugin." : "there is no plugin " + name + ".";
-        String change = byDefault ? " or set " + entry.key() + "." : " or change the line.";
+        String alternative = byDefault ? " or set " + entry.key() + "." : " or change the line.";
         problems.add(Problem.error(
                 entry,
                 which + " Installed for " + name.kind().word() + ": " + discovery.installedFor(name.kind()) + ". "
-                        + discovery.wayToInstall() + change));
+                        + discovery.wayToInstall() + alternative));
     }
 
     private void checkKeys(Map<DiscoveredPlugin, List<Setting>> settings, Set<PluginName> installed) {
@@ -188,32 +189,32 @@ final class PluginAssembler {
                 .anyMatch(error -> error.isAbout(entry)));
     }
 
-    private Map<DiscoveredPlugin, Object> makeAll(Map<DiscoveredPlugin, List<Setting>> settings) {
-        Map<DiscoveredPlugin, Object> products = new LinkedHashMap<>();
+    private Map<DiscoveredPlugin, Object> createAll(Map<DiscoveredPlugin, List<Setting>> settings) {
+        Map<DiscoveredPlugin, Object> instances = new LinkedHashMap<>();
         SplittableRandom random = new SplittableRandom(surroundings.randomSeed());
         settings.forEach((candidate, declared) -> {
             PluginSettings values = new PluginSettings(candidate, declared, config, problems);
-            resolved.add(values);
+            resolvedSettings.add(values);
             boolean isStorage = candidate.name().kind() == PluginKind.STORAGE;
             if (isStorage && !storages.isReadyFor(candidate.name().id())) {
                 return;
             }
             try {
-                Object product = make(candidate, values, random.split());
+                Object instance = create(candidate, values, random.split());
                 if (isStorage) {
                     // The server uses only the outermost layer.
-                    products.keySet().removeIf(inner -> inner.name().kind() == PluginKind.STORAGE);
-                    storages.push((Storage) product);
+                    instances.keySet().removeIf(inner -> inner.name().kind() == PluginKind.STORAGE);
+                    storages.push((Storage) instance);
                 }
                 boolean reloadable =
                         candidate.provider() instanceof IdentityGrantProvider provider && provider.reloadable();
-                products.put(
+                instances.put(
                         candidate,
-                        reloadable ? reloadable(candidate, declared, values, (IdentityGrant) product) : product);
+                        reloadable ? makeReloadable(candidate, declared, values, (IdentityGrant) instance) : instance);
             } catch (SettingException invalid) {
                 Problem rejection = Problem.error(String.valueOf(invalid.getMessage()));
                 if (!isAlreadyRejected(rejection)) {
-                    refused = invalid;
+                    lastRejection = invalid;
                     problems.add(rejection);
                 }
             } catch (RuntimeException | Error broken) {
@@ -222,22 +223,22 @@ final class PluginAssembler {
                         candidate.place() + ": the plugin " + candidate.name() + " cannot be created: " + broken));
             }
         });
-        return products;
+        return instances;
     }
 
-    private ReloadableGrant reloadable(
+    private ReloadableGrant makeReloadable(
             DiscoveredPlugin plugin, List<Setting> declared, PluginSettings values, IdentityGrant first) {
         if (first instanceof Lifecycle) {
             throw new IllegalStateException("a reloadable grant must not implement Lifecycle");
         }
-        if (numbers.isPublisher(plugin.name()) || readiness.includes(plugin.name())) {
+        if (metrics.isPublisher(plugin.name()) || readiness.includes(plugin.name())) {
             // They would keep describing the first instance after a reload.
             throw new IllegalStateException("a reloadable grant must not publish metrics or readiness checks");
         }
         return new ReloadableGrant(first, key -> values.reads(declared, key), changed -> {
             PluginSettings settings = values.reloaded(declared, changed);
             return (IdentityGrant) new PluginAssembler(changed, surroundings, kinds)
-                    .make(plugin, settings, new SplittableRandom(surroundings.randomSeed()));
+                    .create(plugin, settings, new SplittableRandom(surroundings.randomSeed()));
         });
     }
 
@@ -245,7 +246,7 @@ final class PluginAssembler {
         return plugin.kind() == PluginKind.STORAGE ? storages.directory(plugin.id(), configured) : configured;
     }
 
-    private Object make(DiscoveredPlugin candidate, PluginSettings values, RandomGenerator random) {
+    private Object create(DiscoveredPlugin candidate, PluginSettings values, RandomGenerator random) {
         ContextLoader context = ContextLoader.of(candidate.provider());
         BiFunction<PluginMetrics, ReadinessChecks, PluginContext> environments =
                 (metrics, checks) -> new ServerPluginContext(
@@ -260,7 +261,7 @@ final class PluginAssembler {
                         metrics,
                         checks,
                         config);
-        PluginContext environment = environments.apply(numbers, readiness);
+        PluginContext environment = environments.apply(metrics, readiness);
         return context.make(() -> Objects.requireNonNull(
                 candidate.provider() instanceof StorageProvider storage
                         ? storages.create(

@@ -66,31 +66,31 @@ import org.slf4j.LoggerFactory;
 public final class Plugins {
     private static final Logger LOG = LoggerFactory.getLogger(Plugins.class);
 
-    private final Map<DiscoveredPlugin, Object> products;
+    private final Map<DiscoveredPlugin, Object> instances;
     private final List<InstalledPlugin> installed;
-    private final PluginMetrics numbers;
+    private final PluginMetrics metrics;
     private final ReadinessChecks readiness;
-    private final StackAttribution blame;
+    private final StackAttribution attribution;
     private final String serverName;
     private final PluginSource loaded;
     private final List<PluginSettings> settings;
 
     Plugins(
-            Map<DiscoveredPlugin, Object> products,
+            Map<DiscoveredPlugin, Object> instances,
             List<InstalledPlugin> installed,
-            PluginMetrics numbers,
+            PluginMetrics metrics,
             ReadinessChecks readiness,
-            StackAttribution blame,
+            StackAttribution attribution,
             String serverName,
             PluginSource loaded,
             List<PluginSettings> settings) {
         this.settings = settings;
         this.loaded = loaded;
-        this.products = products;
+        this.instances = instances;
         this.installed = installed;
-        this.numbers = numbers;
+        this.metrics = metrics;
         this.readiness = readiness;
-        this.blame = blame;
+        this.attribution = attribution;
         this.serverName = serverName;
     }
 
@@ -139,20 +139,20 @@ public final class Plugins {
     /**
      * Like {@link #check(Config, PluginSource, Surroundings)}, with additional checks.
      *
-     * @param further called with the created plugins, but only if no error was found
+     * @param checks called with the created plugins, but only if no error was found
      */
     public static List<Problem> check(
-            Config config, PluginSource source, Surroundings surroundings, Function<Plugins, List<Problem>> further) {
-        PluginAssembler assembly =
+            Config config, PluginSource source, Surroundings surroundings, Function<Plugins, List<Problem>> checks) {
+        PluginAssembler assembler =
                 new PluginAssembler(config.withServerId(), surroundings, EnumSet.allOf(PluginKind.class));
-        Plugins plugins = assembly.assemble(source);
+        Plugins plugins = assembler.assemble(source);
         if (config.secureClientPort().isPresent()) {
-            plugins.all(Transport.class).forEach(transport -> checkSecure(transport, assembly.problems()));
+            plugins.all(Transport.class).forEach(transport -> checkSecure(transport, assembler.problems()));
         }
-        if (Problem.errorsOf(assembly.problems()).isEmpty()) {
-            assembly.problems().addAll(further.apply(plugins));
+        if (Problem.errorsOf(assembler.problems()).isEmpty()) {
+            assembler.problems().addAll(checks.apply(plugins));
         }
-        return List.copyOf(assembly.problems());
+        return List.copyOf(assembler.problems());
     }
 
     /**
@@ -208,20 +208,20 @@ public final class Plugins {
     }
 
     private static Plugins load(Config config, PluginSource source, Surroundings surroundings, Set<PluginKind> kinds) {
-        PluginAssembler assembly = new PluginAssembler(config, surroundings, kinds);
-        Plugins plugins = assembly.assemble(source);
+        PluginAssembler assembler = new PluginAssembler(config, surroundings, kinds);
+        Plugins plugins = assembler.assemble(source);
         // The load that has produced this source has logged the same lines.
         boolean isRepeated = source instanceof LoadedPlugins;
-        for (Problem problem : isRepeated ? List.<Problem>of() : assembly.problems()) {
+        for (Problem problem : isRepeated ? List.<Problem>of() : assembler.problems()) {
             switch (problem.severity()) {
                 case ERROR -> {}
                 case WARNING -> LOG.warn("{}", problem.message());
                 case NOTE -> LOG.info("{}", problem.message());
             }
         }
-        List<String> errors = Problem.errorsOf(assembly.problems());
+        List<String> errors = Problem.errorsOf(assembler.problems());
         if (!errors.isEmpty()) {
-            throw assembly.refusal(errors);
+            throw assembler.refusal(errors);
         }
         for (InstalledPlugin plugin : plugins.installed) {
             if (plugin.chosen() && !isRepeated) {
@@ -327,7 +327,7 @@ public final class Plugins {
      */
     public Storage newStorage(Config config, Surroundings surroundings) {
         Plugins next = load(config, loaded, surroundings, EnumSet.of(PluginKind.STORAGE));
-        numbers.replace(PluginKind.STORAGE, next.numbers);
+        metrics.replace(PluginKind.STORAGE, next.metrics);
         readiness.replace(PluginKind.STORAGE, next.readiness);
         return next.storage();
     }
@@ -355,11 +355,11 @@ public final class Plugins {
     /** Returns the authorizers by id, in configuration order. */
     public Map<String, Authorizer> authorizers() {
         Map<String, Authorizer> byId = new LinkedHashMap<>();
-        products.forEach((plugin, product) -> {
+        instances.forEach((plugin, instance) -> {
             if (plugin.name().kind() == PluginKind.AUTHORIZATION) {
                 byId.put(
                         plugin.name().id(),
-                        new IsolatedAuthorizer((Authorizer) product, ContextLoader.of(plugin.provider())));
+                        new IsolatedAuthorizer((Authorizer) instance, ContextLoader.of(plugin.provider())));
             }
         });
         return byId;
@@ -378,7 +378,7 @@ public final class Plugins {
     /** Returns the aliases of all settings of these plugins. */
     public Set<String> aliases() {
         List<Problem> reportedAtStartup = new ArrayList<>();
-        return PluginAssembler.aliases(declared(products.keySet(), reportedAtStartup));
+        return PluginAssembler.aliases(declared(instances.keySet(), reportedAtStartup));
     }
 
     /** Returns whether a configuration key is a setting of a plugin that can be reloaded. */
@@ -406,18 +406,18 @@ public final class Plugins {
      * @throws StartException if one cannot start; the message gives the reason
      */
     public void startAuthentication(ClosingStack running) {
-        Map<DiscoveredPlugin, Lifecycle> lives = new LinkedHashMap<>();
-        products.forEach((plugin, product) -> {
-            Object own = product instanceof IsolatedScheme entered ? entered.given() : product;
+        Map<DiscoveredPlugin, Lifecycle> lifecycles = new LinkedHashMap<>();
+        instances.forEach((plugin, instance) -> {
+            Object inner = instance instanceof IsolatedScheme isolated ? isolated.given() : instance;
             PluginKind kind = plugin.name().kind();
-            if ((kind == PluginKind.AUTH || kind == PluginKind.AUTHORIZATION) && own instanceof Lifecycle living) {
-                lives.put(plugin, living);
+            if ((kind == PluginKind.AUTH || kind == PluginKind.AUTHORIZATION) && inner instanceof Lifecycle lifecycle) {
+                lifecycles.put(plugin, lifecycle);
             }
         });
         // Register every plugin for closing before starting any. The Lifecycle contract requires a plugin to be closed
         // even if another plugin's failure prevents it from starting.
-        lives.forEach((plugin, living) -> PluginLifecycles.closeWith(plugin, living, running, calls()));
-        lives.forEach(PluginLifecycles::start);
+        lifecycles.forEach((plugin, lifecycle) -> PluginLifecycles.closeWith(plugin, lifecycle, running, calls()));
+        lifecycles.forEach(PluginLifecycles::start);
     }
 
     /**
@@ -427,9 +427,9 @@ public final class Plugins {
      * @param running receives the actions that close them
      */
     public void startMetrics(WatchedServer server, ClosingStack running) {
-        products.forEach((plugin, product) -> {
+        instances.forEach((plugin, instance) -> {
             if (plugin.name().kind() == PluginKind.METRICS) {
-                MetricsExporter exporter = (MetricsExporter) product;
+                MetricsExporter exporter = (MetricsExporter) instance;
                 PluginLifecycles.startOptional(
                         plugin,
                         () -> exporter.start(ExporterView.of(plugin, server)),
@@ -437,7 +437,7 @@ public final class Plugins {
                         running,
                         calls());
             } else if (plugin.name().kind() == PluginKind.MANAGEMENT) {
-                ManagementPlugin management = (ManagementPlugin) product;
+                ManagementPlugin management = (ManagementPlugin) instance;
                 PluginLifecycles.startOptional(
                         plugin, () -> management.start(server), management::close, running, calls());
             }
@@ -454,7 +454,7 @@ public final class Plugins {
      * caused by a plugin returning {@code null} originates in server code and is not attributed to the plugin.
      */
     public Optional<String> blamedFor(Throwable failure) {
-        return blame.of(failure);
+        return attribution.of(failure);
     }
 
     /**
@@ -462,7 +462,7 @@ public final class Plugins {
      * is not executing plugin code.
      */
     public Optional<String> holding(Thread thread) {
-        return blame.holding(thread.getStackTrace());
+        return attribution.holding(thread.getStackTrace());
     }
 
     /**
@@ -470,8 +470,8 @@ public final class Plugins {
      * snapshot. Thread-safe.
      */
     public long progress(Thread thread) {
-        for (Object product : products.values()) {
-            if (product instanceof GuardedStorage storage) {
+        for (Object instance : instances.values()) {
+            if (instance instanceof GuardedStorage storage) {
                 return storage.readProgress(thread);
             }
         }
@@ -484,16 +484,16 @@ public final class Plugins {
      * @param what the activity for log messages: "start" or "stop"
      */
     public void watch(String what, Runnable work) {
-        LifecycleStalls.during(what, blame, this::progress, serverName, work);
+        LifecycleStalls.during(what, attribution, this::progress, serverName, work);
     }
 
     /** Returns the pages that plugins offer on the administration port, in configuration order. Called once. */
     public List<PluginPages> pages() {
         List<PluginPages> pages = new ArrayList<>();
-        products.forEach((plugin, product) -> {
-            if (product instanceof ManagementPlugin management) {
+        instances.forEach((plugin, instance) -> {
+            if (instance instanceof ManagementPlugin management) {
                 pagesOf(plugin, management::pages).ifPresent(pages::add);
-            } else if (product instanceof MetricsExporter exporter) {
+            } else if (instance instanceof MetricsExporter exporter) {
                 pagesOf(plugin, exporter::pages).ifPresent(pages::add);
             }
         });
@@ -513,12 +513,12 @@ public final class Plugins {
      * contribute to one metric. Thread-safe.
      */
     public Map<String, List<Double>> numbers() {
-        return numbers.now();
+        return metrics.now();
     }
 
-    /** Returns the metrics that plugins define themselves. {@link #numbers} includes their values. Thread-safe. */
+    /** Returns the metrics that plugins define themselves. {@link #metrics} includes their values. Thread-safe. */
     public List<Metric> publishedMetrics() {
-        return numbers.published();
+        return metrics.published();
     }
 
     /** Returns the current warnings of the plugins. Thread-safe. */
@@ -550,9 +550,9 @@ public final class Plugins {
     }
 
     private <T> T only(PluginKind kind, Class<T> type) {
-        for (Map.Entry<DiscoveredPlugin, Object> product : products.entrySet()) {
-            if (product.getKey().name().kind() == kind) {
-                return type.cast(product.getValue());
+        for (Map.Entry<DiscoveredPlugin, Object> instance : instances.entrySet()) {
+            if (instance.getKey().name().kind() == kind) {
+                return type.cast(instance.getValue());
             }
         }
         throw new NoSuchElementException("no " + kind.word());
@@ -560,9 +560,9 @@ public final class Plugins {
 
     private <T> List<T> all(Class<T> type) {
         List<T> all = new ArrayList<>();
-        for (Object product : products.values()) {
-            if (type.isInstance(product)) {
-                all.add(type.cast(product));
+        for (Object instance : instances.values()) {
+            if (type.isInstance(instance)) {
+                all.add(type.cast(instance));
             }
         }
         return List.copyOf(all);

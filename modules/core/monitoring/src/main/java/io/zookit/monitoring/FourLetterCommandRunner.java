@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class FourLetterCommandRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FourLetterCommandRunner.class);
     /** The approximate size of a chunk. */
-    private static final int PIECE_CHARS = 64 << 10;
+    private static final int CHUNK_CHARS = 64 << 10;
     /** The next chunk is delayed while more than this many bytes are unread. */
     private static final long UNREAD_BYTES_MAX = 256 << 10;
 
@@ -46,39 +46,39 @@ public final class FourLetterCommandRunner implements AutoCloseable {
      * How long a client may read nothing before its connection is closed. The timeout is generous because the operating
      * system reports read progress only in steps of a megabyte.
      */
-    private static final long STUCK_MILLIS = 60_000;
+    private static final long READ_TIMEOUT_MILLIS = 60_000;
 
-    private static final long PAUSE_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
     private static final int QUEUED_MAX = 64;
     private static final long IDLE_SECONDS = 10;
 
     private final RuntimeInfo runtime;
     private final Consumer<Consumer<@Nullable EnsembleFacts>> ensemble;
-    private final Runnable announce;
+    private final Runnable wakeStateThread;
     private final ServerClock clock;
     private final ThreadPoolExecutor factsExecutor;
     private final Queue<QueuedCommand> readyCommands = new ConcurrentLinkedQueue<>();
     private final ArrayDeque<Response> unfinished = new ArrayDeque<>();
     private final ServerFacts facts;
-    private boolean paused;
+    private boolean awaitsSlowClient;
 
     /**
      * Creates the command runner.
      *
      * @param ensemble invokes a callback with the ensemble status, which is {@code null} on a standalone server
-     * @param announce schedules another cycle of the state thread
+     * @param wakeStateThread schedules another cycle of the state thread
      */
     public FourLetterCommandRunner(
             ServerFacts facts,
             RuntimeInfo runtime,
             Consumer<Consumer<@Nullable EnsembleFacts>> ensemble,
-            Runnable announce,
+            Runnable wakeStateThread,
             ServerClock clock,
             ThreadFactory threads) {
         this.facts = facts;
         this.runtime = runtime;
         this.ensemble = ensemble;
-        this.announce = announce;
+        this.wakeStateThread = wakeStateThread;
         this.clock = clock;
         this.factsExecutor = new ThreadPoolExecutor(
                 1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUED_MAX), threads);
@@ -93,31 +93,31 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         private final CommandClient connection;
         private final Iterator<String> pieces;
         private long unreadBytes;
-        private long readMillis;
+        private long lastReadMillis;
 
         Response(CommandClient connection, Iterator<String> pieces, long nowMillis) {
             this.connection = connection;
             this.pieces = pieces;
-            this.readMillis = nowMillis;
+            this.lastReadMillis = nowMillis;
         }
 
         /** Updates the unread byte count and returns whether the client has read nothing for too long. */
         boolean isStuck(long nowMillis) {
             long unread = connection.transport().pendingBytes();
             if (unread == 0 || unread < unreadBytes) {
-                readMillis = nowMillis;
+                lastReadMillis = nowMillis;
             }
             unreadBytes = unread;
-            return nowMillis - readMillis > STUCK_MILLIS;
+            return nowMillis - lastReadMillis > READ_TIMEOUT_MILLIS;
         }
 
         /** Sends the next chunk. */
         void send() {
-            StringBuilder piece = new StringBuilder();
-            while (piece.length() < PIECE_CHARS && pieces.hasNext()) {
-                piece.append(pieces.next());
+            StringBuilder chunk = new StringBuilder();
+            while (chunk.length() < CHUNK_CHARS && pieces.hasNext()) {
+                chunk.append(pieces.next());
             }
-            connection.transport().send(ByteBuffer.wrap(piece.toString().getBytes(StandardCharsets.UTF_8)));
+            connection.transport().send(ByteBuffer.wrap(chunk.toString().getBytes(StandardCharsets.UTF_8)));
             unreadBytes = connection.transport().pendingBytes();
         }
     }
@@ -125,7 +125,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
     /** Starts a command, which is the first and only request on its connection. */
     public void submit(CommandClient connection, FourLetterCommand command) {
         if (!command.needsRuntimeFacts()) {
-            begin(connection, command, RuntimeFacts.NOT_COLLECTED);
+            startResponse(connection, command, RuntimeFacts.NOT_COLLECTED);
             return;
         }
         try {
@@ -151,7 +151,7 @@ public final class FourLetterCommandRunner implements AutoCloseable {
             RuntimeFacts found = runtime.facts(true);
             ensemble.accept(ensembleFacts -> {
                 readyCommands.add(new QueuedCommand(connection, command, found.with(ensembleFacts)));
-                announce.run();
+                wakeStateThread.run();
             });
         } catch (RuntimeException failure) {
             LOG.warn(
@@ -163,24 +163,24 @@ public final class FourLetterCommandRunner implements AutoCloseable {
         }
     }
 
-    private void begin(CommandClient connection, FourLetterCommand command, RuntimeFacts found) {
+    private void startResponse(CommandClient connection, FourLetterCommand command, RuntimeFacts found) {
 
         boolean serves = facts.serves() || facts.readsOnly();
         Stream<String> text = serves || !command.needsLeader() ? command.respond(facts, found) : Stream.of(NOT_SERVING);
-        Response answer = new Response(connection, text.iterator(), clock.monotonicMillis());
-        answer.send();
-        if (!answer.pieces.hasNext() && answer.unreadBytes <= SHORT_BYTES_MAX) {
+        Response response = new Response(connection, text.iterator(), clock.monotonicMillis());
+        response.send();
+        if (!response.pieces.hasNext() && response.unreadBytes <= SHORT_BYTES_MAX) {
             connection.transport().close();
         } else {
-            unfinished.add(answer);
-            announce.run();
+            unfinished.add(response);
+            wakeStateThread.run();
         }
     }
 
     /** Returns whether a response to the connection is in progress. */
     public boolean isResponding(CommandClient connection) {
-        for (Response answer : unfinished) {
-            if (answer.connection == connection) {
+        for (Response response : unfinished) {
+            if (response.connection == connection) {
                 return true;
             }
         }
@@ -189,43 +189,43 @@ public final class FourLetterCommandRunner implements AutoCloseable {
 
     /** Starts the pending commands and continues all unfinished responses. Called at the end of each cycle. */
     public void continueResponses() {
-        paused = false;
+        awaitsSlowClient = false;
         QueuedCommand next;
         while ((next = readyCommands.poll()) != null) {
-            begin(next.connection(), next.command(), next.runtime());
+            startResponse(next.connection(), next.command(), next.runtime());
         }
         for (int left = unfinished.size(); left > 0; left--) {
-            Response answer = unfinished.remove();
-            if (!answer.connection.isClosed() && !continueResponses(answer)) {
-                unfinished.add(answer);
+            Response response = unfinished.remove();
+            if (!response.connection.isClosed() && !continueResponse(response)) {
+                unfinished.add(response);
             }
         }
     }
 
     /** Continues a response and returns whether it has ended. */
-    private boolean continueResponses(Response answer) {
-        if (answer.isStuck(clock.monotonicMillis())) {
+    private boolean continueResponse(Response response) {
+        if (response.isStuck(clock.monotonicMillis())) {
             // If unread bytes are pending at the close, the transport aborts the connection, so the client does not
             // mistake the partial response for a complete one.
-            answer.connection.transport().close();
+            response.connection.transport().close();
             return true;
         }
-        if (answer.pieces.hasNext() && answer.unreadBytes <= UNREAD_BYTES_MAX) {
-            answer.send();
-            announce.run();
-        } else if (!answer.pieces.hasNext() && answer.unreadBytes == 0) {
+        if (response.pieces.hasNext() && response.unreadBytes <= UNREAD_BYTES_MAX) {
+            response.send();
+            wakeStateThread.run();
+        } else if (!response.pieces.hasNext() && response.unreadBytes == 0) {
             // Close only after everything has been read: a closing transport does not wait long for a slow client.
-            answer.connection.transport().close();
+            response.connection.transport().close();
             return true;
         } else {
-            paused = true;
+            awaitsSlowClient = true;
         }
         return false;
     }
 
     /** Returns the time at which to check slow clients again, or {@link Long#MAX_VALUE} if there are none. */
     public long nextDeadlineMillis(long nowMillis) {
-        return paused ? nowMillis + PAUSE_MILLIS : Long.MAX_VALUE;
+        return awaitsSlowClient ? nowMillis + POLL_MILLIS : Long.MAX_VALUE;
     }
 
     @Override

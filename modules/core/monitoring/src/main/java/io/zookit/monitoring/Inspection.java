@@ -98,9 +98,9 @@ public final class Inspection {
      * @throws ServerBusyException if the state thread does not respond in time
      */
     public List<Metric> metrics() {
-        RuntimeFacts found = RuntimeFacts.of(runtime.openFiles(), runtime.openFilesMax(), runtime.plugins());
+        RuntimeFacts collected = RuntimeFacts.of(runtime.openFiles(), runtime.openFilesMax(), runtime.plugins());
         Measurements measurements =
-                callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, found.with(ensembleFacts)));
+                callWithEnsembleFacts(ensembleFacts -> metrics.of(facts, collected.with(ensembleFacts)));
         List<Metric> standard = metrics.samples(measurements, TimeUnit.NANOSECONDS.toMillis(facts.nowNanos()));
         return Stream.concat(standard.stream(), runtime.pluginMetrics().stream())
                 .toList();
@@ -132,9 +132,9 @@ public final class Inspection {
         if (facts.isDraining()) {
             return new Health(false, "the server is drained and accepts no clients");
         }
-        long hangs = facts.logHangsMillis();
+        long stall = facts.logHangsMillis();
         return new Health(
-                true, hangs == 0 ? facts.mode() : facts.mode() + "; the log has made no progress for " + hangs + " ms");
+                true, stall == 0 ? facts.mode() : facts.mode() + "; the log has made no progress for " + stall + " ms");
     }
 
     /**
@@ -182,13 +182,13 @@ public final class Inspection {
         }
         // Collect the slow inputs on the calling thread, so that the state thread only builds the response.
         ProcessFacts process = processFacts(command);
-        RuntimeFacts found =
+        RuntimeFacts collected =
                 command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
-        List<ObserverFacts> observing = command.needsObservers() ? observing(command.resetsObservers()) : List.of();
-        CommandAnswer begun = callWithEnsembleFacts(ensembleFacts ->
-                command.answer(new CommandContext(facts, found.with(ensembleFacts), process, observing, parameters)));
+        List<ObserverFacts> observed = command.needsObservers() ? queryObservers(command.resetsObservers()) : List.of();
+        CommandAnswer partial = callWithEnsembleFacts(ensembleFacts -> command.answer(
+                new CommandContext(facts, collected.with(ensembleFacts), process, observed, parameters)));
         // A long result is completed in steps, between which the state thread serves requests.
-        return ChunkedResult.completed(begun, step -> callOnStateThread(step::getAsBoolean));
+        return ChunkedResult.completed(partial, step -> callOnStateThread(step::getAsBoolean));
     }
 
     private ProcessFacts processFacts(AdminCommand command) {
@@ -200,7 +200,7 @@ public final class Inspection {
                 secureClients.get().map(InetSocketAddress::getPort).orElse(-1));
     }
 
-    private List<ObserverFacts> observing(boolean reset) {
+    private List<ObserverFacts> queryObservers(boolean reset) {
         CompletableFuture<List<ObserverFacts>> result = new CompletableFuture<>();
         observers.report(reset, result::complete);
         return await(result);
@@ -217,24 +217,24 @@ public final class Inspection {
     }
 
     private <T> T callWithEnsembleFacts(Function<@Nullable EnsembleFacts, T> query) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
+        CompletableFuture<T> result = new CompletableFuture<>();
         stateThread.execute(ensembleFacts -> {
             try {
-                answer.complete(query.apply(ensembleFacts));
+                result.complete(query.apply(ensembleFacts));
             } catch (RuntimeException failure) {
                 // Pass the failure to the caller, because it would stop the server on this thread.
-                answer.completeExceptionally(failure);
+                result.completeExceptionally(failure);
             }
         });
-        return await(answer);
+        return await(result);
     }
 
-    private static <T> T await(CompletableFuture<T> answer) {
+    private static <T> T await(CompletableFuture<T> result) {
         try {
-            return answer.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException silent) {
+            return result.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException timeout) {
             throw new ServerBusyException("the server has not responded for " + TIMEOUT_MILLIS + " ms");
-        } catch (InterruptedException ending) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ServerBusyException("the calling thread was interrupted");
         } catch (ExecutionException failure) {

@@ -16,29 +16,29 @@ import javax.net.ssl.SSLException;
  * handshake is complete.
  */
 final class TlsWire implements Wire {
-    private static final String ENDED =
+    private static final String CLOSED_IN_HANDSHAKE =
             "the server closed the connection during the TLS handshake: either its port is not for TLS"
                     + " (zookeeper.client.secure=false), or its log gives the reason";
 
     private final SocketChannel channel;
     private final SSLEngine engine;
     /** Encrypted bytes received from the socket, from index 0 to the buffer's position. */
-    private ByteBuffer arrived;
+    private ByteBuffer networkIn;
     /** Decrypted bytes that have not been read yet, from the buffer's position to its limit. */
-    private ByteBuffer plain;
+    private ByteBuffer decrypted;
     /** Encrypted bytes that have not been sent yet, from the buffer's position to its limit. */
-    private ByteBuffer leaving;
+    private ByteBuffer networkOut;
 
-    private final ByteBuffer nothing = ByteBuffer.allocate(0);
-    private boolean ended;
+    private final ByteBuffer noData = ByteBuffer.allocate(0);
+    private boolean inputClosed;
 
     TlsWire(SocketChannel channel, SSLEngine engine) throws SSLException {
         this.channel = channel;
         this.engine = engine;
-        this.arrived = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-        this.plain = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize())
+        this.networkIn = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        this.decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize())
                 .limit(0);
-        this.leaving =
+        this.networkOut =
                 ByteBuffer.allocate(engine.getSession().getPacketBufferSize()).limit(0);
         engine.beginHandshake();
     }
@@ -53,14 +53,14 @@ final class TlsWire implements Wire {
             }
             send();
             return true;
-        } catch (SSLException refused) {
-            throw explained(refused);
-        } catch (EOFException explained) {
-            throw explained;
+        } catch (SSLException failure) {
+            throw alertAndDescribe(failure);
+        } catch (EOFException described) {
+            throw described;
         } catch (IOException reset) {
             // A plaintext server mistakes the handshake for a request and closes the socket with input unread, which
             // causes a connection reset.
-            throw new IOException(ENDED + " (" + reset.getMessage() + ")", reset);
+            throw new IOException(CLOSED_IN_HANDSHAKE + " (" + reset.getMessage() + ")", reset);
         }
     }
 
@@ -81,15 +81,15 @@ final class TlsWire implements Wire {
                 if (isFull()) {
                     yield false;
                 }
-                wrap(nothing);
+                wrap(noData);
                 yield true;
             }
             case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> {
                 if (decrypt() || receive()) {
                     yield true;
                 }
-                if (ended) {
-                    throw new EOFException(ENDED);
+                if (inputClosed) {
+                    throw new EOFException(CLOSED_IN_HANDSHAKE);
                 }
                 yield false;
             }
@@ -105,32 +105,32 @@ final class TlsWire implements Wire {
 
     /** Reads from the socket, and returns whether any bytes arrived. */
     private boolean receive() throws IOException {
-        int count = channel.read(arrived);
-        ended |= count < 0;
+        int count = channel.read(networkIn);
+        inputClosed |= count < 0;
         return count > 0;
     }
 
     /** Decrypts one record, if a complete one has arrived and the previous one has been consumed. */
     private boolean decrypt() throws SSLException {
-        if (plain.hasRemaining()) {
+        if (decrypted.hasRemaining()) {
             return false;
         }
-        plain.clear();
-        arrived.flip();
-        SSLEngineResult result = engine.unwrap(arrived, plain);
-        arrived.compact();
-        plain.flip();
-        ended |= result.getStatus() == Status.CLOSED;
+        decrypted.clear();
+        networkIn.flip();
+        SSLEngineResult result = engine.unwrap(networkIn, decrypted);
+        networkIn.compact();
+        decrypted.flip();
+        inputClosed |= result.getStatus() == Status.CLOSED;
         if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-            plain = ByteBuffer.allocate(
-                            Math.max(plain.capacity() * 2, engine.getSession().getApplicationBufferSize()))
+            decrypted = ByteBuffer.allocate(Math.max(
+                            decrypted.capacity() * 2, engine.getSession().getApplicationBufferSize()))
                     .limit(0);
             return true;
         }
-        if (result.getStatus() == Status.BUFFER_UNDERFLOW && !arrived.hasRemaining()) {
+        if (result.getStatus() == Status.BUFFER_UNDERFLOW && !networkIn.hasRemaining()) {
             ByteBuffer larger = ByteBuffer.allocate(
-                    Math.max(arrived.capacity() * 2, engine.getSession().getPacketBufferSize()));
-            arrived = larger.put(arrived.flip());
+                    Math.max(networkIn.capacity() * 2, engine.getSession().getPacketBufferSize()));
+            networkIn = larger.put(networkIn.flip());
         }
         return result.getStatus() == Status.OK;
     }
@@ -140,22 +140,22 @@ final class TlsWire implements Wire {
         int before = into.position();
         try {
             while (into.hasRemaining()) {
-                if (plain.hasRemaining()) {
-                    int count = Math.min(plain.remaining(), into.remaining());
-                    into.put(into.position(), plain, plain.position(), count);
+                if (decrypted.hasRemaining()) {
+                    int count = Math.min(decrypted.remaining(), into.remaining());
+                    into.put(into.position(), decrypted, decrypted.position(), count);
                     into.position(into.position() + count);
-                    plain.position(plain.position() + count);
-                } else if (!decrypt() && (ended || !receive())) {
+                    decrypted.position(decrypted.position() + count);
+                } else if (!decrypt() && (inputClosed || !receive())) {
                     break;
                 }
                 continueHandshake();
             }
-        } catch (SSLException refused) {
+        } catch (SSLException failure) {
             // In TLS 1.3, the server validates the client's certificate after the client has finished the handshake.
-            throw explained(refused);
+            throw alertAndDescribe(failure);
         }
         int count = into.position() - before;
-        return count == 0 && ended ? -1 : count;
+        return count == 0 && inputClosed ? -1 : count;
     }
 
     /** Handles post-handshake messages: the server may request a TLS key update at any time. */
@@ -163,8 +163,8 @@ final class TlsWire implements Wire {
         if (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
             runTasks();
         }
-        if (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP && !isFull() && !ended) {
-            wrap(nothing);
+        if (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP && !isFull() && !inputClosed) {
+            wrap(noData);
             send();
         }
     }
@@ -179,30 +179,30 @@ final class TlsWire implements Wire {
     }
 
     private void wrap(ByteBuffer from) throws IOException {
-        if (leaving.capacity() < engine.getSession().getPacketBufferSize()) {
-            leaving = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        if (networkOut.capacity() < engine.getSession().getPacketBufferSize()) {
+            networkOut = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
         }
-        leaving.clear();
+        networkOut.clear();
         try {
-            SSLEngineResult result = engine.wrap(from, leaving);
+            SSLEngineResult result = engine.wrap(from, networkOut);
             if (result.getStatus() == Status.CLOSED && from.hasRemaining()) {
                 throw new EOFException("the connection is closed");
             }
         } finally {
             // Flip even if wrap() throws, so that the cleared buffer is not mistaken for unsent data.
-            leaving.flip();
+            networkOut.flip();
         }
     }
 
     private void send() throws IOException {
-        if (leaving.hasRemaining()) {
-            channel.write(leaving);
+        if (networkOut.hasRemaining()) {
+            channel.write(networkOut);
         }
     }
 
     @Override
     public boolean isFull() {
-        return leaving.hasRemaining();
+        return networkOut.hasRemaining();
     }
 
     @Override
@@ -214,20 +214,20 @@ final class TlsWire implements Wire {
     private void sendClosingMessages() throws IOException {
         send();
         while (!isFull() && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-            wrap(nothing);
+            wrap(noData);
             send();
         }
     }
 
     /** Returns an exception with a readable message, and sends the TLS alert so that the server logs the same cause. */
-    private IOException explained(SSLException refused) {
-        IOException explained =
-                new IOException(HandshakeFailure.reasonForClient(refused, TlsConnector.PREFIX), refused);
+    private IOException alertAndDescribe(SSLException failure) {
+        IOException described =
+                new IOException(HandshakeFailure.reasonForClient(failure, TlsConnector.PREFIX), failure);
         try {
             sendClosingMessages();
-        } catch (IOException gone) {
-            explained.addSuppressed(gone);
+        } catch (IOException sendFailure) {
+            described.addSuppressed(sendFailure);
         }
-        return explained;
+        return described;
     }
 }

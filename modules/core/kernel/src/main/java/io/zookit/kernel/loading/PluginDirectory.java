@@ -32,7 +32,7 @@ public final class PluginDirectory {
     private final List<ModuleReference> providerModules = new ArrayList<>();
     private final Set<PluginKind> kinds = new TreeSet<>();
     private final List<String> faults = new ArrayList<>();
-    private final List<String> notModules = new ArrayList<>();
+    private final List<String> nonModuleJars = new ArrayList<>();
     private boolean modular = true;
 
     private PluginDirectory(Path path, String place) {
@@ -75,7 +75,7 @@ public final class PluginDirectory {
             for (Path entry : sortedEntries(path)) {
                 if (name(entry).endsWith(".jar")) {
                     directory.addJar(entry);
-                } else if (Files.isDirectory(entry) && holdsJar(entry)) {
+                } else if (Files.isDirectory(entry) && containsJar(entry)) {
                     directory.faults.add(place + ": jars in " + place + "/" + name(entry)
                             + " are never used. The plugin was probably copied into the directory instead of"
                             + " replacing it. Remove "
@@ -88,18 +88,18 @@ public final class PluginDirectory {
         directory.findProviders();
         directory.checkPackages();
         if (directory.providerModules.isEmpty()) {
-            directory.notModules.forEach(reason -> directory.faults.add(place + ": " + reason + ". Replace it."));
+            directory.nonModuleJars.forEach(reason -> directory.faults.add(place + ": " + reason + ". Replace it."));
         }
-        directory.checkProviders();
+        directory.checkSingleProvider();
         if (directory.faults.isEmpty() && directory.providerModules.isEmpty()) {
             directory.faults.add(place + ": no provider of a plugin in this directory"
-                    + (directory.jars.isEmpty() ? ", not even a jar" : directory.wayToProvide())
+                    + (directory.jars.isEmpty() ? ", not even a jar" : directory.providerHint())
                     + ". Put the plugin's jars there or remove it.");
         }
         return directory;
     }
 
-    private static boolean holdsJar(Path directory) throws IOException {
+    private static boolean containsJar(Path directory) throws IOException {
         for (Path entry : sortedEntries(directory)) {
             if (name(entry).endsWith(".jar")) {
                 return true;
@@ -125,7 +125,7 @@ public final class PluginDirectory {
     }
 
     /** Returns a hint on how to declare the missing provider, if the directory name indicates the kind of plugin. */
-    private String wayToProvide() {
+    private String providerHint() {
         String name = name(path);
         return ProviderKinds.kindOf(name.substring(0, Math.max(0, name.indexOf('-'))))
                 .map(kind -> ". The module-info of a " + kind.word() + " plugin must declare provides "
@@ -148,6 +148,7 @@ public final class PluginDirectory {
                         && Collections.disjoint(
                                 other.descriptor().packages(),
                                 module.descriptor().packages())) {
+                    // Two different libraries have the same module name.
                     modular = false;
                 } else if (other != null) {
                     faults.add(place + ": module " + module.descriptor().name() + " is in " + fileName(other)
@@ -160,7 +161,7 @@ public final class PluginDirectory {
                     && ClassVersionErrors.newerJava(reason).isEmpty()) {
                 // A valid jar from which no module can be derived, for example because of its name.
                 modular = false;
-                notModules.add(name(jar) + " cannot be read as a module: " + reason);
+                nonModuleJars.add(name(jar) + " cannot be read as a module: " + reason);
                 return;
             }
             faults.add(place + ": " + name(jar) + " "
@@ -175,6 +176,7 @@ public final class PluginDirectory {
             for (String name : new TreeSet<>(module.descriptor().packages())) {
                 ModuleReference other = owners.putIfAbsent(name, module);
                 if (other != null && !providerModules.contains(module) && !providerModules.contains(other)) {
+                    // Two libraries split a package, which modules do not allow.
                     modular = false;
                 } else if (other != null) {
                     faults.add(place + ": package " + name + " is in " + fileName(other) + " and in " + fileName(module)
@@ -189,7 +191,7 @@ public final class PluginDirectory {
      * Rejects a directory with two plugins. Building into a directory that holds an earlier build can leave both the
      * old and the new plugin, and the old plugin might be selected.
      */
-    private void checkProviders() {
+    private void checkSingleProvider() {
         List<ModuleReference> providers = providerModules;
         if (providers.size() > 1) {
             faults.add(place + ": two plugins, " + providers.get(0).descriptor().name() + " in "
@@ -268,6 +270,7 @@ public final class PluginDirectory {
             return Optional.empty();
         }
         Optional<PluginKind> kind = ProviderKinds.kindOf(name.substring(0, dash));
+        // The descriptors of a defective directory may be missing, so they cannot contradict its name.
         return kind.isPresent() && (!faults.isEmpty() || kinds.contains(kind.get()))
                 ? Optional.of(new PluginName(kind.get(), name.substring(dash + 1)))
                 : Optional.empty();

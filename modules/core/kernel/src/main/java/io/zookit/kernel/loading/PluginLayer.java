@@ -145,7 +145,7 @@ public final class PluginLayer {
                         && libraries.find(name).isEmpty()) {
                     // Libraries often require modules that their POMs declare as optional.
                     if (directory.providerModules().contains(module)) {
-                        faults.add(missing(module.descriptor().name(), name));
+                        faults.add(missingModuleMessage(module.descriptor().name(), name));
                     } else {
                         modular = false;
                     }
@@ -154,7 +154,7 @@ public final class PluginLayer {
         }
     }
 
-    private String missing(String module, String required) {
+    private String missingModuleMessage(String module, String required) {
         String requires = directory.place() + ": module " + module + " requires " + required + ", ";
         return ModuleFinder.ofSystem().find(required).isPresent()
                 ? requires + "which Java has but was not started with. Start the server with --add-modules " + required

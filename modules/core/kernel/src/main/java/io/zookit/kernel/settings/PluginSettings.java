@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of one plugin, each with its origin. The values are immutable and may be read by any thread. */
 public final class PluginSettings implements Settings {
@@ -58,18 +59,7 @@ public final class PluginSettings implements Settings {
             if (isPublic(setting)) {
                 publicSettings.add(setting);
             }
-            ConfigEntry found = null;
-            for (String key : keysOf(setting)) {
-                Optional<ConfigEntry> entry = entry(config, key);
-                if (entry.isPresent() && found == null) {
-                    found = entry.get();
-                } else if (entry.isPresent()
-                        && found != null
-                        && !entry.get().value().equals(found.value())) {
-                    problems.add(Problem.warning(
-                            shown(entry.get()) + ": means the same as " + shown(found) + ", which wins. Remove one."));
-                }
-            }
+            ConfigEntry found = configuredEntry(setting);
             if (found != null) {
                 values.put(setting.name(), found);
             } else if (setting.defaultValue() != null) {
@@ -80,6 +70,21 @@ public final class PluginSettings implements Settings {
         }
         this.declared = Set.copyOf(byName.keySet());
         values.replaceAll((name, entry) -> withResolvedPath(entry));
+    }
+
+    /** Returns the entry for the first key of a setting that is set, and warns about later keys with other values. */
+    private @Nullable ConfigEntry configuredEntry(Setting setting) {
+        ConfigEntry found = null;
+        for (String key : keysOf(setting)) {
+            ConfigEntry entry = entry(config, key).orElse(null);
+            if (found == null) {
+                found = entry;
+            } else if (entry != null && !entry.value().equals(found.value())) {
+                problems.add(Problem.warning(
+                        shown(entry) + ": means the same as " + shown(found) + ", which wins. Remove one."));
+            }
+        }
+        return found;
     }
 
     /** Returns the plugin that declares these settings. */
@@ -137,19 +142,19 @@ public final class PluginSettings implements Settings {
      * the entry's value holds one {@code key=value} line for each matching key.
      */
     private static Optional<ConfigEntry> entry(Config config, String key) {
-        if (!key.endsWith(".N") && !key.endsWith(".*")) {
+        if (!isPattern(key)) {
             return config.entry(key);
         }
-        List<ConfigEntry> family = family(config, key);
-        if (family.isEmpty()) {
+        List<ConfigEntry> matches = matchingEntries(config, key);
+        if (matches.isEmpty()) {
             return Optional.empty();
         }
         String lines =
-                family.stream().map(entry -> entry.key() + "=" + entry.value()).collect(Collectors.joining("\n"));
-        return Optional.of(new ConfigEntry(key, lines, family.get(0).origin()));
+                matches.stream().map(entry -> entry.key() + "=" + entry.value()).collect(Collectors.joining("\n"));
+        return Optional.of(new ConfigEntry(key, lines, matches.get(0).origin()));
     }
 
-    private static List<ConfigEntry> family(Config config, String pattern) {
+    private static List<ConfigEntry> matchingEntries(Config config, String pattern) {
         return config.entries().stream()
                 .filter(entry -> matches(pattern, entry.key()))
                 .toList();
@@ -170,8 +175,12 @@ public final class PluginSettings implements Settings {
         return settings.stream().flatMap(setting -> keysOf(setting).stream()).anyMatch(own -> matches(own, key));
     }
 
+    private static boolean isPattern(String key) {
+        return key.endsWith(".N") || key.endsWith(".*");
+    }
+
     private static boolean matches(String pattern, String key) {
-        if (!pattern.endsWith(".N") && !pattern.endsWith(".*")) {
+        if (!isPattern(pattern)) {
             return pattern.equals(key);
         }
         String prefix = pattern.substring(0, pattern.length() - 1);
@@ -191,8 +200,8 @@ public final class PluginSettings implements Settings {
             if (entry == null || entry.value().isEmpty()) {
                 continue;
             }
-            if (entry.key().endsWith(".N") || entry.key().endsWith(".*")) {
-                effective.addAll(family(config, entry.key()));
+            if (isPattern(entry.key())) {
+                effective.addAll(matchingEntries(config, entry.key()));
             } else if (entry.origin() instanceof Origin.Default) {
                 String key = setting.aliases().stream().findFirst().orElse(entry.key());
                 effective.add(new ConfigEntry(key, entry.value(), entry.origin()));
@@ -223,23 +232,23 @@ public final class PluginSettings implements Settings {
         if (number.isEmpty()) {
             throw invalid(name, ValueText.expectedNumber(min, max, ""));
         }
-        long nearest = Math.max(min, Math.min(max, number.getAsLong()));
-        if (nearest != number.getAsLong()) {
+        long clamped = Math.max(min, Math.min(max, number.getAsLong()));
+        if (clamped != number.getAsLong()) {
             ConfigEntry entry = values.get(name);
-            if (entry == null || !isStandard(entry)) {
+            if (entry == null || !hasStandardKey(entry)) {
                 throw invalid(name, ValueText.expectedNumber(min, max, ""));
             }
             problems.add(
-                    Problem.warning(entry, "is treated as " + nearest + ": " + ValueText.expectedNumber(min, max, "")));
+                    Problem.warning(entry, "is treated as " + clamped + ": " + ValueText.expectedNumber(min, max, "")));
         }
-        return nearest;
+        return clamped;
     }
 
     /**
      * Returns whether an entry uses a standard ZooKeeper key. Apache ZooKeeper accepts any number for such a key, so a
      * value outside the plugin's bounds must not fail startup.
      */
-    private static boolean isStandard(ConfigEntry entry) {
+    private static boolean hasStandardKey(ConfigEntry entry) {
         return KeyCatalogue.find(entry.key())
                 .filter(key -> !key.isOurs() && key.effect() == Effect.PLUGIN)
                 .isPresent();

@@ -37,10 +37,10 @@ public final class PortConflicts {
                     && port == other.port
                     && (WILDCARDS.contains(host)
                             || WILDCARDS.contains(other.host)
-                            || normal(host).equals(normal(other.host)));
+                            || normalized(host).equals(normalized(other.host)));
         }
 
-        private static String normal(String host) {
+        private static String normalized(String host) {
             return host.equalsIgnoreCase("localhost") ? "127.0.0.1" : host.toLowerCase(Locale.ROOT);
         }
     }
@@ -96,10 +96,10 @@ public final class PortConflicts {
         if (config.mode() != Mode.QUORUM || own == null) {
             return;
         }
-        boolean everywhere = EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config);
+        boolean allAddresses = EnsembleKey.QUORUM_LISTEN_ON_ALL_IPS.flag(config);
         // Several addresses of one server may have the same ports, so only the first one is compared.
         Ensemble.Address address = own.addresses().get(0);
-        String host = everywhere ? ANY : address.host();
+        String host = allAddresses ? ANY : address.host();
         String line = " (" + own.entry().shown() + ")";
         listeners.add(new Listener("the quorum port" + line, host, address.quorumPort(), true));
         listeners.add(new Listener("the election port" + line, host, address.electionPort(), true));

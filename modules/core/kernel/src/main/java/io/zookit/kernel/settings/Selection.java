@@ -58,6 +58,7 @@ public final class Selection {
         List<String> layers = StorageSelection.layers(config);
         for (int i = 0; i < layers.size(); i++) {
             String id = layers.get(i);
+            // The first layers are the storage format, and the others are wrappers.
             ConfigEntry entry = i < StorageSelection.format(config).size()
                     ? storage
                     : BasicKey.PLUGIN_STORAGE_WRAPPERS.entry(config).orElseThrow();
@@ -92,9 +93,9 @@ public final class Selection {
     }
 
     /** Selects the listed plugins of a kind, and then the implied ones. */
-    private void chooseSeveral(PluginKind kind, boolean atLeastOne) {
+    private void chooseSeveral(PluginKind kind, boolean required) {
         ConfigEntry entry = PluginDefaults.selection(config, kind.word());
-        if (atLeastOne || !entry.value().isBlank()) {
+        if (required || !entry.value().isBlank()) {
             for (String id : entry.value().split(",", -1)) {
                 if (id.isBlank()) {
                     problems.add(Problem.error(entry, "expected ids of plugins, separated by commas."));

@@ -21,6 +21,7 @@ record DigestEvidence(Member self, List<Member> others, Predicate<Set<Long>> isQ
      * @param mismatchZxid the zxid at which the member first differed from a leader's digest, or 0
      */
     record Member(long id, boolean voter, NavigableMap<Long, Long> samples, long mismatchZxid, boolean unconfirmed) {
+        /** Returns whether the two members have different digests at a zxid that both have sampled. */
         boolean conflictsWith(Member other) {
             return samples.entrySet().stream().anyMatch(sample -> !sample.getValue()
                     .equals(other.samples.getOrDefault(sample.getKey(), sample.getValue())));
@@ -42,7 +43,7 @@ record DigestEvidence(Member self, List<Member> others, Predicate<Set<Long>> isQ
                 if (digest == null) {
                     continue;
                 }
-                Set<Long> group = ids(member ->
+                Set<Long> group = otherVoterIds(member ->
                         !member.unconfirmed && member.has(own.getKey(), digest) && !member.conflictsWith(reference));
                 if (isQuorum.test(group)) {
                     return digest.equals(own.getValue()) ? Set.of() : group;
@@ -86,7 +87,7 @@ record DigestEvidence(Member self, List<Member> others, Predicate<Set<Long>> isQ
                 .findFirst();
     }
 
-    private Set<Long> ids(Predicate<Member> filter) {
+    private Set<Long> otherVoterIds(Predicate<Member> filter) {
         return others.stream()
                 .filter(Member::voter)
                 .filter(filter)
@@ -95,7 +96,7 @@ record DigestEvidence(Member self, List<Member> others, Predicate<Set<Long>> isQ
     }
 
     private Set<Long> idsWithSelf(Predicate<Member> filter) {
-        Set<Long> ids = new TreeSet<>(ids(filter));
+        Set<Long> ids = new TreeSet<>(otherVoterIds(filter));
         if (filter.test(self)) {
             ids.add(self.id);
         }

@@ -58,8 +58,8 @@ public final class DivergenceMonitor implements TimedTask {
 
     private long nextPublicationMillis = Long.MIN_VALUE;
     private long publishedZxid;
-    private boolean changed;
-    private boolean comparing;
+    private boolean inputsChanged;
+    private boolean samplesPublished;
     private boolean requestedHere;
     private boolean requestedElsewhere;
     private boolean transferRequested;
@@ -92,15 +92,15 @@ public final class DivergenceMonitor implements TimedTask {
             // The log does not show whether that transaction came from its own leader or from a later, wrong one.
             repair.unconfirmed(true);
         }
-        attributes.onReports(this::reported);
+        attributes.onReports(this::onReports);
     }
 
-    private void reported(List<MemberReport> reports) {
+    private void onReports(List<MemberReport> reports) {
         others = reports.stream()
                 .filter(report -> report.connected() && report.id() != serverId)
                 .map(DivergenceMonitor::parse)
                 .toList();
-        changed = true;
+        inputsChanged = true;
         requestedElsewhere = reports.stream()
                 .anyMatch(report -> report.connected()
                         && report.id() != serverId
@@ -130,16 +130,15 @@ public final class DivergenceMonitor implements TimedTask {
         if (requestedHere != requests.isRequested(nowMillis)) {
             requestedHere = !requestedHere;
             publish(REQUESTED, requestedHere, "true");
-            changed = true;
+            inputsChanged = true;
         }
-        if (changed || nowMillis >= nextDeadlineMillis(nowMillis)) {
-            changed = false;
+        if (inputsChanged || nowMillis >= nextDeadlineMillis(nowMillis)) {
+            inputsChanged = false;
             compare(nowMillis);
-            requests.update(
-                    (mismatchZxid != 0 || repair.isUnconfirmed())
-                            && others.stream()
-                                    .allMatch(member -> member.samples().isEmpty()),
-                    nowMillis);
+            boolean inDoubt = mismatchZxid != 0 || repair.isUnconfirmed();
+            boolean lacksSamples = inDoubt
+                    && others.stream().allMatch(member -> member.samples().isEmpty());
+            requests.update(lacksSamples, nowMillis);
         }
     }
 
@@ -148,9 +147,9 @@ public final class DivergenceMonitor implements TimedTask {
         term = server.role().term();
         digests.samples().clear();
         attributes.remove(SAMPLES);
-        comparing = false;
+        samplesPublished = false;
         faultyDigestReported = false;
-        changed = true;
+        inputsChanged = true;
     }
 
     private void observeMismatch(boolean newTerm) {
@@ -159,7 +158,7 @@ public final class DivergenceMonitor implements TimedTask {
             return;
         }
         observedMismatchZxid = observed;
-        changed = true;
+        inputsChanged = true;
         if (observed != 0 && mismatchZxid == 0) {
             mismatchZxid = observed;
             if (newTerm && observed < server.role().epochZxid()) {
@@ -170,13 +169,16 @@ public final class DivergenceMonitor implements TimedTask {
         }
     }
 
+    /**
+     * Evaluates the evidence and publishes this member's samples, or withdraws them if no member needs a comparison.
+     */
     private void compare(long nowMillis) {
         boolean mismatch = mismatchZxid != 0
                 || requestedHere
                 || requestedElsewhere
                 || others.stream().anyMatch(member -> member.mismatchZxid() != 0);
         if (!mismatch && !repair.isUnconfirmed() && others.stream().noneMatch(DigestEvidence.Member::unconfirmed)) {
-            comparing = false;
+            samplesPublished = false;
             attributes.remove(SAMPLES);
             return;
         }
@@ -187,12 +189,12 @@ public final class DivergenceMonitor implements TimedTask {
         // The samples come last, so that no member takes those of an unconfirmed copy for evidence.
         publish(MISMATCH, mismatchZxid != 0, Long.toHexString(mismatchZxid));
         publish(UNCONFIRMED, repair.isUnconfirmed(), "true");
-        if (!comparing || nowMillis >= nextPublicationMillis) {
+        if (!samplesPublished || nowMillis >= nextPublicationMillis) {
             attributes.put(SAMPLES, DigestSamples.format(samples));
             publishedZxid = tree.lastZxid();
             nextPublicationMillis = nowMillis + (mismatch ? MISMATCH_INTERVAL_MILLIS : CONFIRMATION_INTERVAL_MILLIS);
         }
-        comparing = true;
+        samplesPublished = true;
     }
 
     private void publish(String key, boolean present, String value) {
@@ -213,13 +215,13 @@ public final class DivergenceMonitor implements TimedTask {
         if (!against.isEmpty()) {
             outvotedBy(against);
         } else if (evidence.confirmsSelf(config.voters())) {
-            confirmed(evidence);
+            onConfirmed(evidence);
         } else if (server.role().leads() && !transferRequested) {
             evidence.betterLeader().ifPresent(this::transferTo);
         }
     }
 
-    private void confirmed(DigestEvidence evidence) {
+    private void onConfirmed(DigestEvidence evidence) {
         repair.unconfirmed(false);
         repairsWhenOutvoted = NOT_OUTVOTED;
         // Keep the comparison running while the leader of this epoch, or another member, may still have to be outvoted.
@@ -234,6 +236,7 @@ public final class DivergenceMonitor implements TimedTask {
 
     private void outvotedBy(Set<Long> quorum) {
         if (faultyDigestReported || repairsWhenOutvoted == repair.repairCount()) {
+            // This verdict has been logged, or the repair that it has started is still pending.
             return;
         }
         if (repairsWhenOutvoted != NOT_OUTVOTED) {
@@ -265,7 +268,7 @@ public final class DivergenceMonitor implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        if (!comparing || !server.role().serves()) {
+        if (!samplesPublished || !server.role().serves()) {
             return Long.MAX_VALUE;
         }
         boolean outdated = publishedZxid != server.state().tree().lastZxid();

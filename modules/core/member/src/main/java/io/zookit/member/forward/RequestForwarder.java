@@ -109,27 +109,27 @@ public final class RequestForwarder {
         if (logged.txn() instanceof Txn.Rejected rejected && MoveRecords.isMove(logged.header(), rejected)) {
             loggedMoves.put(logged.header().sessionId(), zxid);
         }
-        InFlight write = inFlight(logged);
+        InFlight write = matchToWrite(logged);
         write.leaderDigest(logged.digest());
         proposalLatency.add(Math.max(0, clock.wallMillis() - logged.header().timeMillis()));
         proposals.addReceived(write, record);
     }
 
     /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */
-    private InFlight inFlight(LoggedTxn logged) {
+    private InFlight matchToWrite(LoggedTxn logged) {
         TxnHeader header = logged.header();
         if (isMoving(header.sessionId()) || cxids.rejectsEarlierConnection(logged.txn())) {
             return InFlight.write(null, null, header, logged.txn());
         }
         // A createSession transaction, even that of an upgraded local session, matches no client request.
-        boolean begins = logged.txn() instanceof Txn.CreateSession;
+        boolean createsSession = logged.txn() instanceof Txn.CreateSession;
         // Match the writes of closed connections first, because clients may restart their xids on each connection.
-        InFlight write = begins ? null : orphans.match(header, logged.txn());
+        InFlight write = createsSession ? null : orphans.match(header, logged.txn());
         if (write != null) {
             write.markDecided(header, logged.txn());
             return write;
         }
-        Session<ClientConnection> session = begins ? null : state.findSession(header.sessionId());
+        Session<ClientConnection> session = createsSession ? null : state.findSession(header.sessionId());
         ClientConnection connection = session == null ? null : session.connection();
         InFlight oldest =
                 connection == null ? null : connection.forwardedWrites().peek();
@@ -164,7 +164,7 @@ public final class RequestForwarder {
     /** Discards the proposals that are not in the log. Their clients wait for the next role, as for a forwarded write. */
     public void discardProposalsAfter(long zxid) {
         responses.abandon(proposals.queue(), ClientConnection::isClosed);
-        proposals.endEpoch(zxid, this::lose);
+        proposals.endEpoch(zxid, this::revertToForwarded);
         loggedMoves.values().removeIf(move -> move > zxid);
     }
 
@@ -287,7 +287,7 @@ public final class RequestForwarder {
      * Turns a discarded proposal back into a write that awaits its transaction, as if it had been forwarded to a
      * leader.
      */
-    private void lose(InFlight write) {
+    private void revertToForwarded(InFlight write) {
         write.markUndecided();
         ClientConnection connection = write.connection();
         if (connection != null) {

@@ -79,6 +79,7 @@ public final class LargeWritePermit implements TimedTask {
         return queue;
     }
 
+    /** Handles a permit request on the leader, and returns the response that the class comment describes. */
     private long arbitrate(ByteBuffer request) {
         if (request.remaining() < REQUEST_BYTES) {
             return 0;
@@ -92,8 +93,8 @@ public final class LargeWritePermit implements TimedTask {
         long nowMillis = server.clock().monotonicMillis();
         boolean isNext = arbiter.request(member, length, request.get() != 0, nowMillis);
         memory.expectLargeWrite(arbiter.largestLength(nowMillis));
-        boolean isSettled = term == role.term() && nowMillis - termStartMillis >= NEW_LEADER_MILLIS;
-        if (!isNext || !isSettled || memory.hasExcessBacklog()) {
+        boolean isPastNewLeaderDelay = term == role.term() && nowMillis - termStartMillis >= NEW_LEADER_MILLIS;
+        if (!isNext || !isPastNewLeaderDelay || memory.hasExcessBacklog()) {
             return 0;
         }
         return member == serverId ? memory.frameBytesMax() : memory.forwardedBytesMax();
@@ -115,11 +116,13 @@ public final class LargeWritePermit implements TimedTask {
             nextPollMillis = nowMillis;
         }
 
-        if (phase == Phase.HOLDING ? isFinished(nowMillis) : !queue.hasWaiters()) {
+        boolean shouldRelease = phase == Phase.HOLDING ? isFinished(nowMillis) : !queue.hasWaiters();
+        if (shouldRelease) {
             phase = Phase.IDLE;
             queue.endAdmission();
             send(false);
         } else if (phase == Phase.REQUESTING && !hasArbiter() && (role.serves() || role.readsOnly())) {
+            // No leader grants permits, so only the limits of this member apply.
             hold(Long.MAX_VALUE);
         } else if (pendingRequests == 0 && nowMillis >= nextPollMillis) {
             nextPollMillis = nowMillis + POLL_MILLIS;
@@ -143,11 +146,11 @@ public final class LargeWritePermit implements TimedTask {
                     .putInt(acquire ? queue.length() : 0)
                     .put((byte) (phase == Phase.HOLDING ? 1 : 0));
             pendingRequests++;
-            channel.request(new ChannelMessage(TYPE, body.array()), response -> responded(response.body()));
+            channel.request(new ChannelMessage(TYPE, body.array()), response -> onResponse(response.body()));
         }
     }
 
-    private void responded(byte[] response) {
+    private void onResponse(byte[] response) {
         long bytesMax =
                 response.length < Long.BYTES ? 0 : ByteBuffer.wrap(response).getLong();
         // A later request can only be a release, which invalidates this response.

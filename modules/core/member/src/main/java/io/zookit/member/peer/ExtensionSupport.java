@@ -53,7 +53,7 @@ public final class ExtensionSupport {
         extensions = register.apply(this::isAnnounced);
         if (!extensions.names().isEmpty()) {
             attributes.put(ATTRIBUTE, String.join(",", extensions.names()));
-            attributes.onReports(this::reported);
+            attributes.onReports(this::onReports);
         }
     }
 
@@ -62,14 +62,13 @@ public final class ExtensionSupport {
         return extensions;
     }
 
-    private void reported(List<MemberReport> reports) {
+    private void onReports(List<MemberReport> reports) {
         Set<Long> before = Set.copyOf(lacking);
         members = reports;
         lacking.clear();
         for (MemberReport member : reports) {
-            if (member.voter()
-                    && !supports(member)
-                    && (member.connected() || !member.attributes().isEmpty() || before.contains(member.id()))) {
+            boolean isKnown = member.connected() || !member.attributes().isEmpty() || before.contains(member.id());
+            if (member.voter() && !supports(member) && isKnown) {
                 lacking.add(member.id());
             }
         }

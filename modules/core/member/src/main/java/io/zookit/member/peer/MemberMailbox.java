@@ -43,7 +43,7 @@ public final class MemberMailbox implements TimedTask {
     private final MemberChannel channel;
     private final MemberAttributes attributes;
     private final long serverId;
-    private final ArrayDeque<Message> kept = new ArrayDeque<>();
+    private final ArrayDeque<Message> stored = new ArrayDeque<>();
     private BiConsumer<Long, byte[]> receiver = (sender, message) -> {};
     private long count;
     private List<String> seenCounts = List.of();
@@ -54,7 +54,7 @@ public final class MemberMailbox implements TimedTask {
         this.attributes = attributes;
         this.serverId = serverId;
         channel.serve(TYPE, this::serve);
-        attributes.onReports(this::reported);
+        attributes.onReports(this::onReports);
     }
 
     /** Sets the consumer of each message and its sender's id. It may throw {@link WireFormatException}. */
@@ -93,11 +93,12 @@ public final class MemberMailbox implements TimedTask {
             request.writeLong(serverId);
             request.writeLong(recipient);
             request.writeBuffer(message);
-            channel.request(new ChannelMessage(TYPE, request.toByteArray()), this::responded);
+            channel.request(new ChannelMessage(TYPE, request.toByteArray()), this::onResponse);
         }
     }
 
-    private void reported(List<MemberReport> reports) {
+    /** Fetches a message if the leader has changed its attribute, which signals a new message for some member. */
+    private void onReports(List<MemberReport> reports) {
         List<String> counts = reports.stream()
                 .map(member -> member.attributes().get(ATTRIBUTE))
                 .filter(Objects::nonNull)
@@ -108,8 +109,9 @@ public final class MemberMailbox implements TimedTask {
         }
     }
 
-    private void responded(ChannelMessage response) {
+    private void onResponse(ChannelMessage response) {
         if (response.body().length > 0) {
+            // Fetch the next message, until a response is empty.
             send(serverId, null);
             JuteReader message = JuteReader.of(response.body());
             try {
@@ -136,7 +138,7 @@ public final class MemberMailbox implements TimedTask {
             if (message == null) {
                 return takeOldest(sender);
             }
-            keep(
+            store(
                     recipient,
                     ByteBuffer.allocate(Long.BYTES + message.length)
                             .putLong(sender)
@@ -148,22 +150,22 @@ public final class MemberMailbox implements TimedTask {
         return EMPTY;
     }
 
-    private void keep(long recipient, byte[] response) {
-        kept.add(new Message(
+    private void store(long recipient, byte[] response) {
+        stored.add(new Message(
                 recipient, new ChannelMessage(TYPE, response), server.clock().monotonicMillis() + EXPIRY_MILLIS));
-        while (kept.size() > MESSAGES_MAX
-                || kept.stream()
+        while (stored.size() > MESSAGES_MAX
+                || stored.stream()
                                 .mapToLong(each -> each.response().body().length)
                                 .sum()
                         > BYTES_MAX) {
-            kept.remove();
+            stored.remove();
         }
         // The epoch keeps the value from repeating after a restart.
         attributes.put(ATTRIBUTE, Long.toString(server.role().epochZxid() + ++count));
     }
 
     private ChannelMessage takeOldest(long recipient) {
-        for (Iterator<Message> messages = kept.iterator(); messages.hasNext(); ) {
+        for (Iterator<Message> messages = stored.iterator(); messages.hasNext(); ) {
             Message next = messages.next();
             if (next.recipient() == recipient) {
                 messages.remove();
@@ -176,12 +178,12 @@ public final class MemberMailbox implements TimedTask {
     @Override
     public void run(long nowMillis) {
         while (nextDeadlineMillis(nowMillis) <= nowMillis) {
-            kept.remove();
+            stored.remove();
         }
     }
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return kept.isEmpty() ? Long.MAX_VALUE : kept.element().expiryMillis();
+        return stored.isEmpty() ? Long.MAX_VALUE : stored.element().expiryMillis();
     }
 }

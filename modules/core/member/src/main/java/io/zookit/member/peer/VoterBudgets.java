@@ -53,7 +53,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
     /** How long the demand of a voter that is down applies. Without an end, a runaway watcher could block writes long after it has gone. */
-    private static final int ABSENT_DEMAND_MILLIS = 600_000;
+    private static final int DISCONNECTED_DEMAND_MILLIS = 600_000;
 
     private final MemberContext server;
     private final long serverId;
@@ -101,7 +101,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         this.limit = limit;
         voters = stored.limits();
         unchecked.addAll(voters.keySet());
-        attributes.onReports(this::reported);
+        attributes.onReports(this::onReports);
     }
 
     /** Enforces and publishes this server's own limit. */
@@ -148,14 +148,15 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         return undersized;
     }
 
-    private void reported(List<MemberReport> reports) {
+    private void onReports(List<MemberReport> reports) {
         SortedMap<Long, Budget> before = voters;
-        voters = budgets(reports, before);
+        voters = parseBudgets(reports, before);
+        // Record each member's demand. That of a disconnected member expires.
         for (MemberReport member : reports) {
             if (member.connected()) {
                 demandEndMillis.remove(member.id());
             } else {
-                demandEndMillis.putIfAbsent(member.id(), server.clock().monotonicMillis() + ABSENT_DEMAND_MILLIS);
+                demandEndMillis.putIfAbsent(member.id(), server.clock().monotonicMillis() + DISCONNECTED_DEMAND_MILLIS);
             }
             if (member.connected() || !member.attributes().isEmpty()) {
                 String withheld = member.attributes().getOrDefault(WITHHELD, "");
@@ -165,6 +166,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
         withheldBytes.keySet().retainAll(voters.keySet());
         demandEndMillis.keySet().retainAll(voters.keySet());
         expireDemands(server.clock().monotonicMillis());
+        // A voter whose limit has changed is compared with the data again.
         undersized.removeIf(id -> !Objects.equals(before.get(id), voters.get(id)));
         unchecked.retainAll(voters.keySet());
         voters.forEach((id, budget) -> {
@@ -172,7 +174,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
                 unchecked.add(id);
             }
         });
-        check();
+        updateUndersized();
         enforce();
         isStored = false;
     }
@@ -198,13 +200,13 @@ public final class VoterBudgets implements DataBudget, TimedTask {
             isStored = true;
             stored.save(voters);
         }
-        if (!(unchecked.isEmpty() && undersized.isEmpty()) && check()) {
+        if ((!unchecked.isEmpty() || !undersized.isEmpty()) && updateUndersized()) {
             enforce();
         }
     }
 
     /** Updates the set of undersized voters, and returns whether it has changed. */
-    private boolean check() {
+    private boolean updateUndersized() {
         if (!server.role().serves()) {
             // The data of a member without a leader may be outdated.
             return false;
@@ -267,7 +269,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
                 .isPresent();
     }
 
-    private static SortedMap<Long, Budget> budgets(List<MemberReport> reports, Map<Long, Budget> known) {
+    private static SortedMap<Long, Budget> parseBudgets(List<MemberReport> reports, Map<Long, Budget> known) {
         SortedMap<Long, Budget> all = new TreeMap<>();
         for (MemberReport member : reports) {
             Map<String, String> values = member.attributes();

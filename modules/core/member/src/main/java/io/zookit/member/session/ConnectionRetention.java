@@ -62,9 +62,10 @@ public final class ConnectionRetention implements TimedTask {
     private final MoveLog moves;
 
     private long waitStartMillis;
+    /** When the regular wait, which applies to all connections, ends. {@link #NOT_WAITING} during an extended wait. */
     private long waitEndMillis = NOT_WAITING;
 
-    /** When the wait of the connections that have a session is next reconsidered. */
+    /** When the extended wait, which applies only to connections with a session, is next reconsidered. */
     private long recheckMillis = NOT_WAITING;
 
     private boolean outageShared;
@@ -121,14 +122,14 @@ public final class ConnectionRetention implements TimedTask {
     /** Returns whether an election is in progress, or has ended since the last call. */
     public boolean pollElection() {
         boolean electing = !role.serves() || nextDeadlineMillis(0) != NOT_WAITING;
-        boolean elected = !electing && (wasElecting || polledTerm != role.term());
-        if (elected) {
+        boolean electionEnded = !electing && (wasElecting || polledTerm != role.term());
+        if (electionEnded) {
             // The new role does not retry their requests, but their sockets may close only later.
             connections.stream().filter(ClientConnection::isAbandoned).forEach(responses::abandon);
         }
         wasElecting = electing;
         polledTerm = role.term();
-        return electing || elected;
+        return electing || electionEnded;
     }
 
     /** Starts or restarts the wait for a leader. */
@@ -147,9 +148,10 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Closes the connections that no later role could keep. */
     public void roleEnded() {
-        disconnectClients(
-                "their connections cannot be kept across the election",
-                connection -> !(lastRoleFenced || connection.hasLocalSession()) || !sessions.isAttached(connection));
+        disconnectClients("their connections cannot be kept across the election", connection -> {
+            boolean mayKeepSession = lastRoleFenced || connection.hasLocalSession();
+            return !mayKeepSession || !sessions.isAttached(connection);
+        });
     }
 
     /** Keeps or closes each connection. All transactions of earlier roles must have been applied. */
@@ -248,20 +250,20 @@ public final class ConnectionRetention implements TimedTask {
      * write follows it ({@link ResponseSequencer#respondAheadOf}).
      */
     private static int decidedCount(ClientConnection connection) {
-        int kept = connection.waitingCount();
+        int decided = connection.waitingCount();
         int index = 0;
         boolean writeLost = false;
         for (InFlight each : connection.waiting()) {
             if (each.isUndecided()) {
-                kept = Math.min(kept, index);
+                decided = Math.min(decided, index);
                 writeLost |= each.isWrite();
             } else if (each.isWrite()) {
                 Check.state(!writeLost, "a write was decided before an earlier one");
-                kept = connection.waitingCount();
+                decided = connection.waitingCount();
             }
             index++;
         }
-        return kept;
+        return decided;
     }
 
     /** Disconnects the clients whose wait has timed out. */
@@ -271,15 +273,16 @@ public final class ConnectionRetention implements TimedTask {
             return;
         }
         String reason = "there has been no leader for " + (nowMillis - waitStartMillis) + " ms";
-        Predicate<ClientConnection> leaves = each -> nowMillis - waitStartMillis >= extendedWaitMillis(each);
+        Predicate<ClientConnection> hasTimedOut = each -> nowMillis - waitStartMillis >= extendedWaitMillis(each);
         if (role.serves()) {
             // The sync of resumeAfterSync has timed out.
             resumeWithoutClients();
-        } else if (!role.readsOnly() && connections.stream().anyMatch(leaves.negate())) {
+        } else if (!role.readsOnly() && connections.stream().anyMatch(hasTimedOut.negate())) {
+            // Some connections may wait longer. Start or continue the extended wait, and disconnect the others.
             waitEndMillis = NOT_WAITING;
             recheckMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
-            responses.abandon(proposals.queue(), leaves);
-            disconnectClients(reason, leaves);
+            responses.abandon(proposals.queue(), hasTimedOut);
+            disconnectClients(reason, hasTimedOut);
         } else {
             endWait(reason);
         }
@@ -330,11 +333,11 @@ public final class ConnectionRetention implements TimedTask {
         disconnectClients(reason, connection -> true);
     }
 
-    private void disconnectClients(String reason, Predicate<ClientConnection> chosen) {
+    private void disconnectClients(String reason, Predicate<ClientConnection> filter) {
         int clients = 0;
         for (ClientConnection connection : connections) {
             boolean isClient = connection.session() != null || connection.waitingCount() > 0;
-            if (isClient && !connection.isAbandoned() && chosen.test(connection)) {
+            if (isClient && !connection.isAbandoned() && filter.test(connection)) {
                 clients++;
                 disconnect(connection);
             }

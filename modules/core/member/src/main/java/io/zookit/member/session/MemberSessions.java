@@ -293,15 +293,15 @@ public final class MemberSessions implements SessionRoute {
     /** Handles an applied transaction, if it creates, moves or closes a session. */
     public void applied(TxnHeader header, Txn txn, @Nullable ClientConnection requester) {
         if (txn instanceof Txn.CreateSession create) {
-            created(header, create.timeoutMillis(), requester);
+            onSessionCreated(header, create.timeoutMillis(), requester);
         } else if (txn instanceof Txn.CloseSession) {
-            closed(header.sessionId(), requester);
+            onSessionClosed(header.sessionId(), requester);
         } else if (txn instanceof Txn.Rejected rejected && MoveRecords.hasToken(header)) {
-            moveDecided(header, rejected);
+            onMoveDecided(header, rejected);
         }
     }
 
-    private void created(TxnHeader header, int timeoutMillis, @Nullable ClientConnection requester) {
+    private void onSessionCreated(TxnHeader header, int timeoutMillis, @Nullable ClientConnection requester) {
         long sessionId = header.sessionId();
         Session<ClientConnection> existing = state.sessions().find(sessionId);
         if (existing != null) {
@@ -323,6 +323,7 @@ public final class MemberSessions implements SessionRoute {
             tracker.track(sessionId, timeoutMillis);
             owners.created(session);
         }
+        // A leader gets the connection with the transaction. A learner finds it among the pending connects.
         Connect waiting = requester == null ? awaitingCreation.poll(sessionId) : null;
         ClientConnection connection = waiting == null ? requester : waiting.connection();
         if (connection == null || connection.isClosed()) {
@@ -335,15 +336,19 @@ public final class MemberSessions implements SessionRoute {
         }
     }
 
-    private void moveDecided(TxnHeader header, Txn.Rejected decision) {
+    /**
+     * Handles the leader's decision on a move, and responds to the connection that awaits it here, if any. Both
+     * outcomes are logged as a {@code Txn.Rejected} whose cxid is the token of the move; see {@link MoveRecords}.
+     */
+    private void onMoveDecided(TxnHeader header, Txn.Rejected decision) {
         boolean moved = MoveRecords.isMove(header, decision);
         long sessionId = header.sessionId();
         if (moved) {
             fence(sessionId, SessionEvent.MOVE_APPLIED, MoveRecords.closureBy(header.cxid()));
             forwarder.moveApplied(header);
         }
-        boolean isOurs = awaitingMove.find(sessionId).stream().anyMatch(each -> each.token() == header.cxid());
-        Connect connect = isOurs ? awaitingMove.poll(sessionId) : null;
+        boolean isAwaitedHere = awaitingMove.find(sessionId).stream().anyMatch(each -> each.token() == header.cxid());
+        Connect connect = isAwaitedHere ? awaitingMove.poll(sessionId) : null;
         if (connect == null || connect.connection().isClosed()) {
             return;
         }
@@ -381,7 +386,7 @@ public final class MemberSessions implements SessionRoute {
         }
     }
 
-    private void closed(long sessionId, @Nullable ClientConnection requester) {
+    private void onSessionClosed(long sessionId, @Nullable ClientConnection requester) {
         owners.closed(sessionId);
         tracker.closed(sessionId, requester);
         responder.refuseAll(awaitingClose, sessionId);
@@ -415,6 +420,7 @@ public final class MemberSessions implements SessionRoute {
         responder.accept(connection, session);
     }
 
+    /** Applies a move event to a session, and closes the connection that thereby loses the session, if any. */
     private void fence(long sessionId, SessionEvent move, Closure closure) {
         Session<ClientConnection> session = state.findSession(sessionId);
         if (session != null) {
@@ -470,10 +476,10 @@ public final class MemberSessions implements SessionRoute {
     }
 
     /** Removes local and upgrading sessions. The caller closes their connections. */
-    void endLocalSessions(Predicate<Session<ClientConnection>> chosen) {
+    void endLocalSessions(Predicate<Session<ClientConnection>> filter) {
         List<Session<ClientConnection>> sessions = new ArrayList<>();
         state.localSessions().forEach(sessions::add);
-        sessions.stream().filter(chosen).forEach(this::removeLocal);
+        sessions.stream().filter(filter).forEach(this::removeLocal);
     }
 
     private void removeLocal(Session<ClientConnection> session) {

@@ -179,6 +179,7 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
+        // An urgent renewal is due at once, unless a batch is in flight: the time of the last batch has passed.
         return urgent && batchesInFlight.isEmpty() ? lastBatchMillis : dueMillis;
     }
 

@@ -125,9 +125,9 @@ public final class SessionOwners {
      */
     public @Nullable Session<ClientConnection> writer(long sessionId) {
         Session<ClientConnection> session = find(sessionId);
-        return session != null || scope == SessionScope.GLOBAL || sessionId == 0 || ids.isOurs(sessionId)
-                ? session
-                : Session.local(sessionId, UNKNOWN_TIMEOUT);
+        boolean mayBeLocalElsewhere =
+                session == null && scope != SessionScope.GLOBAL && sessionId != 0 && !ids.isOurs(sessionId);
+        return mayBeLocalElsewhere ? Session.local(sessionId, UNKNOWN_TIMEOUT) : session;
     }
 
     /** Returns whether a learner may write for a session. It becomes the owner if there is none. */
@@ -214,12 +214,10 @@ public final class SessionOwners {
         return refused;
     }
 
+    /** Returns false, and does nothing, if the session is unknown, closing or revoked. */
     private boolean restartTimeout(long sessionId, int timeoutMillis) {
         Session<ClientConnection> session = find(sessionId);
-        if (session == null || session.isClosing()) {
-            return false;
-        }
-        if (isRevoked(sessionId)) {
+        if (session == null || session.isClosing() || isRevoked(sessionId)) {
             return false;
         }
         expiry.touch(sessionId, timeoutMillis, server.clock().monotonicMillis());
@@ -260,6 +258,7 @@ public final class SessionOwners {
     /** Like {@link #move}, but refuses if a newer connection has resumed the session after a zxid. */
     public void moveIfLatest(long link, long sessionId, int timeoutMillis, int token, long cursor) {
         Txn refusal = moves.refusal(sessionId, cursor, token);
+        // The move log holds only applied moves, so check the proposed ones too.
         for (InFlight proposed : proposals.queue()) {
             TxnHeader header = proposed.header();
             if (header.sessionId() == sessionId
@@ -362,6 +361,7 @@ public final class SessionOwners {
         return true;
     }
 
+    /** Returns whether a session is revoked and its close has not been proposed yet. */
     private boolean awaitsExpiry(long sessionId) {
         Session<ClientConnection> revoked = isRevoked(sessionId) ? find(sessionId) : null;
         return revoked != null && !revoked.isClosing();

@@ -112,6 +112,7 @@ public final class LeaderRequestHandler implements TimedTask {
     }
 
     private void process(long learner, ForwardedRequest request) {
+        // The body of a move is the session timeout. A conditional move adds the zxid of its cursor.
         if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES) {
             owners.move(
                     learner, request.sessionId(), JuteReader.of(request.body()).readInt(), request.cxid());

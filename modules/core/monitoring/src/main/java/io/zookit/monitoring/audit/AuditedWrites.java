@@ -59,20 +59,20 @@ public final class AuditedWrites {
         if (!log.isOn()) {
             return;
         }
-        String name = name(operation);
+        String name = auditName(operation);
         if (name == null || (request == null && operation != OpCode.MULTI)) {
             return;
         }
         Client client = client(caller, peer);
         if (operation == OpCode.MULTI) {
-            multi(client, request, outcome);
+            auditMulti(client, request, outcome);
             return;
         }
-        boolean done = outcome.error() == ErrorCode.OK;
-        String path = done || request == null ? outcome.path() : request.path();
-        String type = request instanceof CreateRequest create ? type(create) : null;
-        String acl = request instanceof AclRequest set ? text(set.acl()) : null;
-        write(client, name, path, type, acl, done);
+        boolean succeeded = outcome.error() == ErrorCode.OK;
+        String path = succeeded || request == null ? outcome.path() : request.path();
+        String type = request instanceof CreateRequest create ? znodeType(create) : null;
+        String acl = request instanceof AclRequest set ? aclText(set.acl()) : null;
+        write(client, name, path, type, acl, succeeded);
     }
 
     /** Audits an operator's request to close another session. */
@@ -121,47 +121,47 @@ public final class AuditedWrites {
             @Nullable String path,
             @Nullable String type,
             @Nullable String acl,
-            boolean done) {
+            boolean succeeded) {
         log.write(
                 event(client, operation)
                         .with("znode", path)
                         .with("znode_type", type)
                         .with("acl", acl),
-                done ? Result.SUCCESS : Result.FAILURE);
+                succeeded ? Result.SUCCESS : Result.FAILURE);
     }
 
-    private void multi(Client client, @Nullable RequestBody request, Outcome outcome) {
-        boolean done = outcome.error() == ErrorCode.OK
+    private void auditMulti(Client client, @Nullable RequestBody request, Outcome outcome) {
+        boolean succeeded = outcome.error() == ErrorCode.OK
                 && outcome.parts().stream().noneMatch(part -> part.type() == OpCode.ERROR);
-        if (!done || request == null) {
+        if (!succeeded || request == null) {
             write(client, "multiOperation", request == null ? null : request.path(), null, null, false);
             return;
         }
         List<RequestBody> origins = request.origins(outcome);
         for (int i = 0; i < outcome.parts().size(); i++) {
             Outcome part = outcome.parts().get(i);
-            String name = name(part.type());
+            String name = auditName(part.type());
             if (name != null) {
-                write(client, name, part.path(), type(origins.get(i), part), null, true);
+                write(client, name, part.path(), znodeType(origins.get(i), part), null, true);
             }
         }
     }
 
-    private static @Nullable String type(RequestBody request, Outcome made) {
+    private static @Nullable String znodeType(RequestBody request, Outcome result) {
         return request instanceof CreateRequest create
-                        && made.type() != OpCode.CREATE_TTL
-                        && String.valueOf(made.path()).equals(create.path())
-                ? type(create)
+                        && result.type() != OpCode.CREATE_TTL
+                        && String.valueOf(result.path()).equals(create.path())
+                ? znodeType(create)
                 : null;
     }
 
-    private static @Nullable String type(CreateRequest request) {
+    private static @Nullable String znodeType(CreateRequest request) {
         CreateMode mode = CreateMode.ofFlag(request.flags());
         return mode == null ? null : mode.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the name of an operation in the audit log, or {@code null} if the operation is not audited. */
-    private static @Nullable String name(OpCode operation) {
+    private static @Nullable String auditName(OpCode operation) {
         return switch (operation) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> "create";
             case DELETE -> "delete";
@@ -194,7 +194,7 @@ public final class AuditedWrites {
         return address == null ? "" : address.getHostAddress();
     }
 
-    private static String text(List<Acl> acl) {
+    private static String aclText(List<Acl> acl) {
         StringBuilder text = new StringBuilder();
         for (Acl entry : acl) {
             text.append(entry.id().scheme()).append(':').append(entry.id().id()).append(':');
