@@ -55,7 +55,7 @@ public record DataLocation(String text, Config config, Config server) {
     /** The id of the storage plugin that uses Apache ZooKeeper's file format. */
     public static final String APACHE_STORAGE = StoredData.FILES;
 
-    private static final Pattern FORM = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
+    private static final Pattern STORAGE_AND_PATHS = Pattern.compile("([a-z][a-z0-9+-]*):([^,]+)(?:,(.+))?");
 
     public DataLocation(String text, Config config) {
         this(text, config, config);
@@ -76,22 +76,23 @@ public record DataLocation(String text, Config config, Config server) {
 
     /** Like {@link #parse}, for new data: without {@code plugin.storage}, a configuration file means the default storage. */
     public static DataLocation parseTarget(String text, ToolContext context) {
-        Matcher form = FORM.matcher(ofDirectories(text, context));
-        if (!form.matches() || hasRoot(form.group())) {
+        Matcher form = STORAGE_AND_PATHS.matcher(withDetectedStorage(text, context));
+        if (!form.matches() || startsWithDriveLetter(form.group())) {
             return new DataLocation(text, Config.read(List.of(text), context.serverProperties()));
         }
-        if (form.group(3) == null && Files.isRegularFile(Path.of(form.group(2)))) {
-            DataLocation configured =
-                    new DataLocation(text, Config.read(List.of(form.group(2)), context.serverProperties()));
-            return configured.storage().equals(form.group(1))
-                    ? new DataLocation(text, configured.config().withDefaultPlugin("storage", form.group(1)))
-                    : configured.withStorage(text, form.group(1));
+        String storage = form.group(1);
+        String path = form.group(2);
+        String logDirectory = form.group(3);
+        if (logDirectory == null && Files.isRegularFile(Path.of(path))) {
+            DataLocation configured = new DataLocation(text, Config.read(List.of(path), context.serverProperties()));
+            return configured.storage().equals(storage)
+                    ? new DataLocation(text, configured.config().withDefaultPlugin("storage", storage))
+                    : configured.withStorage(text, storage);
         }
-        Config.Builder builder = Config.builder()
-                .set(BasicKey.PLUGIN_STORAGE.key(), form.group(1))
-                .dataDir(Path.of(form.group(2)));
-        if (form.group(3) != null) {
-            builder.set(BasicKey.DATA_LOG_DIR.key(), Path.of(form.group(3)).toAbsolutePath());
+        Config.Builder builder =
+                Config.builder().set(BasicKey.PLUGIN_STORAGE.key(), storage).dataDir(Path.of(path));
+        if (logDirectory != null) {
+            builder.set(BasicKey.DATA_LOG_DIR.key(), Path.of(logDirectory).toAbsolutePath());
         }
         return new DataLocation(text, builder.build());
     }
@@ -115,7 +116,7 @@ public record DataLocation(String text, Config config, Config server) {
     }
 
     /** Returns whether a text that looks like {@code STORAGE:DATADIR} starts with a Windows drive letter instead. */
-    private static boolean hasRoot(String text) {
+    private static boolean startsWithDriveLetter(String text) {
         return text.charAt(1) == ':' && Path.of(text.substring(0, 2)).getRoot() != null;
     }
 
@@ -129,7 +130,7 @@ public record DataLocation(String text, Config config, Config server) {
     }
 
     /** Prepends the storage id if the text consists only of directories. */
-    private static String ofDirectories(String text, ToolContext context) {
+    private static String withDetectedStorage(String text, ToolContext context) {
         String[] names = text.split(",", 2);
         if (!Stream.of(names).allMatch(DataLocation::isDirectory)) {
             return text;
@@ -165,7 +166,7 @@ public record DataLocation(String text, Config config, Config server) {
      */
     public Opened read(ToolContext context) {
         requireDirectories();
-        return requireData(inspect(context));
+        return requireData(openForReading(context));
     }
 
     /** Like {@link #read}, but fails if the log lacks a write that was durable, as the startup would. */
@@ -291,7 +292,7 @@ public record DataLocation(String text, Config config, Config server) {
 
     /** Returns whether this storage has data here. The data must not be in use. */
     public boolean holdsData(ToolContext context) {
-        Opened opened = inspect(context);
+        Opened opened = openForReading(context);
         if (opened.isEmpty()) {
             discard(opened);
             return false;
@@ -383,15 +384,15 @@ public record DataLocation(String text, Config config, Config server) {
     /** Opens the storage for writing, without any check of its data. */
     public Opened openForWriting(ToolContext context) {
         Storage files = load(context);
-        return openAny(files, newcomers -> {
+        return openOrCleanUp(files, newcomers -> {
             files.open();
             return new Opened(files, newcomers);
         });
     }
 
-    private Opened inspect(ToolContext context) {
+    private Opened openForReading(ToolContext context) {
         Storage files = loadForReading(context);
-        return openAny(files, newcomers -> {
+        return openOrCleanUp(files, newcomers -> {
             IntegrityOptions options = IntegritySettings.of(config);
             InspectedData data =
                     isReadOnlyCopy() ? InspectedData.unlocked(files, options) : new InspectedData(files, options);
@@ -412,7 +413,7 @@ public record DataLocation(String text, Config config, Config server) {
         }
     }
 
-    private Opened openAny(Storage storage, Function<CreatedFiles, Opened> opener) {
+    private Opened openOrCleanUp(Storage storage, Function<CreatedFiles, Opened> opener) {
         CreatedFiles newcomers = CreatedFiles.since(directories());
         try {
             return opener.apply(newcomers);

@@ -193,9 +193,9 @@ public final class CheckConfigCommand extends ToolCommand {
         if (context().properties().containsKey(UNREAD_ENVIRONMENT)) {
             obstacles.add("would lack the settings of an environment file that is not read");
         }
-        String but = obstacles.isEmpty() ? "" : ", but " + String.join(" and ", obstacles);
+        String caveats = obstacles.isEmpty() ? "" : ", but " + String.join(" and ", obstacles);
         String skipped = configOnly ? BEYOND_CONFIGURATION : "the size of the data";
-        out().println("a server would start with it" + but
+        out().println("a server would start with it" + caveats
                 + (size.compared() ? "" : " (not checked: " + skipped + ")"));
         out().flush();
         return obstacles.isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
