@@ -36,7 +36,7 @@ public record MisplacedData(String storage, boolean isEncoded) {
         for (Path root : Directories.of(config)) {
             for (Path folder : search.foldersWithData(root, DEPTH_MAX)) {
                 boolean isMapdb = hasData(folder, MAPDB_NAME);
-                moves.add("in " + folder.toAbsolutePath() + " to " + search.place(root, isMapdb));
+                moves.add("in " + folder.toAbsolutePath() + " to " + search.expectedFolder(root, isMapdb));
                 // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot. A snapshot alone
                 // at the top is usually an operator's file, such as snapshot.20270104.
                 boolean snapshot = hasData(folder, name -> name.startsWith("snapshot."));
