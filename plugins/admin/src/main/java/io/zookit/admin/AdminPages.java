@@ -47,31 +47,27 @@ final class AdminPages {
     private static final Set<String> BULK = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
 
     private final WatchedServer server;
-    private final StateCommands stateCommands;
+    private final StateCommands commands;
     private final CrossSiteGuard guard;
     private final HealthPages health;
-    private final String commandsPath;
+    private final String listPath;
     private final BooleanSupplier isLocal;
 
     /**
      * Creates the request router.
      *
-     * @param stateCommands the commands that export or replace all data
+     * @param commands the commands that export or replace all data
      * @param guard rejects requests that pages of other sites trigger
      * @param path the URL path of the command list
      * @param isLocal returns whether the port is bound to loopback; called for each request
      */
     AdminPages(
-            WatchedServer server,
-            StateCommands stateCommands,
-            CrossSiteGuard guard,
-            String path,
-            BooleanSupplier isLocal) {
+            WatchedServer server, StateCommands commands, CrossSiteGuard guard, String path, BooleanSupplier isLocal) {
         this.server = server;
-        this.stateCommands = stateCommands;
+        this.commands = commands;
         this.guard = guard;
         this.health = new HealthPages(server);
-        this.commandsPath = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        this.listPath = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
         this.isLocal = isLocal;
     }
 
@@ -94,7 +90,7 @@ final class AdminPages {
                     "cross-site requests are not allowed; if a proxy is used, add its host name to admin.hostNames\n");
         }
         Optional<PluginPages> pages = server.pages().stream()
-                .filter(each -> !each.path().equals(commandsPath))
+                .filter(each -> !each.path().equals(listPath))
                 .filter(each -> (request.path() + "/").startsWith(each.path() + "/"))
                 .findFirst();
         if (pages.isPresent()) {
@@ -122,20 +118,20 @@ final class AdminPages {
      * same path.
      */
     boolean hasConsole() {
-        return !commandsPath.equals(CONSOLE)
+        return !listPath.equals(CONSOLE)
                 && server.pages().stream().anyMatch(pages -> pages.path().equals(CONSOLE));
     }
 
     /** Returns whether the response for a path can need much memory. */
     boolean isBulk(String path) {
-        return isCommandPath(path) && BULK.contains(path.substring(commandsPath.length() + 1));
+        return isCommandPath(path) && BULK.contains(path.substring(listPath.length() + 1));
     }
 
     private HttpAnswer rejectCrossSiteChange() {
         return HttpAnswer.text(
                 FORBIDDEN,
                 "this command changes state, and the request may come from another site. Use curl or a link at "
-                        + commandsPath
+                        + listPath
                         + "; in a browser, the host must be localhost, an IP address or listed in admin.hostNames\n");
     }
 
@@ -152,11 +148,11 @@ final class AdminPages {
     }
 
     private boolean isCommandPath(String path) {
-        return path.startsWith(commandsPath + "/");
+        return path.startsWith(listPath + "/");
     }
 
     private String commandName(HttpRequest request) {
-        return request.path().substring(commandsPath.length() + 1);
+        return request.path().substring(listPath.length() + 1);
     }
 
     private HttpAnswer runStateCommand(Command command, HttpRequest request) {
@@ -164,7 +160,7 @@ final class AdminPages {
             CommandAnswer servingCheck = server.run(SERVING_CHECK, Map.of());
             Optional<StateAccess> state = server.state();
             return servingCheck.error() == null && state.isPresent()
-                    ? stateCommands.answer(command, request, state.get())
+                    ? commands.answer(command, request, state.get())
                     : HttpAnswer.json(OK, fields(command.name(), Map.of(), servingCheck.error()));
         } catch (ServerBusyException busy) {
             return HttpAnswer.json(UNAVAILABLE, fields(command.name(), Map.of(), busy.getMessage()));
@@ -173,17 +169,17 @@ final class AdminPages {
 
     private HttpAnswer runCommand(HttpRequest request) {
         String path = request.path();
-        if (path.equals(commandsPath) || path.equals(commandsPath + "/")) {
+        if (path.equals(listPath) || path.equals(listPath + "/")) {
             return commandList();
         }
         if (path.equals("/") && hasConsole()) {
             return HttpAnswer.text(
                             FOUND,
-                            "the web console is at " + CONSOLE + ", and the list of commands at " + commandsPath + "\n")
+                            "the web console is at " + CONSOLE + ", and the list of commands at " + listPath + "\n")
                     .with("Location", CONSOLE);
         }
         if (!isCommandPath(path)) {
-            return HttpAnswer.text(NOT_FOUND, "the list of commands is at " + commandsPath + "\n");
+            return HttpAnswer.text(NOT_FOUND, "the list of commands is at " + listPath + "\n");
         }
         String name = primaryName(commandName(request));
         try {
@@ -223,7 +219,7 @@ final class AdminPages {
         Stream.concat(server.commands().stream(), StateCommands.names().stream())
                 .sorted(Comparator.comparing(Command::name))
                 .forEach(command -> page.append("<a href=\"")
-                        .append(escaped(commandsPath))
+                        .append(escaped(listPath))
                         .append('/')
                         .append(command.name())
                         .append("\">")

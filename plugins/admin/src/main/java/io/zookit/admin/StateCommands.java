@@ -56,31 +56,27 @@ final class StateCommands {
     private static final int INTERNAL_ERROR = 500;
     private static final int DISABLED = 503;
 
-    private final RateLimit snapshotLimit;
-    private final RateLimit restoreLimit;
-    private final boolean snapshotEnabled;
-    private final boolean restoreEnabled;
+    private final RateLimit snapshots;
+    private final RateLimit restores;
+    private final boolean maySnapshot;
+    private final boolean mayRestore;
     private final boolean behindProxy;
 
     /**
      * Creates the commands.
      *
-     * @param snapshotLimit limits the rate of snapshots
-     * @param restoreLimit limits the rate of restores
-     * @param snapshotEnabled whether snapshots are enabled
-     * @param restoreEnabled whether restores are enabled
+     * @param snapshots limits the rate of snapshots
+     * @param restores limits the rate of restores
+     * @param maySnapshot whether snapshots are enabled
+     * @param mayRestore whether restores are enabled
      * @param behindProxy whether the client address is taken from {@code X-Forwarded-For}
      */
     StateCommands(
-            RateLimit snapshotLimit,
-            RateLimit restoreLimit,
-            boolean snapshotEnabled,
-            boolean restoreEnabled,
-            boolean behindProxy) {
-        this.snapshotLimit = snapshotLimit;
-        this.restoreLimit = restoreLimit;
-        this.snapshotEnabled = snapshotEnabled;
-        this.restoreEnabled = restoreEnabled;
+            RateLimit snapshots, RateLimit restores, boolean maySnapshot, boolean mayRestore, boolean behindProxy) {
+        this.snapshots = snapshots;
+        this.restores = restores;
+        this.maySnapshot = maySnapshot;
+        this.mayRestore = mayRestore;
         this.behindProxy = behindProxy;
     }
 
@@ -141,10 +137,10 @@ final class StateCommands {
 
     private Optional<HttpAnswer> unavailable(Command command) {
         boolean isSnapshot = command.equals(SNAPSHOT);
-        if (isSnapshot ? !snapshotEnabled : !restoreEnabled) {
+        if (isSnapshot ? !maySnapshot : !mayRestore) {
             return Optional.of(failure(DISABLED, command, "disabled by admin." + command.name() + ".enabled=false"));
         }
-        long waitMillis = (isSnapshot ? snapshotLimit : restoreLimit).take();
+        long waitMillis = (isSnapshot ? snapshots : restores).take();
         return waitMillis == 0
                 ? Optional.empty()
                 : Optional.of(failure(
@@ -160,7 +156,7 @@ final class StateCommands {
 
     /** Returns whether snapshots may be downloaded. */
     boolean allowsSnapshots() {
-        return snapshotEnabled;
+        return maySnapshot;
     }
 
     private static HttpAnswer failure(int status, Command command, String reason) {
@@ -217,11 +213,9 @@ final class StateCommands {
         try {
             long zxid = state.restore(sink -> read(request.body(), sink));
             return HttpAnswer.json(OK, AdminPages.fields(RESTORE.name(), Map.of("last_zxid", zxid), null));
-        } catch (UncheckedIOException failure) {
+        } catch (UncheckedIOException e) {
             return failure(
-                    INTERNAL_ERROR,
-                    RESTORE,
-                    "the snapshot is invalid, and nothing has changed: " + failure.getMessage());
+                    INTERNAL_ERROR, RESTORE, "the snapshot is invalid, and nothing has changed: " + e.getMessage());
         }
     }
 

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Console implements ManagementPlugin, PluginPages {
     private final boolean enabled;
-    private final OwnPage originCheck;
+    private final OwnPage origin;
     private final Users users;
-    private final boolean allowsWrites;
+    private final boolean writable;
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final ChartSamples samples;
@@ -29,21 +29,15 @@ final class Console implements ManagementPlugin, PluginPages {
 
     /**
      *
-     * @param originCheck the origin check for requests
-     * @param allowsWrites whether logged-in users may change znodes
+     * @param origin the origin check for requests
+     * @param writable whether logged-in users may change znodes
      * @param threads creates the threads that sample metrics and expire idle visitors
      */
-    Console(
-            boolean enabled,
-            OwnPage originCheck,
-            Users users,
-            boolean allowsWrites,
-            ServerClock clock,
-            ThreadFactory threads) {
+    Console(boolean enabled, OwnPage origin, Users users, boolean writable, ServerClock clock, ThreadFactory threads) {
         this.enabled = enabled;
-        this.originCheck = originCheck;
+        this.origin = origin;
         this.users = users;
-        this.allowsWrites = allowsWrites;
+        this.writable = writable;
         this.clock = clock;
         this.threads = threads;
         this.samples = new ChartSamples(clock);
@@ -75,7 +69,7 @@ final class Console implements ManagementPlugin, PluginPages {
 
     private synchronized @Nullable ConsolePages getOrCreatePages() {
         if (pages == null && server != null) {
-            pages = new ConsolePages(server, originCheck, users, allowsWrites, samples, clock, threads);
+            pages = new ConsolePages(server, origin, users, writable, samples, clock, threads);
         }
         return pages;
     }

@@ -59,7 +59,7 @@ final class ServerTables {
         Map<String, @Nullable Object> facts = run("connections").facts();
         Rows rows = new Rows(filter);
         for (String list : List.of("connections", "secure_connections")) {
-            for (Object each : asCollection(facts.get(list))) {
+            for (Object each : items(facts.get(list))) {
                 Map<?, ?> connection = (Map<?, ?>) each;
                 Map<String, @Nullable Object> row = new LinkedHashMap<>();
                 row.put("session", connection.get("session_id") instanceof Long id ? Zxid.text(id) : "");
@@ -80,9 +80,8 @@ final class ServerTables {
         CommandAnswer result = run("watches_by_path");
         if (result.facts().get("path_to_session_ids") instanceof Map<?, ?> byPath) {
             byPath.forEach((path, ids) -> {
-                List<String> sessions = asCollection(ids).stream()
-                        .map(id -> Zxid.text((Long) id))
-                        .toList();
+                List<String> sessions =
+                        items(ids).stream().map(id -> Zxid.text((Long) id)).toList();
                 Map<String, @Nullable Object> row = new LinkedHashMap<>();
                 row.put("path", ResponseLimits.abbreviate(String.valueOf(path)));
                 row.put("watches", sessions.size());
@@ -106,7 +105,7 @@ final class ServerTables {
     private List<Map<String, @Nullable Object>> members(Map<String, @Nullable Object> status) {
         List<Map<String, @Nullable Object>> members = new ArrayList<>();
         Map<Long, Map<String, @Nullable Object>> followers = new TreeMap<>();
-        for (Object each : asCollection(status.get("members"))) {
+        for (Object each : items(status.get("members"))) {
             Map<String, @Nullable Object> member = new LinkedHashMap<>();
             ((Map<?, ?>) each).forEach((name, value) -> member.put(String.valueOf(name), value));
             members.add(member);
@@ -192,7 +191,7 @@ final class ServerTables {
                         .collect(Collectors.joining(", ", sample.name() + " {", "}"));
     }
 
-    private static Collection<?> asCollection(@Nullable Object value) {
+    private static Collection<?> items(@Nullable Object value) {
         return value instanceof Collection<?> list ? list : List.of();
     }
 

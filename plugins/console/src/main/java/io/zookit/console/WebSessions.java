@@ -31,7 +31,7 @@ final class WebSessions implements AutoCloseable {
     private static final int GUESTS_MAX = 16;
     private static final int TOKEN_BYTES = 32;
     /** Host names that no other site can own. This prevents a site from gaining guest access by DNS rebinding. */
-    private static final Pattern LITERAL_HOST =
+    private static final Pattern SAFE_HOST =
             Pattern.compile("(localhost|[0-9.]+|\\[[0-9a-fA-F:.]+])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
     private final WatchedServer server;
@@ -131,26 +131,21 @@ final class WebSessions implements AutoCloseable {
     long removeIdle() {
         long nowMillis = clock.monotonicMillis();
         List<WebSession> removed = new ArrayList<>();
-        long longestIdleMillis = IdleSessionReaper.NO_VISITOR;
+        long maxIdle = IdleSessionReaper.NO_VISITOR;
         synchronized (this) {
             logins.values().removeIf(login -> collectIfIdle(login.visitor(), nowMillis, removed));
             guests.values().removeIf(guest -> collectIfIdle(guest, nowMillis, removed));
             for (WebSession each : all()) {
-                longestIdleMillis = Math.max(longestIdleMillis, each.idleMillis(nowMillis));
+                maxIdle = Math.max(maxIdle, each.idleMillis(nowMillis));
             }
         }
         removed.forEach(WebSession::close);
-        return longestIdleMillis == IdleSessionReaper.NO_VISITOR
-                ? IdleSessionReaper.NO_VISITOR
-                : IDLE_MILLIS - longestIdleMillis;
+        return maxIdle == IdleSessionReaper.NO_VISITOR ? IdleSessionReaper.NO_VISITOR : IDLE_MILLIS - maxIdle;
     }
 
+    /** Returns whether a visitor has been idle for too long, and if so, adds it to {@code removed}. */
     private static boolean collectIfIdle(WebSession visitor, long nowMillis, List<WebSession> removed) {
-        boolean idle = visitor.idleMillis(nowMillis) >= IDLE_MILLIS;
-        if (idle) {
-            removed.add(visitor);
-        }
-        return idle;
+        return visitor.idleMillis(nowMillis) >= IDLE_MILLIS && removed.add(visitor);
     }
 
     private List<WebSession> all() {
@@ -161,9 +156,7 @@ final class WebSessions implements AutoCloseable {
 
     private static boolean isGuest(PageRequest request) {
         return request.client().remoteAddress().getAddress().isLoopbackAddress()
-                && LITERAL_HOST
-                        .matcher(request.headers().getOrDefault("host", ""))
-                        .matches()
+                && SAFE_HOST.matcher(request.headers().getOrDefault("host", "")).matches()
                 // A request forwarded by a local proxy also arrives from loopback, but its client may be remote.
                 && !request.headers().containsKey("x-forwarded-for")
                 && !request.headers().containsKey("forwarded");

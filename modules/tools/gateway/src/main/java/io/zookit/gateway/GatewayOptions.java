@@ -55,17 +55,14 @@ record GatewayOptions(
                 .sortOptions(false)
                 .description("Keeps clients connected while members restart or fail.", "See docs/operate/gateway.md.");
         Stream.of(
-                        optionWithValue("--servers", "HOST:PORT,...", String.class, "Client addresses of members.")
+                        option("--servers", "HOST:PORT,...", String.class, "Client addresses of members.")
                                 .required(true),
-                        optionWithValue(
-                                "--port", "PORT", int.class, "Plaintext port (2181; none with secureClientPort)."),
-                        optionWithValue("--address", "HOST", String.class, "Address to listen on (127.0.0.1)."),
-                        optionWithValue(
-                                "--metrics-port", "PORT", int.class, "HTTP port for /metrics, /livez and /readyz."),
-                        optionWithValue(
-                                "--config", "FILE", Path.class, "Properties file with TLS and metrics settings."),
-                        optionWithValue("--max-connections", "N", int.class, "Limit on client connections (10000)."),
-                        optionWithValue(
+                        option("--port", "PORT", int.class, "Plaintext port (2181; none with secureClientPort)."),
+                        option("--address", "HOST", String.class, "Address to listen on (127.0.0.1)."),
+                        option("--metrics-port", "PORT", int.class, "HTTP port for /metrics, /livez and /readyz."),
+                        option("--config", "FILE", Path.class, "Properties file with TLS and metrics settings."),
+                        option("--max-connections", "N", int.class, "Limit on client connections (10000)."),
+                        option(
                                 "--silence-millis",
                                 "N",
                                 int.class,
@@ -73,13 +70,12 @@ record GatewayOptions(
                                         + ")."),
                         OptionSpec.builder("--share-certificate")
                                 .description("Give loopback clients without a certificate that of the gateway."),
-                        optionWithValue(
+                        option(
                                 TokenFile.OPTION,
                                 "FILE",
                                 String.class,
                                 "File with a token, which is read again when it changes."),
-                        optionWithValue(
-                                "--token-scheme", "SCHEME", String.class, "Authentication scheme of that token (jwt)."),
+                        option("--token-scheme", "SCHEME", String.class, "Authentication scheme of that token (jwt)."),
                         OptionSpec.builder("--share-token")
                                 .description("Authenticate loopback clients without a certificate with that token."),
                         OptionSpec.builder("--allow-plain-proxy")
@@ -93,7 +89,7 @@ record GatewayOptions(
         return spec;
     }
 
-    private static OptionSpec.Builder optionWithValue(String name, String label, Class<?> type, String description) {
+    private static OptionSpec.Builder option(String name, String label, Class<?> type, String description) {
         return OptionSpec.builder(name).paramLabel(label).type(type).description(description);
     }
 

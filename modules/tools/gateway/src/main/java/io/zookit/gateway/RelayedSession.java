@@ -136,11 +136,11 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (!client.isOpen()) {
             return;
         }
-        boolean consumedRequest = bytes.position() > start;
+
         boolean partialRequestGrew = bytes.position() == start && partialBytes > 0 && bytes.remaining() > partialBytes;
         if (partialRequestGrew) {
             relay.clientActive(now);
-        } else if (consumedRequest && rebalancePlanned) {
+        } else if (bytes.position() > start && rebalancePlanned) {
             rebalancePlanned = shouldLeave(now);
             if (rebalancePlanned) {
                 gateway.members()

@@ -214,12 +214,12 @@ public final class Main {
         out.flush();
     }
 
-    /** @param beforeLine runs before each line is read */
-    private static int executeLines(Shell shell, InputStream in, InputEncoding encoding, Runnable beforeLine)
+    /** @param prompt runs before each line is read */
+    private static int executeLines(Shell shell, InputStream in, InputEncoding encoding, Runnable prompt)
             throws IOException {
         int exitCode = EXIT_DONE;
         while (!shell.isFinished()) {
-            beforeLine.run();
+            prompt.run();
             String line = readLine(in, encoding);
             if (line == null) {
                 return exitCode;
@@ -251,9 +251,9 @@ public final class Main {
     private static ClientOptions parseOptions(
             Deque<String> remaining, Map<String, String> properties, Consumer<String> warnings) {
         ClientOptions options = ClientOptions.of("localhost:2181").withProperties(properties);
-        Map<String, String> fileOptions = new HashMap<>();
+        Map<String, String> files = new HashMap<>();
         String servers = properties.getOrDefault(ToolTarget.VARIABLE, "");
-        boolean serversSpecified = !servers.isBlank();
+        boolean hasServers = !servers.isBlank();
         while (!remaining.isEmpty() && remaining.peek().startsWith("-") && !isHelp(remaining.peek())) {
             String option = remaining.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
@@ -261,22 +261,21 @@ public final class Main {
             }
             String[] nameAndValue = option.split("=", 2);
             if (nameAndValue[0].equals("--server") || option.equals("-server")) {
-                servers = nameAndValue.length > 1 ? nameAndValue[1] : takeValue(option, remaining);
-                serversSpecified = true;
+                servers = nameAndValue.length > 1 ? nameAndValue[1] : value(option, remaining);
+                hasServers = true;
                 continue;
             }
             if (nameAndValue[0].equals(TokenFile.OPTION)
                     || Stream.of(TlsOption.values())
                             .anyMatch(each -> each.option().equals(nameAndValue[0]))) {
-                fileOptions.put(
-                        nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : takeValue(option, remaining));
+                files.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, remaining));
                 continue;
             }
             options = switch (option) {
-                case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(takeValue(option, remaining))));
+                case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(value(option, remaining))));
                 case "-r" -> options.withReadOnly(true);
                 case "-client-configuration" ->
-                    options.withProperties(ClientConfiguration.read(takeValue(option, remaining), properties));
+                    options.withProperties(ClientConfiguration.read(value(option, remaining), properties));
                 // Ignore this option, because commands always wait for the connection.
                 case "-waitforconnection" -> options;
                 default ->
@@ -286,11 +285,8 @@ public final class Main {
             };
         }
         Map<String, String> all = TlsOption.apply(
-                TokenFile.apply(options.properties(), fileOptions.get(TokenFile.OPTION)),
-                each -> fileOptions.get(each.option()));
-        return serversSpecified
-                ? options.withServers(servers).withProperties(all)
-                : withLocalServer(options, all, warnings);
+                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option()));
+        return hasServers ? options.withServers(servers).withProperties(all) : withLocalServer(options, all, warnings);
     }
 
     private static ClientOptions withLocalServer(
@@ -309,7 +305,7 @@ public final class Main {
         return word.equals("--help") || word.equals("-h");
     }
 
-    private static String takeValue(String option, Deque<String> remaining) {
+    private static String value(String option, Deque<String> remaining) {
         if (remaining.isEmpty()) {
             throw CommandException.failed("Error: no argument found for option " + option);
         }

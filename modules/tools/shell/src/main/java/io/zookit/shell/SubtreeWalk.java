@@ -252,16 +252,15 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
         return response;
     }
 
-    private CompletableFuture<Result> read(String path, int depth, @Nullable Stat knownStat) {
+    private CompletableFuture<Result> read(String path, int depth, @Nullable Stat known) {
         if (content == Content.NONE) {
-            return list(path, depth, knownStat).thenApply(listing -> result(path, depth, listing, null, List.of()));
+            return list(path, depth, known).thenApply(listing -> result(path, depth, listing, null, List.of()));
         }
-        CompletableFuture<Data> data =
-                knownStat == null ? client.get(path, null) : batches.get(path, knownStat.dataLength());
+        CompletableFuture<Data> data = known == null ? client.get(path, null) : batches.get(path, known.dataLength());
         // The stat that comes with the data of a leaf is newer than the one from its parent's listing.
-        CompletableFuture<Listing> listing = knownStat != null && knownStat.numChildren() == 0
+        CompletableFuture<Listing> listing = known != null && known.numChildren() == 0
                 ? data.thenCompose(current -> list(path, depth, current.stat()))
-                : list(path, depth, knownStat);
+                : list(path, depth, known);
         CompletableFuture<List<Acl>> acl = content == Content.DATA_AND_ACL
                 ? client.accessList(path).thenApply(list -> list.entries())
                 : CompletableFuture.completedFuture(List.of());
@@ -273,17 +272,17 @@ final class SubtreeWalk implements Iterator<SubtreeWalk.Node> {
      * Lists a znode. If its stat is unknown, the names are listed first, which gives the number of children. If it
      * is known, a leaf or a znode at the depth limit needs no request.
      */
-    private CompletableFuture<Listing> list(String path, int depth, @Nullable Stat knownStat) {
-        if (knownStat == null) {
+    private CompletableFuture<Listing> list(String path, int depth, @Nullable Stat known) {
+        if (known == null) {
             return listNames(path)
                     .thenCompose(names ->
                             usesChildStats && depth < depthMax && names.names().size() > 1
                                     ? listWithStats(path, names.stat(), () -> CompletableFuture.completedFuture(names))
                                     : CompletableFuture.completedFuture(names));
         }
-        return knownStat.numChildren() == 0 || depth >= depthMax
-                ? CompletableFuture.completedFuture(new Listing(knownStat, List.of(), Map.of()))
-                : listWithStats(path, knownStat, () -> listNames(path));
+        return known.numChildren() == 0 || depth >= depthMax
+                ? CompletableFuture.completedFuture(new Listing(known, List.of(), Map.of()))
+                : listWithStats(path, known, () -> listNames(path));
     }
 
     private CompletableFuture<Listing> listWithStats(

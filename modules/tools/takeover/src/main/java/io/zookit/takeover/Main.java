@@ -76,13 +76,12 @@ public final class Main {
         }
     }
 
-    private static int run(
-            ParseResult parsed, Map<String, String> initialProperties, PrintStream output, BufferedReader input) {
+    private static int run(ParseResult parsed, Map<String, String> defaults, PrintStream output, BufferedReader input) {
         String servers = parsed.matchedOptionValue(
-                "--server", parsed.matchedPositionalValue(0, initialProperties.getOrDefault(ToolTarget.VARIABLE, "")));
-        Map<String, String> properties = initialProperties;
+                "--server", parsed.matchedPositionalValue(0, defaults.getOrDefault(ToolTarget.VARIABLE, "")));
+        Map<String, String> properties = defaults;
         if (servers.isBlank()) {
-            ToolTarget local = ToolTarget.ofScripts(initialProperties, output::println);
+            ToolTarget local = ToolTarget.ofScripts(defaults, output::println);
             servers = local.allServers();
             properties = local.properties();
         }
@@ -184,12 +183,10 @@ public final class Main {
                 .type(String.class)
                 .build());
         command.addOption(stringOption(
-                        "--server",
-                        "The client address of every member, including observers. Default: " + ToolTarget.VARIABLE
-                                + ", or else the local zoo.cfg.")
-                .toBuilder()
-                .paramLabel("SERVERS")
-                .build());
+                "--server",
+                "The client address of every member, including observers. Default: " + ToolTarget.VARIABLE
+                        + ", or else the local zoo.cfg.",
+                "SERVERS"));
         command.addOption(stringOption(
                 CHECK_OPTION,
                 "Runs zkTool.sh check-config on a member. It must succeed for all members before the first one is stopped."
@@ -207,13 +204,9 @@ public final class Main {
                 .description("Credentials for reading the membership; repeatable. Default: the environment variable "
                         + ConnectionSettings.AUTH_VARIABLE + ".")
                 .build());
-        command.addOption(stringOption(TokenFile.OPTION, TokenFile.DESCRIPTION).toBuilder()
-                .paramLabel("FILE")
-                .build());
+        command.addOption(stringOption(TokenFile.OPTION, TokenFile.DESCRIPTION, "FILE"));
         for (TlsOption each : TlsOption.values()) {
-            command.addOption(stringOption(each.option(), each.description()).toBuilder()
-                    .paramLabel("FILE")
-                    .build());
+            command.addOption(stringOption(each.option(), each.description(), "FILE"));
         }
         command.addOption(OptionSpec.builder("--back")
                 .arity("0")
@@ -243,10 +236,14 @@ public final class Main {
     }
 
     private static OptionSpec stringOption(String name, String description) {
+        return stringOption(name, description, "COMMAND");
+    }
+
+    private static OptionSpec stringOption(String name, String description, String label) {
         return OptionSpec.builder(name)
                 .arity("1")
                 .type(String.class)
-                .paramLabel("COMMAND")
+                .paramLabel(label)
                 .description(description)
                 .build();
     }

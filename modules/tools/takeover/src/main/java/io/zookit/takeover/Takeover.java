@@ -61,18 +61,18 @@ final class Takeover {
      * @return whether the migration can start now
      */
     boolean plan(ServerKind target) {
-        Ensemble current = queryEnsemble();
-        environment.print("The ensemble:\n" + current.table());
+        Ensemble state = queryEnsemble();
+        environment.print("The ensemble:\n" + state.table());
         Map<Endpoint, Optional<MemberIdentity>> memberships = new LinkedHashMap<>();
         for (Endpoint address : addresses) {
             memberships.put(
-                    address, current.report(address).isPresent() ? environment.members(address) : Optional.empty());
+                    address, state.report(address).isPresent() ? environment.members(address) : Optional.empty());
         }
         // An unlisted member would be left out of both the quorum calculation and the migration.
         Optional<String> reason = MemberIdentity.flaw(memberships)
-                .or(current::reasonToWait)
-                .or(() -> reasonToConvert(current.toBecome(target), target))
-                .or(() -> current.toBecome(target).stream()
+                .or(state::reasonToWait)
+                .or(() -> reasonToConvert(state.toBecome(target), target))
+                .or(() -> state.toBecome(target).stream()
                         .flatMap(address ->
                                 reasonNotToStop(address, memberships.getOrDefault(address, Optional.empty())).stream())
                         .findFirst());
@@ -80,7 +80,7 @@ final class Takeover {
             environment.print("Cannot migrate now: " + reason.get() + ".");
             return false;
         }
-        List<Endpoint> next = current.toBecome(target);
+        List<Endpoint> next = state.toBecome(target);
         if (next.isEmpty()) {
             environment.print("All members run " + target + ".");
             return true;
@@ -89,8 +89,8 @@ final class Takeover {
                 + String.join(", ", next.stream().map(Endpoint::toString).toList()) + ".\n"
                 + (memberships.values().stream().anyMatch(Takeover::hasGroups)
                         ? "During each step the others have a quorum" + BY_GROUPS + "."
-                        : "The quorum is " + current.quorum() + " of " + current.voters() + " voters, and "
-                                + (current.voters() - 1) + " keep serving during each step.")
+                        : "The quorum is " + state.quorum() + " of " + state.voters() + " voters, and "
+                                + (state.voters() - 1) + " keep serving during each step.")
                 + " Migrating the leader causes a leader election.");
         return true;
     }
@@ -203,10 +203,10 @@ final class Takeover {
      * host of a missing member needs no confirmation.
      */
     private boolean mayReplaceStandalone(Endpoint address) {
-        Ensemble current = queryEnsemble();
+        Ensemble state = queryEnsemble();
         List<Endpoint> members = addresses.stream()
                 .filter(other ->
-                        current.report(other).filter(SrvrResponse::isMember).isPresent())
+                        state.report(other).filter(SrvrResponse::isMember).isPresent())
                 .toList();
         if (members.isEmpty()) {
             return false;
@@ -231,15 +231,15 @@ final class Takeover {
         while (true) {
             Endpoint next = null;
             try {
-                Ensemble current = awaitAll();
-                List<Endpoint> remaining = current.toBecome(target);
+                Ensemble state = awaitAll();
+                List<Endpoint> remaining = state.toBecome(target);
                 if (remaining.isEmpty()) {
                     environment.print("All members run " + target + ".");
                     return true;
                 }
                 next = remaining.get(0);
-                replaceMember(next, target, current);
-                if (!awaitClients(current.connections())) {
+                replaceMember(next, target, state);
+                if (!awaitClients(state.connections())) {
                     String answer = environment.choose(
                             "end: exit; on: continue; " + backPrompt(target), List.of(EXIT, CONTINUE, BACK));
                     if (!answer.equals(CONTINUE)) {
@@ -268,8 +268,8 @@ final class Takeover {
         if (run(target.other())) {
             return false;
         }
-        Ensemble current = queryEnsemble();
-        return current.reasonToWait().isEmpty() && current.toBecome(target).isEmpty();
+        Ensemble state = queryEnsemble();
+        return state.reasonToWait().isEmpty() && state.toBecome(target).isEmpty();
     }
 
     private static String backPrompt(ServerKind target) {
@@ -299,13 +299,13 @@ final class Takeover {
             requireSameVoters(address, membership);
         }
         long newest = queryEnsemble().newestZxid();
-        await(address + " has synchronized", current -> current.has(address, newest));
+        await(address + " has synchronized", state -> state.has(address, newest));
         environment.print(address + " now runs " + target + ".");
     }
 
     /** Waits until a started server is serving, and returns whether it is standalone. */
     private boolean startsStandalone(Endpoint address, ServerKind kind) throws StepException {
-        Ensemble started = await(address + " serves as " + kind, current -> current.report(address)
+        Ensemble started = await(address + " serves as " + kind, state -> state.report(address)
                 .filter(report -> ServerKind.of(report) == kind && (report.isMember() || report.isStandalone()))
                 .isPresent());
         return started.report(address).filter(SrvrResponse::isStandalone).isPresent();
@@ -314,7 +314,7 @@ final class Takeover {
     private void stop(Endpoint address, ServerKind kind) throws StepException {
         runCommand(Action.STOP, kind, address);
         // Do not wait for a leader: if another member has failed, the quorum needs this one.
-        await(address + " has stopped", current -> current.report(address).isEmpty());
+        await(address + " has stopped", state -> state.report(address).isEmpty());
     }
 
     /**
@@ -338,10 +338,10 @@ final class Takeover {
      */
     private boolean awaitClients(int before) {
         try {
-            Ensemble current = await(
+            Ensemble state = await(
                     "the clients have reconnected (" + before + " connections before)",
                     each -> each.connections() * 10L >= before * 9L);
-            environment.print("The ensemble has " + current.connections() + " client connections (" + before
+            environment.print("The ensemble has " + state.connections() + " client connections (" + before
                     + " before this step).");
             return true;
         } catch (StepException timeout) {
@@ -359,25 +359,24 @@ final class Takeover {
     }
 
     private Ensemble awaitAll() throws StepException {
-        Ensemble current =
+        Ensemble state =
                 await("all members are serving", each -> each.reasonToWait().isEmpty());
-        long newest = current.newestZxid();
+        long newest = state.newestZxid();
         return await(
                 "all members have the same data",
                 each -> each.reasonToWait().isEmpty()
                         && addresses.stream().allMatch(address -> each.has(address, newest)));
     }
 
-    private Ensemble await(String description, Predicate<Ensemble> condition) throws StepException {
+    private Ensemble await(String goal, Predicate<Ensemble> condition) throws StepException {
         long end = environment.nowMillis() + timeoutMillis;
         while (true) {
-            Ensemble current = queryEnsemble();
-            if (condition.test(current)) {
-                return current;
+            Ensemble state = queryEnsemble();
+            if (condition.test(state)) {
+                return state;
             }
             if (environment.nowMillis() >= end) {
-                throw new StepException(
-                        "timed out waiting until " + description + "; current status:\n" + current.table());
+                throw new StepException("timed out waiting until " + goal + "; current status:\n" + state.table());
             }
             environment.pause();
         }
@@ -385,8 +384,8 @@ final class Takeover {
 
     /** Starts a server of the given kind again, unless one is still serving. */
     private boolean restore(Endpoint address, ServerKind kind) {
-        Optional<SrvrResponse> current = environment.status(address);
-        if (current.filter(report -> ServerKind.of(report) == kind).isPresent()) {
+        Optional<SrvrResponse> state = environment.status(address);
+        if (state.filter(report -> ServerKind.of(report) == kind).isPresent()) {
             return true;
         }
         try {

@@ -42,7 +42,7 @@ final class SigningKeys implements Lifecycle {
     private final AtomicLong failures = new AtomicLong();
 
     /** The hashes of unknown key ids, each with whether a later read has confirmed that the key does not exist. */
-    private final Map<Integer, Boolean> confirmedAbsent = new ConcurrentHashMap<>();
+    private final Map<Integer, Boolean> absentIds = new ConcurrentHashMap<>();
 
     private volatile long nextReadMillis = Long.MIN_VALUE;
     private volatile long lastSuccessMillis = Long.MIN_VALUE;
@@ -110,12 +110,12 @@ final class SigningKeys implements Lifecycle {
      */
     List<KeyCache.Entry> find(String id) {
         if (cache.withId(id).isEmpty()) {
-            if (confirmedAbsent.size() >= UNKNOWN_IDS_MAX) {
-                confirmedAbsent.clear();
+            if (absentIds.size() >= UNKNOWN_IDS_MAX) {
+                absentIds.clear();
             }
-            confirmedAbsent.putIfAbsent(id.hashCode(), false);
+            absentIds.putIfAbsent(id.hashCode(), false);
             refreshUnlessRecent();
-            if (!confirmedAbsent.getOrDefault(id.hashCode(), false)
+            if (!absentIds.getOrDefault(id.hashCode(), false)
                     && cache.withId(id).isEmpty()) {
                 throw new AuthUnavailableException("the token's key is unknown, and " + source + " cannot be read now");
             }
@@ -139,7 +139,7 @@ final class SigningKeys implements Lifecycle {
             return;
         }
         try {
-            Set<Integer> requested = new HashSet<>(confirmedAbsent.keySet());
+            Set<Integer> requested = new HashSet<>(absentIds.keySet());
             cache.ids().forEach(id -> requested.add(id.hashCode()));
             KeySet set = source.read();
             lastSuccessMillis = context.clock().monotonicMillis();
@@ -147,7 +147,7 @@ final class SigningKeys implements Lifecycle {
             if (cache.size() > 0) {
                 hasHadKeys = true;
             }
-            requested.forEach(id -> confirmedAbsent.put(id, true));
+            requested.forEach(id -> absentIds.put(id, true));
             log(set);
         } catch (IOException | ParseException | GeneralSecurityException | RuntimeException e) {
             failures.incrementAndGet();

@@ -91,8 +91,8 @@ final class NameRules {
                 }
                 if (from != null && substitution != null) {
                     Matcher found = from.matcher(user);
-                    boolean firstMatchOnly = substitution.group(3).isEmpty();
-                    user = firstMatchOnly
+                    // The third group is the flag g, for replacing all matches.
+                    user = substitution.group(3).isEmpty()
                             ? found.replaceFirst(substitution.group(2))
                             : found.replaceAll(substitution.group(2));
                 }

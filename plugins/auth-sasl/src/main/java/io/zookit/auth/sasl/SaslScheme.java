@@ -34,18 +34,18 @@ final class SaslScheme implements AuthScheme, Lifecycle {
     private static final String SERVER_NAME = "zk-sasl-md5";
 
     private final SaslSettings settings;
-    private final Settings rawSettings;
+    private final Settings config;
     private final ServerClock clock;
     private volatile @Nullable SaslAcceptor acceptor;
 
     /**
      * Creates the scheme.
      *
-     * @param rawSettings the raw settings, used to report configuration errors
+     * @param config the raw settings, used to report configuration errors
      */
-    SaslScheme(SaslSettings settings, Settings rawSettings, ServerClock clock) {
+    SaslScheme(SaslSettings settings, Settings config, ServerClock clock) {
         this.settings = settings;
-        this.rawSettings = rawSettings;
+        this.config = config;
         this.clock = clock;
     }
 
@@ -66,19 +66,17 @@ final class SaslScheme implements AuthScheme, Lifecycle {
                                 : settings.file());
                 return;
             }
-            Map<String, String> extraUsers = settings.superPassword().isEmpty()
+            Map<String, String> users = settings.superPassword().isEmpty()
                     ? Map.of()
                     : Map.of(Identities.SUPERUSER, settings.superPassword());
-            SaslAcceptor opened =
-                    SaslAcceptor.openAllowingWildcard(section.get(), extraUsers, PROTOCOL, SERVER_NAME, clock);
+            SaslAcceptor opened = SaslAcceptor.openAllowingWildcard(section.get(), users, PROTOCOL, SERVER_NAME, clock);
             if (settings.fipsMode()) {
                 opened = opened.inFipsMode();
             }
             acceptor = opened;
             LOG.info("SASL client authentication is enabled: {}", opened.text());
         } catch (LoginException refused) {
-            SettingException failure =
-                    rawSettings.invalid(SaslSettings.FILE.name(), String.valueOf(refused.getMessage()));
+            SettingException failure = config.invalid(SaslSettings.FILE.name(), String.valueOf(refused.getMessage()));
             failure.initCause(refused);
             throw failure;
         }

@@ -355,13 +355,9 @@ final class ElectionLinks implements MemberLinks.Votes {
     /** Closes all links. Called after the event loop has stopped. */
     void close() {
         closed = true;
-        for (Dial dial : dialing.values()) {
-            dial.close();
-        }
+        dialing.values().forEach(Dial::close);
         incomingHandshakes.close();
         outgoingHandshakes.close();
-        for (ElectionLink link : links.values()) {
-            link.close();
-        }
+        links.values().forEach(ElectionLink::close);
     }
 }

@@ -144,13 +144,12 @@ final class PeerAuthenticator {
         String peerName = "server " + serverId;
         socket.setSoTimeout(responseTimeoutMillis);
         try {
-            RedirectableSocket underlying = new RedirectableSocket(socket);
-            SSLSocket secure = tls.dialed(underlying, peerAddresses.hosts(serverId));
+            RedirectableSocket raw = new RedirectableSocket(socket);
+            SSLSocket secure = tls.dialed(raw, peerAddresses.hosts(serverId));
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
-            return PeerStream.encrypted(
-                    underlying, secure, new RejectionReporter(secure.getInputStream(), socket, peerName));
+            return PeerStream.encrypted(raw, secure, new RejectionReporter(secure.getInputStream(), socket, peerName));
         } catch (IOException failure) {
             throw reportFailure(socket, peerName, failure);
         }
@@ -181,10 +180,10 @@ final class PeerAuthenticator {
         try {
             byte[] consumed = new byte[input.unread().remaining()];
             input.unread().get(consumed);
-            RedirectableSocket underlying = new RedirectableSocket(socket);
-            SSLSocket secure = tls.accepted(underlying, consumed, peerAddresses.hosts());
+            RedirectableSocket raw = new RedirectableSocket(socket);
+            SSLSocket secure = tls.accepted(raw, consumed, peerAddresses.hosts());
             secure.setSoTimeout(0);
-            return PeerStream.encrypted(underlying, secure, secure.getInputStream());
+            return PeerStream.encrypted(raw, secure, secure.getInputStream());
         } catch (IOException failure) {
             throw reportFailure(socket, "the other server", failure);
         }
@@ -192,14 +191,13 @@ final class PeerAuthenticator {
 
     /** Authenticates this server with SASL on an outgoing connection, if configured. */
     void authenticateSelf(PeerStream stream, long serverId) throws IOException {
-        PeerSasl configured = sasl;
-        if (configured == null) {
+        if (sasl == null) {
             return;
         }
         List<String> hosts = peerAddresses.hosts(serverId);
         stream.readTimeoutMillis(responseTimeoutMillis);
         try {
-            configured.authenticateSelf(stream, hosts.get(0));
+            sasl.authenticateSelf(stream, hosts.get(0));
         } catch (SaslException failure) {
             throw reportFailure(stream, "server " + serverId, failure);
         }
@@ -208,13 +206,12 @@ final class PeerAuthenticator {
 
     /** Authenticates the peer of an incoming connection with SASL, if configured. */
     void authenticatePeer(PeerStream stream) throws IOException {
-        PeerSasl configured = sasl;
-        if (configured == null) {
+        if (sasl == null) {
             return;
         }
         stream.readTimeoutMillis(responseTimeoutMillis);
         try {
-            configured.authenticatePeer(stream, peerAddresses.hosts());
+            sasl.authenticatePeer(stream, peerAddresses.hosts());
         } catch (SaslException failure) {
             throw reportFailure(stream, "the other server", failure);
         }

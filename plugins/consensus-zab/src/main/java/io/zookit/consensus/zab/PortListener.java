@@ -80,12 +80,12 @@ final class PortListener {
 
     private @Nullable ServerSocket bind() throws InterruptedException {
         for (int attempts = 1; ; attempts++) {
-            InetSocketAddress bindAddress = awaitResolvedAddress();
-            if (bindAddress == null) {
+            InetSocketAddress local = awaitResolvedAddress();
+            if (local == null) {
                 return null;
             }
             try {
-                ServerSocket bound = sockets.listen(bindAddress);
+                ServerSocket bound = sockets.listen(local);
                 server = bound;
                 if (isClosed()) {
                     bound.close();
@@ -97,14 +97,13 @@ final class PortListener {
                 if (attempts == bindAttemptsMax) {
                     attemptsExhausted = true;
                 }
-                String reason = "the " + portName + " port " + bindAddress + " cannot be opened: " + e.getMessage()
+                String reason = "the " + portName + " port " + local + " cannot be opened: " + e.getMessage()
                         + ". Free the port (check whether this server is already running), or correct"
                         + " this server's server.N entry";
                 if (attemptsExhausted && shouldGiveUp.test(reason)) {
                     return null;
                 }
-                failures.reportPortFailure(
-                        bindAddress, "the " + portName + " port cannot be opened yet: " + e.getMessage());
+                failures.reportPortFailure(local, "the " + portName + " port cannot be opened yet: " + e.getMessage());
             }
             if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return null;
@@ -115,15 +114,15 @@ final class PortListener {
     /** Resolves the address, retrying until the listener is closed, because DNS may become available after startup. */
     private @Nullable InetSocketAddress awaitResolvedAddress() throws InterruptedException {
         for (boolean logged = false; ; logged = true) {
-            InetSocketAddress bindAddress = address.get();
-            if (!bindAddress.isUnresolved()) {
-                return bindAddress;
+            InetSocketAddress local = address.get();
+            if (!local.isUnresolved()) {
+                return local;
             }
             if (!logged) {
                 LOG.warn(
                         "Cannot resolve the host name {} in this server's own server.N entry, so the {} port"
                                 + " is not open yet; retrying every second",
-                        bindAddress.getHostString(),
+                        local.getHostString(),
                         portName);
             }
             if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {

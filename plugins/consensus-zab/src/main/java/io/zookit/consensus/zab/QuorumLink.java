@@ -248,9 +248,7 @@ final class QuorumLink implements TransferLink {
 
     private synchronized void abandonStreamConsumers() {
         readerEnded = true;
-        for (Incoming streamConsumer : streamConsumers) {
-            streamConsumer.abandoned();
-        }
+        streamConsumers.forEach(Incoming::abandoned);
         streamConsumers.clear();
     }
 

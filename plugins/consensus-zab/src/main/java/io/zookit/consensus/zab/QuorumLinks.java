@@ -365,9 +365,7 @@ final class QuorumLinks implements MemberLinks {
     void close() {
         closed = true;
         // Close the established links first, so that the learners detect the shutdown and start an election early.
-        for (QuorumLink link : links.values()) {
-            link.close();
-        }
+        links.values().forEach(QuorumLink::close);
         dialing.values().forEach(Dial::close);
         incomingHandshakes.close();
         pendingSockets.forEach(Sockets::close);

@@ -59,7 +59,7 @@ final class ProcessMetrics implements AutoCloseable {
         return metrics;
     }
 
-    private static Metric singleValue(Metric.Type type, String name, String meaning, Number value) {
+    private static Metric scalar(Metric.Type type, String name, String meaning, Number value) {
         return new Metric(name, type, meaning, List.of(new Sample(name, value.doubleValue())));
     }
 
@@ -128,23 +128,21 @@ final class ProcessMetrics implements AutoCloseable {
 
     private static void threads(List<Metric> metrics) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        metrics.add(singleValue(
-                Metric.Type.GAUGE, "jvm_threads_current", "Current thread count.", threads.getThreadCount()));
-        metrics.add(singleValue(
-                Metric.Type.GAUGE, "jvm_threads_daemon", "Daemon threads.", threads.getDaemonThreadCount()));
         metrics.add(
-                singleValue(Metric.Type.GAUGE, "jvm_threads_peak", "Peak thread count.", threads.getPeakThreadCount()));
-        metrics.add(singleValue(
+                scalar(Metric.Type.GAUGE, "jvm_threads_current", "Current thread count.", threads.getThreadCount()));
+        metrics.add(scalar(Metric.Type.GAUGE, "jvm_threads_daemon", "Daemon threads.", threads.getDaemonThreadCount()));
+        metrics.add(scalar(Metric.Type.GAUGE, "jvm_threads_peak", "Peak thread count.", threads.getPeakThreadCount()));
+        metrics.add(scalar(
                 Metric.Type.COUNTER,
                 "jvm_threads_started_total",
                 "Threads started.",
                 threads.getTotalStartedThreadCount()));
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.GAUGE,
                 "jvm_threads_deadlocked",
                 "Threads that are deadlocked on monitors or synchronizers.",
                 count(threads.findDeadlockedThreads())));
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.GAUGE,
                 "jvm_threads_deadlocked_monitor",
                 "Threads that are deadlocked on monitors.",
@@ -170,14 +168,14 @@ final class ProcessMetrics implements AutoCloseable {
 
     private static void classes(List<Metric> metrics) {
         ClassLoadingMXBean classes = ManagementFactory.getClassLoadingMXBean();
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.GAUGE, "jvm_classes_loaded", "Classes currently loaded.", classes.getLoadedClassCount()));
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.COUNTER,
                 "jvm_classes_loaded_total",
                 "Classes loaded.",
                 classes.getTotalLoadedClassCount()));
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.COUNTER,
                 "jvm_classes_unloaded_total",
                 "Classes unloaded.",
@@ -211,21 +209,21 @@ final class ProcessMetrics implements AutoCloseable {
         labels.put("runtime", runtime.getVmName());
         metrics.add(new Metric(
                 "jvm_info", Metric.Type.GAUGE, "JVM version information.", List.of(new Sample("jvm_info", labels, 1))));
-        metrics.add(singleValue(
+        metrics.add(scalar(
                 Metric.Type.GAUGE,
                 "process_start_time_seconds",
                 "Start time of the process, in seconds since the Unix epoch.",
                 runtime.getStartTime() / MILLIS_PER_SECOND));
         if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            metrics.add(singleValue(
+            metrics.add(scalar(
                     Metric.Type.COUNTER,
                     "process_cpu_seconds_total",
                     "CPU time of the process, in seconds.",
                     system.getProcessCpuTime() / NANOS_PER_SECOND));
         }
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            metrics.add(singleValue(Metric.Type.GAUGE, "process_open_fds", "Open file descriptors.", openFiles(unix)));
-            metrics.add(singleValue(
+            metrics.add(scalar(Metric.Type.GAUGE, "process_open_fds", "Open file descriptors.", openFiles(unix)));
+            metrics.add(scalar(
                     Metric.Type.GAUGE,
                     "process_max_fds",
                     "Maximum number of open file descriptors.",
@@ -265,12 +263,12 @@ final class ProcessMetrics implements AutoCloseable {
         Long resident = kilobytes.get("VmRSS:");
         Long virtual = kilobytes.get("VmSize:");
         if (resident != null && virtual != null) {
-            metrics.add(singleValue(
+            metrics.add(scalar(
                     Metric.Type.GAUGE,
                     "process_resident_memory_bytes",
                     "Resident memory size, in bytes.",
                     (double) resident * BYTES_PER_KILOBYTE));
-            metrics.add(singleValue(
+            metrics.add(scalar(
                     Metric.Type.GAUGE,
                     "process_virtual_memory_bytes",
                     "Virtual memory size, in bytes.",

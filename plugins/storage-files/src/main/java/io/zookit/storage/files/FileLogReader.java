@@ -38,17 +38,17 @@ final class FileLogReader implements LogReader {
      * Creates a reader for the records after the given zxid.
      *
      * @param log supplies the current files, oldest first
-     * @param onFileMissing called with a file that no longer exists
+     * @param onMissing called with a file that no longer exists
      * @param missing checks each file boundary for lost transactions
      */
     FileLogReader(
             DiskCalls disk,
             Supplier<List<LogFile>> log,
-            Consumer<LogFile> onFileMissing,
+            Consumer<LogFile> onMissing,
             MissingRecords missing,
             long afterZxid) {
         this.disk = disk;
-        this.log = new LogFileSequence<>(disk, log, onFileMissing);
+        this.log = new LogFileSequence<>(disk, log, onMissing);
         this.missing = missing;
         this.afterZxid = afterZxid;
     }

@@ -83,8 +83,8 @@ final class LogGaps {
             }
             from = span.unbrokenFrom;
             bytes += span.bytes;
-            boolean hasGapInside = span.unbrokenFrom != span.first;
-            if (hasGapInside) {
+            // The file itself contains a gap.
+            if (span.unbrokenFrom != span.first) {
                 return from;
             }
         }

@@ -56,13 +56,13 @@ final class LogRecovery {
         List<LogFile> files = new ArrayList<>();
         long lastZxid = 0;
         List<FileNames.Numbered> names = FileNames.list(disk, directory, FileNames.LOG);
-        int oldFileCount =
+        int oldCount =
                 OldFiles.count(names.stream().map(FileNames.Numbered::zxid).toList(), snapshots);
         for (int i = names.size() - 1; i >= 0; i--) {
             FileNames.Numbered name = names.get(i);
             if (files.isEmpty()) {
                 lastZxid = addNewest(name, names.subList(0, i), files);
-            } else if (i < oldFileCount) {
+            } else if (i < oldCount) {
                 files.add(LogFile.unopened(directory, name));
             } else {
                 addOlder(name, names.subList(0, i), files);

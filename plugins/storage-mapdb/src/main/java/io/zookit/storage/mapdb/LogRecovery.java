@@ -244,10 +244,10 @@ final class LogRecovery {
 
     /** Checks that a frame follows the last record, and indexes it. */
     private void acceptFrame(LogSegment segment, FrameCursor cursor, long lastZxid) {
-        boolean followsSnapshotGap =
+        boolean followsGap =
                 cursor.previousZxid() > lastZxid && cursor.previousZxid() <= SnapshotsOnDisk.newestZxid(snapshots);
         boolean hasEarlierRecords = cursor.previousZxid() >= segment.firstZxid();
-        if (cursor.previousZxid() != lastZxid && !followsSnapshotGap) {
+        if (cursor.previousZxid() != lastZxid && !followsGap) {
             throw damaged(
                     segment,
                     cursor.offset(),
@@ -258,8 +258,7 @@ final class LogRecovery {
             throw damaged(segment, cursor.offset(), "the first record has zxid " + Zxid.text(cursor.firstZxid()));
         }
         segment.index().note(cursor.firstZxid(), cursor.offset());
-        if (followsSnapshotGap
-                || (hasEarlierRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid))) {
+        if (followsGap || (hasEarlierRecords && cursor.hasRecords() && !Zxid.follows(cursor.firstZxid(), lastZxid))) {
             segment.gapEnd(cursor.firstZxid());
         }
     }

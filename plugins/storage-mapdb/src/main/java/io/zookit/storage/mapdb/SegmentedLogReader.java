@@ -35,12 +35,11 @@ final class SegmentedLogReader implements LogReader {
      * Creates a reader for the records after the given zxid.
      *
      * @param log supplies the current segments, oldest first
-     * @param onFileMissing called with a segment whose file no longer exists
+     * @param onMissing called with a segment whose file no longer exists
      */
-    SegmentedLogReader(
-            DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> onFileMissing, long afterZxid) {
+    SegmentedLogReader(DiskCalls disk, Supplier<List<LogSegment>> log, Consumer<LogSegment> onMissing, long afterZxid) {
         this.disk = disk;
-        this.log = new LogFileSequence<>(disk, log, onFileMissing);
+        this.log = new LogFileSequence<>(disk, log, onMissing);
         this.afterZxid = afterZxid;
     }
 

@@ -171,7 +171,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             return;
         }
         receivedBytes += input.readableBytes();
-        if (isDeliveryPaused()) {
+        if (isPaused()) {
             buffer.keep(input);
             updateInboundCharge();
             return;
@@ -328,12 +328,10 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
             return;
         }
         slowReader = slowReader || (!outbound && outgoing.copiedBytes() > settings.writeHighBytes());
-        if (inputEnded && !isDeliveryPaused()) {
+        if (inputEnded && !isPaused()) {
             closing = true;
         }
-        if (tls != null
-                && tls.hasDeferredInput()
-                && (closing || (!isDeliveryPaused() && outgoing.pendingBytes() == 0))) {
+        if (tls != null && tls.hasDeferredInput() && (closing || (!isPaused() && outgoing.pendingBytes() == 0))) {
             tls.resumeInput(cycle);
         }
         if (closing) {
@@ -348,7 +346,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         InboundBufferBudget budget = cycle.inboundBudget(outbound);
         // Pausing the socket takes two system calls. Most paused clients wait for a response and send nothing, so the
         // socket is paused only after bytes have arrived that cannot be delivered.
-        boolean mustPause = tls == null ? isDeliveryPaused() && chargedBytes > 0 : isDeliveryPaused() || tls.waits();
+        boolean mustPause = tls == null ? isPaused() && chargedBytes > 0 : isPaused() || tls.waits();
         if (mustPause || chargedBytes == 0) {
             budget.leave(this);
             return !mustPause;
@@ -400,7 +398,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
 
     private void deliverRetained() {
         InboundBuffer buffer = incoming;
-        if (closing || buffer == null || isDeliveryPaused()) {
+        if (closing || buffer == null || isPaused()) {
             return;
         }
         if (buffer.hasLeft()) {
@@ -422,7 +420,7 @@ final class NettyConnection implements Connection, ChannelFutureListener, Inboun
         }
     }
 
-    private boolean isDeliveryPaused() {
+    private boolean isPaused() {
         return pausedByReceiver || slowReader;
     }
 

@@ -42,7 +42,7 @@ final class NettyTransport implements Transport {
 
     private final NettySettings settings;
     private final ThreadFactory threads;
-    private final Supplier<Encryption> encryptionLoader;
+    private final Supplier<Encryption> tlsLoader;
     private final HandshakePool outboundHandshakes;
     /** The tasks of {@link #execute}. This queue keeps them in order, whichever thread submits them. */
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -61,16 +61,13 @@ final class NettyTransport implements Transport {
     /**
      * Creates the transport.
      *
-     * @param encryptionLoader loads the TLS key material on first use
+     * @param tlsLoader loads the TLS key material on first use
      */
     NettyTransport(
-            NettySettings settings,
-            ThreadFactory threads,
-            ThreadFactory tlsThreads,
-            Supplier<Encryption> encryptionLoader) {
+            NettySettings settings, ThreadFactory threads, ThreadFactory tlsThreads, Supplier<Encryption> tlsLoader) {
         this.settings = settings;
         this.threads = threads;
-        this.encryptionLoader = encryptionLoader;
+        this.tlsLoader = tlsLoader;
         this.outboundHandshakes = new HandshakePool(HandshakePool.defaultThreads(), tlsThreads, System::nanoTime);
     }
 
@@ -96,7 +93,7 @@ final class NettyTransport implements Transport {
     @Override
     public synchronized void prepareSecure() {
         if (encryption == null) {
-            encryption = encryptionLoader.get();
+            encryption = tlsLoader.get();
         }
     }
 
@@ -129,21 +126,18 @@ final class NettyTransport implements Transport {
             InetSocketAddress address,
             int backlog,
             ConnectionHandler handler,
-            @Nullable Encryption portEncryption,
-            boolean acceptsPlaintext) {
-        EventLoops eventLoops = openLoops();
+            @Nullable Encryption portTls,
+            boolean plaintext) {
+        EventLoops group = openLoops();
         boolean first = cycles.isEmpty();
-        Map<EventLoop, LoopCycleEnd> activeCycles = first ? newCycles(eventLoops, handler) : cycles;
+        Map<EventLoop, LoopCycleEnd> activeCycles = first ? newCycles(group, handler) : cycles;
         // The first accepted connection may already cause an outbound one.
         cycles = activeCycles;
         try {
             ListeningPort opened = ListeningPort.open(
-                    bootstrap(
-                            eventLoops,
-                            backlog,
-                            new ConnectionInitializer(activeCycles, settings, portEncryption, acceptsPlaintext)),
+                    bootstrap(group, backlog, new ConnectionInitializer(activeCycles, settings, portTls, plaintext)),
                     address);
-            monitorKeyFiles(eventLoops);
+            monitorKeyFiles(group);
             return opened;
         } catch (TransportException failure) {
             if (first) {
@@ -154,9 +148,9 @@ final class NettyTransport implements Transport {
         }
     }
 
-    private Map<EventLoop, LoopCycleEnd> newCycles(EventLoops eventLoops, ConnectionHandler handler) {
+    private Map<EventLoop, LoopCycleEnd> newCycles(EventLoops group, ConnectionHandler handler) {
         Map<EventLoop, LoopCycleEnd> created = new HashMap<>();
-        for (EventLoop loop : eventLoops.all()) {
+        for (EventLoop loop : group.all()) {
             created.put(
                     loop,
                     new LoopCycleEnd(
@@ -168,12 +162,11 @@ final class NettyTransport implements Transport {
         return created;
     }
 
-    private void monitorKeyFiles(EventLoops eventLoops) {
+    private void monitorKeyFiles(EventLoops group) {
         Encryption current = encryption;
         if (current != null && !monitorsKeyFiles) {
             monitorsKeyFiles = true;
-            var unused = eventLoops
-                    .first()
+            var unused = group.first()
                     .scheduleAtFixedRate(
                             () -> current.checkFiles(settings.certReload(), () -> closeRevoked(current.tls())),
                             ServerTls.REFRESH_MILLIS,
@@ -198,10 +191,10 @@ final class NettyTransport implements Transport {
         return moving.address();
     }
 
-    private ServerBootstrap bootstrap(EventLoops eventLoops, int backlog, ConnectionInitializer initializer) {
+    private ServerBootstrap bootstrap(EventLoops group, int backlog, ConnectionInitializer initializer) {
         ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(eventLoops.first(), eventLoops.group())
-                .channel(eventLoops.serverChannelType())
+                .group(group.first(), group.group())
+                .channel(group.serverChannelType())
                 .option(ChannelOption.SO_REUSEADDR, true)
                 // Clients of four-letter commands may close their output before they read the response.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -222,14 +215,14 @@ final class NettyTransport implements Transport {
             @Nullable SSLEngine tls,
             Function<Connection, ByteReceiver> opened,
             Consumer<Throwable> failed) {
-        EventLoops eventLoops = loops;
-        LoopCycleEnd cycle = eventLoops == null ? null : cycles.get(eventLoops.first());
-        if (eventLoops == null || cycle == null) {
+        EventLoops group = loops;
+        LoopCycleEnd cycle = group == null ? null : cycles.get(group.first());
+        if (group == null || cycle == null) {
             throw new IllegalStateException("Cannot connect through a transport that is not listening");
         }
         var unused = new Bootstrap()
-                .group(eventLoops.first())
-                .channel(eventLoops.channelType())
+                .group(group.first())
+                .channel(group.channelType())
                 .disableResolver()
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
@@ -244,23 +237,23 @@ final class NettyTransport implements Transport {
 
     @Override
     public void execute(Runnable task) {
-        EventLoops eventLoops = loops;
-        if (eventLoops == null) {
+        EventLoops group = loops;
+        if (group == null) {
             synchronized (this) {
                 if (closed) {
                     return;
                 }
-                eventLoops = openLoops();
+                group = openLoops();
             }
         }
         try {
             tasks.add(task);
-            if (eventLoops.first().inEventLoop()) {
+            if (group.first().inEventLoop()) {
                 // Netty would run an ordinary task before it reads and writes again, for as long as tasks add further
                 // ones.
-                var unused = eventLoops.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
+                var unused = group.first().schedule(this::runOldestTask, 0, TimeUnit.NANOSECONDS);
             } else {
-                eventLoops.first().execute(this::runOldestTask);
+                group.first().execute(this::runOldestTask);
             }
         } catch (RejectedExecutionException ended) {
             tasks.remove(task);
@@ -273,23 +266,23 @@ final class NettyTransport implements Transport {
     }
 
     private synchronized EventLoops openLoops() {
-        EventLoops eventLoops = loops;
-        if (eventLoops == null) {
-            eventLoops = EventLoops.open(settings, threads);
-            loops = eventLoops;
-            eventLoops.first().execute(eventLoops::tryChannel);
+        EventLoops group = loops;
+        if (group == null) {
+            group = EventLoops.open(settings, threads);
+            loops = group;
+            group.first().execute(group::tryChannel);
         }
-        return eventLoops;
+        return group;
     }
 
     @Override
     public synchronized void close() {
-        EventLoops eventLoops = loops;
-        if (closed || eventLoops == null) {
+        EventLoops group = loops;
+        if (closed || group == null) {
             closed = true;
             return;
         }
-        for (EventLoop loop : eventLoops.all()) {
+        for (EventLoop loop : group.all()) {
             Check.state(
                     !loop.inEventLoop(), "A transport cannot be closed by its own thread, which would wait for itself");
         }
@@ -301,7 +294,7 @@ final class NettyTransport implements Transport {
                 }
             }
             closeConnections();
-            eventLoops.end(settings.closeTimeoutMillis());
+            group.end(settings.closeTimeoutMillis());
             outboundHandshakes.end(settings.closeTimeoutMillis());
             if (encryption != null) {
                 encryption.end(settings.closeTimeoutMillis());

@@ -151,12 +151,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
                 handlerContext.fireChannelRead(message);
                 return;
             } else {
-                encryption
-                        .failures()
-                        .report(
-                                connection.peer().remoteAddress(),
-                                "the client does not use TLS; plaintext clients must connect to clientPort");
-                connection.close();
+                reject(connection, "the client does not use TLS; plaintext clients must connect to clientPort");
             }
         }
         try {
@@ -169,14 +164,14 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         }
     }
 
+    private void reject(NettyConnection connection, String reason) {
+        encryption.failures().report(connection.peer().remoteAddress(), reason);
+        connection.close();
+    }
+
     private void startHandshake(ChannelHandlerContext handlerContext, NettyConnection connection) {
         if (!encryption.tryBeginHandshake()) {
-            encryption
-                    .failures()
-                    .report(
-                            connection.peer().remoteAddress(),
-                            "too many handshakes are in progress; see netty.server.outstandingHandshake.limit");
-            connection.close();
+            reject(connection, "too many handshakes are in progress; see netty.server.outstandingHandshake.limit");
             return;
         }
         InetSocketAddress client = connection.peer().remoteAddress();
@@ -202,22 +197,19 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
     private boolean consumeRecords(ByteBuffer bytes) {
         NettyConnection connection = connectionHandler.connection();
         while (!busy && bytes.remaining() >= HEADER_BYTES && connection != null && !connection.isClosing()) {
-            int contentType = bytes.get(bytes.position());
+            int type = bytes.get(bytes.position());
             int length = recordLength(bytes, 0);
-            boolean isRenegotiation = contentType == HANDSHAKE && handshake == null;
-            if (contentType < CONTENT_TYPE_MIN
-                    || contentType > CONTENT_TYPE_MAX
+            boolean isRenegotiation = type == HANDSHAKE && handshake == null;
+            if (type < CONTENT_TYPE_MIN
+                    || type > CONTENT_TYPE_MAX
                     || bytes.get(bytes.position() + 1) != MAJOR_VERSION
                     || length > RECORD_BYTES_MAX
                     || isRenegotiation) {
-                encryption
-                        .failures()
-                        .report(
-                                connection.peer().remoteAddress(),
-                                isRenegotiation
-                                        ? "the client requested a second handshake"
-                                        : "the client sent data that is not TLS");
-                connection.close();
+                reject(
+                        connection,
+                        isRenegotiation
+                                ? "the client requested a second handshake"
+                                : "the client sent data that is not TLS");
                 return false;
             }
             if (bytes.remaining() < HEADER_BYTES + length) {
@@ -225,9 +217,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
             }
             if (handshake != null) {
                 submit(handshake, copyRecords(bytes, HEADER_BYTES + length));
-            } else if (mayCloseOutput(contentType, length)
-                    && bytes.remaining() == HEADER_BYTES + length
-                    && !hasWaited) {
+            } else if (mayCloseOutput(type, length) && bytes.remaining() == HEADER_BYTES + length && !hasWaited) {
                 awaitResponses(connection);
             } else {
                 hasWaited = false;
@@ -241,8 +231,8 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
      * Returns whether a record may be an alert that closes the engine's output. At a client's {@code close_notify}, Netty's native engine closes both
      * directions, and so does the JDK's before TLS 1.3. No record follows that alert.
      */
-    private boolean mayCloseOutput(int contentType, int length) {
-        return contentType == ALERT
+    private boolean mayCloseOutput(int type, int length) {
+        return type == ALERT
                 || (isNative
                         && (length == ENCRYPTED_ALERT_BYTES || length == ENCRYPTED_ALERT_BYTES + JDK_PADDING_BYTES));
     }
@@ -336,8 +326,7 @@ final class TlsRecordFramer extends ChannelDuplexHandler {
         }
         Exception failure = step.failure();
         if (failure != null) {
-            encryption.failures().report(connection.peer().remoteAddress(), HandshakeFailure.reason(failure));
-            connection.close();
+            reject(connection, HandshakeFailure.reason(failure));
         }
         if (step.output().hasRemaining()) {
             var unused = handlerContext.writeAndFlush(Unpooled.wrappedBuffer(step.output()));

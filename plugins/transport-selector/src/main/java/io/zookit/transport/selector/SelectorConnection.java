@@ -226,7 +226,7 @@ final class SelectorConnection implements Connection {
     }
 
     private void deliverUnconsumed() {
-        if (unconsumed != null && !closing && !isDeliveryPaused()) {
+        if (unconsumed != null && !closing && !isPaused()) {
             deliver(unconsumed);
         }
         scheduleUpdate();
@@ -290,7 +290,7 @@ final class SelectorConnection implements Connection {
         scheduleUpdate();
     }
 
-    private boolean isDeliveryPaused() {
+    private boolean isPaused() {
         return pausedByReceiver || slowReader;
     }
 
@@ -384,7 +384,7 @@ final class SelectorConnection implements Connection {
     }
 
     private void updateInterestOps() throws IOException {
-        if (inputEnded && !isDeliveryPaused()) {
+        if (inputEnded && !isPaused()) {
             closing = true;
         }
         if (closing) {
@@ -392,7 +392,7 @@ final class SelectorConnection implements Connection {
         }
         if (!closed) {
             // While closing, keep reading to detect the peer's close. The data is discarded.
-            boolean reads = !inputEnded && (closing || !isDeliveryPaused());
+            boolean reads = !inputEnded && (closing || !isPaused());
             key.interestOps((reads ? SelectionKey.OP_READ : 0) | (pendingBytes > 0 ? SelectionKey.OP_WRITE : 0));
         }
     }

@@ -43,7 +43,12 @@ public final class ResyncCommand extends EnsembleCommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        DataLocation data = requireStoppedData();
+        DataLocation data = DataLocation.parse(file, context());
+        data.requireDirectories();
+        data.requireStopped();
+        if (!data.hasFolder()) {
+            throw data.noData();
+        }
         IntegrityOptions options = IntegritySettings.of(data.config());
         if (!options.isMember()) {
             throw refusal(
@@ -70,16 +75,6 @@ public final class ResyncCommand extends EnsembleCommand {
         }
         target.printNextSteps(file, out());
         return ExitCodes.NORMAL;
-    }
-
-    private DataLocation requireStoppedData() {
-        DataLocation data = DataLocation.parse(file, context());
-        data.requireDirectories();
-        data.requireStopped();
-        if (!data.hasFolder()) {
-            throw data.noData();
-        }
-        return data;
     }
 
     /** Checks the ensemble. If an election may rely on this member, waits for it to end and checks again. */
