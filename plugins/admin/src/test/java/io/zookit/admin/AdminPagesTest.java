@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,9 +91,14 @@ class AdminPagesTest {
     private static final StateCommands COMMANDS = new StateCommands(
             new RateLimit(ServerClock.system(), 0), new RateLimit(ServerClock.system(), 0), true, true, false);
 
+    private static final BooleanSupplier LOOPBACK_ONLY = () -> true;
+    private static final BooleanSupplier PUBLIC = () -> false;
     private static final CrossSiteGuard GUARD = new CrossSiteGuard(Set.of());
 
-    private final AdminPages pages = new AdminPages(SERVER, COMMANDS, GUARD, "/a\"<&", () -> true);
+    /** Has characters that HTML must escape. */
+    private static final String BASE_PATH = "/a\"<&";
+
+    private final AdminPages pages = new AdminPages(SERVER, COMMANDS, GUARD, BASE_PATH, LOOPBACK_ONLY);
 
     static Map<String, List<String>> singleValued(Map<String, String> parameters) {
         return parameters.keySet().stream()
@@ -129,7 +135,7 @@ class AdminPagesTest {
     /** The base path of the commands is configurable. */
     @Test
     void theCommandsTakePrecedenceOverOtherPages() {
-        AdminPages same = new AdminPages(SERVER, COMMANDS, GUARD, "/shown", () -> true);
+        AdminPages same = new AdminPages(SERVER, COMMANDS, GUARD, "/shown", LOOPBACK_ONLY);
         assertEquals(
                 200,
                 same.answer(request("GET", "/shown/ruok", Map.of(), Map.of())).status());
@@ -159,8 +165,8 @@ class AdminPagesTest {
         String list = Stream.of("restore", "ruok", "server_stats", "shed_connections", "snapshot")
                 .map(name -> "<a href=\"/a&quot;&lt;&amp;/" + name + "\">" + name + "</a>\n<br/>\n")
                 .collect(Collectors.joining("", "200 ", ""));
-        assertEquals(list, get("/a\"<&", Map.of()));
-        assertEquals(list, get("/a\"<&/", Map.of()));
+        assertEquals(list, get(BASE_PATH, Map.of()));
+        assertEquals(list, get(BASE_PATH + "/", Map.of()));
         assertEquals("404 the list of commands is at /a\"<&\n", get("/", Map.of()));
     }
 
@@ -168,13 +174,13 @@ class AdminPagesTest {
     void aResponseEndsWithTheCommandNameAndTheError() {
         assertEquals(
                 "200 {\n  \"asked\" : \"{x=1}\",\n  \"command\" : \"server_stats\",\n  \"error\" : null\n}",
-                get("/a\"<&/srvr", Map.of("x", "1")));
+                get(BASE_PATH + "/srvr", Map.of("x", "1")));
         assertEquals(
                 "200 {\n  \"command\" : \"none\",\n  \"error\" : \"Unknown command: none\"\n}",
-                get("/a\"<&/none", Map.of()));
+                get(BASE_PATH + "/none", Map.of()));
         assertEquals(
                 "503 {\n  \"command\" : \"busy\",\n  \"error\" : \"the server has not answered\"\n}",
-                get("/a\"<&/busy", Map.of()));
+                get(BASE_PATH + "/busy", Map.of()));
     }
 
     @Test
@@ -187,7 +193,8 @@ class AdminPagesTest {
     void postIsRejected() {
         assertEquals(
                 405,
-                pages.answer(request("POST", "/a\"<&/ruok", Map.of(), Map.of())).status());
+                pages.answer(request("POST", BASE_PATH + "/ruok", Map.of(), Map.of()))
+                        .status());
     }
 
     /** Browser headers show whether a request comes from another site. */
@@ -204,7 +211,8 @@ class AdminPagesTest {
         Map<String, String> headers = Map.of("host", host, "sec-fetch-site", site, "sec-fetch-mode", mode);
         assertEquals(
                 status,
-                pages.answer(request("GET", "/a\"<&/ruok", Map.of(), headers)).status());
+                pages.answer(request("GET", BASE_PATH + "/ruok", Map.of(), headers))
+                        .status());
     }
 
     /** The port is local, and remote users reach it through a local proxy with another name. */
@@ -219,7 +227,7 @@ class AdminPagesTest {
     })
     void aProxyMayHaveTheNamesOfTheConfiguration(String host, String site, int status) {
         AdminPages named = new AdminPages(
-                SERVER, COMMANDS, new CrossSiteGuard(Set.of("zoo.example.org")), "/commands", () -> true);
+                SERVER, COMMANDS, new CrossSiteGuard(Set.of("zoo.example.org")), "/commands", LOOPBACK_ONLY);
         Map<String, String> headers = Map.of("host", host, "sec-fetch-site", site, "sec-fetch-mode", "cors");
         assertEquals(
                 status,
@@ -238,7 +246,7 @@ class AdminPagesTest {
 
     @Test
     void aPublicPortAcceptsAnyHostName() {
-        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> false);
+        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", PUBLIC);
         Map<String, String> headers = Map.of("host", "zoo.example.org:8080");
         assertEquals(
                 200,
@@ -272,7 +280,7 @@ class AdminPagesTest {
         headers.put("accept-language", language);
         headers.put("sec-fetch-site", site);
         headers.put("referer", referrer);
-        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> false);
+        AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", PUBLIC);
         for (String command : List.of("stat_reset", "snapshot")) {
             assertEquals(
                     status,
@@ -289,7 +297,7 @@ class AdminPagesTest {
     @CsvSource({"/commands/ruok, 200", "/commands/dump, 403", "/commands/snapshot, 403", "/commands, 403", "/shown, 403"
     })
     void aRemoteProbeGetsOnlyTheHealthChecks(String path, int status) {
-        AdminPages standard = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", () -> true);
+        AdminPages standard = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", LOOPBACK_ONLY);
 
         assertEquals(
                 status,

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Subscriptions survive faults of their listeners and of the server. */
 class SubscriptionTest {
-    private final BlockingQueue<ClientException> ends = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClientException> terminalFailures = new LinkedBlockingQueue<>();
     private LocalServer server;
     private Client client;
 
@@ -52,7 +52,12 @@ class SubscriptionTest {
     @Test
     void theFirstValueIsDeliveredBeforeTheStartReturns() {
         List<Integer> values = new CopyOnWriteArrayList<>();
-        Subscription.start(client, "/value", watcher -> CompletableFuture.completedFuture(1), values::add, ends::add)
+        Subscription.start(
+                        client,
+                        "/value",
+                        watcher -> CompletableFuture.completedFuture(1),
+                        values::add,
+                        terminalFailures::add)
                 .close();
         assertEquals(List.of(1), values);
     }
@@ -73,7 +78,7 @@ class SubscriptionTest {
                     return reads.next();
                 },
                 values::add,
-                ends::add);
+                terminalFailures::add);
         WatchEvent change = new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/value", 1);
         client.direct().later(() -> watch.join().accept(change));
         client.direct().later(() -> watch.join().accept(change));
@@ -93,135 +98,136 @@ class SubscriptionTest {
                     versions.add(data.stat().version());
                     throw new IllegalStateException("the program of the listener has a mistake");
                 },
-                ends::add)) {
+                terminalFailures::add)) {
             assertEquals(0, versions.take());
             client.blocking().set("/configuration", new byte[1], Client.ANY_VERSION);
             assertEquals(1, versions.take());
             assertEquals(1, configuration.current().stat().version());
         }
-        assertEquals(0, ends.size());
+        assertEquals(0, terminalFailures.size());
     }
 
     /** No watch reports the expiry, so the program would continue with stale data. */
     @Test
     void sessionExpiryIsReportedOnce() throws Exception {
-        Client ending = Client.connect(ClientOptions.of(server.connectString()));
+        Client closingClient = Client.connect(ClientOptions.of(server.connectString()));
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
-        Configuration.follow(ending, "/configuration", data -> {}, ends::add);
-        ending.close();
-        assertEquals(ErrorCode.SESSION_EXPIRED, ends.take().code());
-        assertEquals(0, ends.size());
+        Configuration.follow(closingClient, "/configuration", data -> {}, terminalFailures::add);
+        closingClient.close();
+        assertEquals(ErrorCode.SESSION_EXPIRED, terminalFailures.take().code());
+        assertEquals(0, terminalFailures.size());
     }
 
     @Test
     void aGroupAndABalancerReportTheEndOfTheSession() throws Exception {
-        Client ending = Client.connect(ClientOptions.of(server.connectString()));
-        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
-        Group.follow(ending, "/group", seen::add, failure -> seen.add(failure.code()));
-        Balancer.over(ending, "/group", new Random(1), ends::add);
-        assertEquals(Map.of(), seen.take());
-        ending.close();
-        assertEquals(ErrorCode.SESSION_EXPIRED, seen.take());
-        assertEquals(ErrorCode.SESSION_EXPIRED, ends.take().code());
+        Client closingClient = Client.connect(ClientOptions.of(server.connectString()));
+        BlockingQueue<Object> updates = new LinkedBlockingQueue<>();
+        Group.follow(closingClient, "/group", updates::add, failure -> updates.add(failure.code()));
+        Balancer.over(closingClient, "/group", new Random(1), terminalFailures::add);
+        assertEquals(Map.of(), updates.take());
+        closingClient.close();
+        assertEquals(ErrorCode.SESSION_EXPIRED, updates.take());
+        assertEquals(ErrorCode.SESSION_EXPIRED, terminalFailures.take().code());
     }
 
     @Test
     void closedSubscriptionRemovesItsWatch() {
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
-        Configuration.follow(client, "/configuration", data -> {}, ends::add).close();
-        ClientException none = assertThrows(
+        Configuration.follow(client, "/configuration", data -> {}, terminalFailures::add)
+                .close();
+        ClientException noWatcher = assertThrows(
                 ClientException.class, () -> Client.await(client.checkWatches("/configuration", WatchType.ANY)));
-        assertEquals(ErrorCode.NO_WATCHER, none.code());
+        assertEquals(ErrorCode.NO_WATCHER, noWatcher.code());
     }
 
     /** The server deletes a group's znode some time after the last member has left. */
     @Test
     void aGroupSubscriptionSurvivesAnEmptyGroup() throws Exception {
-        BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
-        try (Group group = Group.follow(client, "/group", seen::add, ends::add)) {
-            assertEquals(Map.of(), seen.take());
+        BlockingQueue<Map<String, String>> updates = new LinkedBlockingQueue<>();
+        try (Group group = Group.follow(client, "/group", updates::add, terminalFailures::add)) {
+            assertEquals(Map.of(), updates.take());
             Group.Member first = Group.join(client, "/group", "first", "one").orElseThrow();
-            assertEquals(Map.of("first", "one"), seen.take());
+            assertEquals(Map.of("first", "one"), updates.take());
             first.close();
-            assertEquals(Map.of(), seen.take());
+            assertEquals(Map.of(), updates.take());
             client.blocking().delete("/group", Client.ANY_VERSION);
-            assertEquals(Map.of(), seen.take());
+            assertEquals(Map.of(), updates.take());
             Group.join(client, "/group", "second", "two").orElseThrow();
             while (!group.members().equals(Map.of("second", "two"))) {
-                seen.take();
+                updates.take();
             }
             assertThrows(
                     UnsupportedOperationException.class, () -> group.members().clear(), "others read it too");
         }
-        assertEquals(0, ends.size());
+        assertEquals(0, terminalFailures.size());
     }
 
     @Test
     void aGroupReportsAMemberThatJoinedWhileItWasDisconnected() throws Exception {
-        BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
+        BlockingQueue<Map<String, String>> updates = new LinkedBlockingQueue<>();
         Group.Member first = Group.join(client, "/group", "first", "one").orElseThrow();
         try (FaultyLink link = new FaultyLink(server.port());
-                Group group = Group.follow(link.client(), "/group", seen::add, ends::add)) {
-            assertEquals(Map.of("first", "one"), seen.take());
+                Group group = Group.follow(link.client(), "/group", updates::add, terminalFailures::add)) {
+            assertEquals(Map.of("first", "one"), updates.take());
             link.loseTheAnswerTo(OpCode.SYNC);
             var unused = link.client().sync("/");
             link.awaitLoss();
             Group.join(client, "/group", "second", "two").orElseThrow();
             link.heal();
-            assertEquals(Map.of("first", "one", "second", "two"), seen.take());
+            assertEquals(Map.of("first", "one", "second", "two"), updates.take());
             first.close();
-            assertEquals(Map.of("second", "two"), seen.take());
+            assertEquals(Map.of("second", "two"), updates.take());
             assertEquals(Map.of("second", "two"), group.members());
         }
-        assertEquals(0, ends.size());
+        assertEquals(0, terminalFailures.size());
     }
 
     /** The client does not resend a read that a write has followed. */
     @Test
     void aGroupSetsItsRecursiveWatchAfterAConnectionLoss() throws Exception {
         try (FaultyLink link = new FaultyLink(server.port())) {
-            Client follower = link.client().direct();
-            GroupReader reader = new GroupReader(follower, "/group");
+            Client subscriber = link.client().direct();
+            GroupReader reader = new GroupReader(subscriber, "/group");
             link.loseTheAnswerTo(OpCode.CHECK_WATCHES);
             var members = CompletableFuture.supplyAsync(
                     () -> {
                         var read = reader.read(event -> {});
-                        var unused = follower.set("/", null, Client.ANY_VERSION);
+                        var unused = subscriber.set("/", null, Client.ANY_VERSION);
                         return read;
                     },
-                    follower::later);
+                    subscriber::later);
             link.awaitLoss();
             link.heal();
             assertEquals(Map.of(), members.get().get());
-            assertRecursiveWatch(follower);
+            assertRecursiveWatch(subscriber);
         }
     }
 
     @Test
     void aGroupSetsItsRecursiveWatchAgainAfterAThrottledAttempt() throws Exception {
-        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        BlockingQueue<Object> updates = new LinkedBlockingQueue<>();
         try (FaultyLink link = new FaultyLink(server.port())) {
-            Group.follow(link.client(), "/group", seen::add, seen::add);
-            assertEquals(Map.of(), seen.take());
+            Group.follow(link.client(), "/group", updates::add, updates::add);
+            assertEquals(Map.of(), updates.take());
             link.refuse(OpCode.ADD_WATCH);
             Client.await(link.client().removeWatches("/group", WatchType.PERSISTENT_RECURSIVE, false));
-            assertEquals(Map.of(), seen.take());
+            assertEquals(Map.of(), updates.take());
             assertRecursiveWatch(link.client());
         }
     }
 
-    private static void assertRecursiveWatch(Client follower) {
-        assertEquals("/group", Client.await(follower.checkWatches("/group", WatchType.PERSISTENT_RECURSIVE)));
+    private static void assertRecursiveWatch(Client subscriber) {
+        assertEquals("/group", Client.await(subscriber.checkWatches("/group", WatchType.PERSISTENT_RECURSIVE)));
     }
 
     /** Servers withhold the events of a znode that the client may not read. */
     @Test
     void aGroupReportsAnUnreadableMember() throws Exception {
-        Group.follow(client, "/group", members -> {}, ends::add);
+        Group.follow(client, "/group", members -> {}, terminalFailures::add);
         Group.join(client, "/group", "readable", "one").orElseThrow();
         List<Acl> unreadable = List.of(new Acl(Permissions.ADMIN, Id.ANYONE));
         client.blocking().create("/group/hidden", null, CreateMode.EPHEMERAL, unreadable, 0);
-        ClientException failure = ends.take();
+        ClientException failure = terminalFailures.take();
         assertEquals(ErrorCode.NO_AUTH, failure.code());
         assertEquals("/group/hidden", failure.path());
     }
@@ -229,20 +235,20 @@ class SubscriptionTest {
     @Test
     void aGroupDropsAMemberThatBecameUnreadableBeforeItLeft() throws Exception {
         Group.Member member = Group.join(client, "/group", "first", "one").orElseThrow();
-        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
-        Group.follow(client, "/group", seen::add, seen::add);
-        assertEquals(Map.of("first", "one"), seen.take());
+        BlockingQueue<Object> updates = new LinkedBlockingQueue<>();
+        Group.follow(client, "/group", updates::add, updates::add);
+        assertEquals(Map.of("first", "one"), updates.take());
         client.blocking()
                 .setAccessList("/group/first", List.of(new Acl(Permissions.ADMIN, Id.ANYONE)), Client.ANY_VERSION);
         member.close();
-        assertEquals(Map.of(), seen.take());
+        assertEquals(Map.of(), updates.take());
     }
 
     @Test
     void aBalancerUsesEachMemberInTurn() throws Exception {
         Group.join(client, "/group", "first", "one").orElseThrow();
         Group.join(client, "/group", "second", "two").orElseThrow();
-        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), ends::add)) {
+        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), terminalFailures::add)) {
             assertEquals(
                     Set.of("one", "two"),
                     Set.of(balancer.next().orElseThrow(), balancer.next().orElseThrow()));
@@ -254,7 +260,7 @@ class SubscriptionTest {
         client.blocking().create("/value", new byte[] {1}, CreateMode.PERSISTENT);
         BlockingQueue<Integer> versions = new LinkedBlockingQueue<>();
         try (Configuration configuration = Configuration.follow(
-                client, "/value", data -> versions.add(data.stat().version()), ends::add)) {
+                client, "/value", data -> versions.add(data.stat().version()), terminalFailures::add)) {
             assertEquals(0, versions.take());
             Configuration.publish(client, "/value", old -> new byte[] {2});
             assertEquals(1, versions.take());

@@ -67,7 +67,7 @@ class WorkQueueTest {
                 "/zookeeper/quota/queue/zookeeper_stats",
                 "count=0,bytes=0".getBytes(StandardCharsets.UTF_8),
                 CreateMode.PERSISTENT);
-        WorkQueue queue = filled();
+        WorkQueue queue = queueWithThreeItems();
         assertEquals(
                 ErrorCode.QUOTA_EXCEEDED,
                 assertThrows(ClientException.class, () -> queue.put(new byte[1]))
@@ -75,7 +75,7 @@ class WorkQueueTest {
         return queue;
     }
 
-    private WorkQueue filled() {
+    private WorkQueue queueWithThreeItems() {
         WorkQueue queue = new WorkQueue(client, "/queue");
         for (byte i = 0; i < 3; i++) {
             queue.put(new byte[] {i});
@@ -129,14 +129,15 @@ class WorkQueueTest {
     void aFullQueueSurvivesTheLossOfEachResponse(int limit) throws Exception {
         WorkQueue queue = fullQueue("countHardLimit=5");
         client.blocking().set(LIMITS, quota("countHardLimit=" + limit), Client.ANY_VERSION);
-        boolean broken = true;
-        for (int step = 0; broken; step++) {
+        // Each iteration loses a later response, until one finishes without a loss.
+        boolean disconnected = true;
+        for (int step = 0; disconnected; step++) {
             try (DisconnectingProxy link =
                     new DisconnectingProxy(server.port(), DisconnectingProxy.Loss.ANSWER, step)) {
                 WorkQueue.Item item = new WorkQueue(link.client(), "/queue").take();
                 assertEquals(step, item.data()[0]);
                 assertTrue(item.done());
-                broken = link.hasBroken();
+                disconnected = link.hasBroken();
             }
             queue.put(new byte[] {(byte) (step + 3)});
             client.blocking().sync("/");
@@ -146,7 +147,7 @@ class WorkQueueTest {
     @ParameterizedTest
     @EnumSource(names = {"UNIMPLEMENTED", "BAD_ARGUMENTS"})
     void aServerNeedNotAcceptMultiRead(ErrorCode refusal) throws Exception {
-        filled().take();
+        queueWithThreeItems().take();
         try (FaultyLink link = new FaultyLink(server.port())) {
             link.refuse(OpCode.MULTI_READ, refusal);
             assertDrains(new WorkQueue(link.client(), "/queue"), 1, 2);
@@ -164,20 +165,20 @@ class WorkQueueTest {
                 link.refuse(OpCode.ADD_WATCH, ErrorCode.BAD_ARGUMENTS);
             }
             WorkQueue other = new WorkQueue(link.client(), "/queue");
-            assertEquals(1, takeAfter(other, () -> queue.put(new byte[] {1})));
-            assertEquals(0, takeAfter(other, held::close));
+            assertEquals(1, takeUnblockedBy(other, () -> queue.put(new byte[] {1})));
+            assertEquals(0, takeUnblockedBy(other, held::close));
         }
     }
 
     @Test
     void anOldServerGetsNoRequestThatItRejects() throws Exception {
-        WorkQueue queue = filled();
+        WorkQueue queue = queueWithThreeItems();
         WorkQueue.Item held = queue.take();
         try (FaultyLink link = new FaultyLink(server.port(), true)) {
             WorkQueue other = new WorkQueue(link.client(), "/queue");
             assertDrains(other, 1, 2);
-            assertEquals(3, takeAfter(other, () -> queue.put(new byte[] {3})));
-            assertEquals(0, takeAfter(other, held::close));
+            assertEquals(3, takeUnblockedBy(other, () -> queue.put(new byte[] {3})));
+            assertEquals(0, takeUnblockedBy(other, held::close));
             assertEquals(
                     List.of(),
                     Stream.of(OpCode.MULTI_READ, OpCode.CHECK_WATCHES, OpCode.ADD_WATCH)
@@ -192,7 +193,7 @@ class WorkQueueTest {
         queue.put(new byte[] {0});
         WorkQueue.Item held = queue.take();
         Client.await(client.get("/queue", event -> {}));
-        assertEquals(0, takeAfter(queue, () -> {
+        assertEquals(0, takeUnblockedBy(queue, () -> {
             Client.await(client.checkWatches("/queue", WatchType.PERSISTENT_RECURSIVE));
             held.close();
         }));
@@ -205,23 +206,27 @@ class WorkQueueTest {
         assertEquals("/queue", Client.await(client.checkWatches("/queue", WatchType.DATA)));
     }
 
-    private static int takeAfter(WorkQueue queue, Runnable change) throws Exception {
+    /** Starts a take, runs the change once the consumer blocks, and returns the number in the item taken. */
+    private static int takeUnblockedBy(WorkQueue queue, Runnable change) throws Exception {
         FutureTask<WorkQueue.Item> take = new FutureTask<>(queue::take);
         Thread consumer = new Thread(take);
         consumer.start();
-        while (!take.isDone()
-                && Stream.of(consumer.getStackTrace())
-                        .noneMatch(frame -> frame.getClassName().equals(ChangeSignal.class.getName())
-                                && frame.getMethodName().equals("await"))) {
+        while (!take.isDone() && !awaitsChange(consumer)) {
             Thread.yield();
         }
         change.run();
         return take.get().data()[0];
     }
 
+    private static boolean awaitsChange(Thread consumer) {
+        return Stream.of(consumer.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals(ChangeSignal.class.getName())
+                        && frame.getMethodName().equals("await"));
+    }
+
     @Test
     void anUnreadableItemDoesNotHideOlderOnes() throws Exception {
-        WorkQueue queue = filled();
+        WorkQueue queue = queueWithThreeItems();
         Client.await(client.setAccessList("/queue/item-0000000003", Acl.NOBODY, Client.ANY_VERSION));
         assertEquals(0, queue.take().data()[0]);
         assertEquals(
@@ -259,7 +264,7 @@ class WorkQueueTest {
 
     @Test
     void aReleasedItemPrecedesNewerOnes() throws Exception {
-        WorkQueue queue = filled();
+        WorkQueue queue = queueWithThreeItems();
         WorkQueue.Item first = queue.take();
         assertTrue(queue.take().done());
         first.close();
@@ -268,11 +273,11 @@ class WorkQueueTest {
 
     @Test
     void theListingOfARemovedQueueDoesNotReorderItsSuccessor() throws Exception {
-        WorkQueue queue = filled();
+        WorkQueue queue = queueWithThreeItems();
         assertTrue(queue.take().done());
         assertTrue(queue.take().done());
         client.blocking().deleteRecursively("/queue");
-        filled();
+        queueWithThreeItems();
         assertDrains(queue, 0, 1, 2);
     }
 

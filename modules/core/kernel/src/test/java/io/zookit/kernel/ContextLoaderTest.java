@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plugin code runs with its own context class loader at every entry point. */
 class ContextLoaderTest {
     /** Pure methods that run for every request, and accessors of parts. */
-    private static final Set<String> DIRECT = Set.of(
+    private static final Set<String> METHODS_WITHOUT_LOADER_SWITCH = Set.of(
             "scheme",
             "valid",
             "matches",
@@ -55,7 +55,7 @@ class ContextLoaderTest {
             "zxid",
             "record");
 
-    private static final Set<Class<?>> PARTS = Set.of(
+    private static final Set<Class<?>> NESTED_INTERFACES = Set.of(
             TransactionLog.class,
             SnapshotStore.class,
             SnapshotWriter.class,
@@ -71,21 +71,21 @@ class ContextLoaderTest {
 
     @Test
     void everyMethodOfAStorageIsPassedOnWithTheLoaderOfThePlugin() throws Exception {
-        assertEveryMethodIsPassedOn(Storage.class);
+        assertEveryMethodIsDelegated(Storage.class);
     }
 
     @Test
     void everyMethodOfASchemeIsPassedOnAndItsExchangesHaveTheLoaderOfThePlugin() throws Exception {
-        assertEveryMethodIsPassedOn(AuthScheme.class);
+        assertEveryMethodIsDelegated(AuthScheme.class);
     }
 
     @Test
     void aStorageWithoutALogIsNamed() {
-        Object nothing = Proxy.newProxyInstance(
+        Object returnsNull = Proxy.newProxyInstance(
                 Storage.class.getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> null);
-        Storage made = (Storage) new ContextLoader(loader).make(() -> nothing);
-        String message = assertThrows(StorageException.class, made::log).getMessage();
-        assertEquals(nothing.getClass().getName() + " has no log: the method returned null", message);
+        Storage wrapped = (Storage) new ContextLoader(loader).make(() -> returnsNull);
+        String message = assertThrows(StorageException.class, wrapped::log).getMessage();
+        assertEquals(returnsNull.getClass().getName() + " has no log: the method returned null", message);
     }
 
     @Test
@@ -103,40 +103,41 @@ class ContextLoaderTest {
                     }
                     return null;
                 });
-        Object given = Proxy.newProxyInstance(
+        Object plugin = Proxy.newProxyInstance(
                 Storage.class.getClassLoader(),
                 new Class<?>[] {Storage.class},
                 (proxy, method, arguments) -> snapshots);
-        storage.set((GuardedStorage) new ContextLoader(loader).make(() -> given));
+        storage.set((GuardedStorage) new ContextLoader(loader).make(() -> plugin));
 
-        storage.get().snapshots().read(1, (SnapshotSink) recording(SnapshotSink.class));
+        storage.get().snapshots().read(1, (SnapshotSink) recordingProxy(SnapshotSink.class));
 
-        assertEquals(List.of(1L, 0L, 2L, 0L), progress);
+        assertEquals(List.of(1L, 0L, 2L, 0L), progress, "reading and other thread, after each znode");
         assertEquals(2, calls.size());
         assertEquals(0, storage.get().readProgress(Thread.currentThread()));
     }
 
-    private void assertEveryMethodIsPassedOn(Class<?> kind) throws Exception {
-        Object made = new ContextLoader(loader).make(() -> recording(kind));
-        Set<String> wanted = new TreeSet<>();
-        callAll(kind, made, wanted);
-        assertEquals(wanted, new TreeSet<>(calls));
+    private void assertEveryMethodIsDelegated(Class<?> kind) throws Exception {
+        Object wrapped = new ContextLoader(loader).make(() -> recordingProxy(kind));
+        Set<String> expectedCalls = new TreeSet<>();
+        callAll(kind, wrapped, expectedCalls);
+        assertEquals(expectedCalls, new TreeSet<>(calls));
     }
 
     /** Calls every method of a type, and then those of the parts that it returns. */
-    private void callAll(Class<?> type, Object target, Set<String> wanted) throws Exception {
+    private void callAll(Class<?> type, Object target, Set<String> expectedCalls) throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Method[] methods = type.getMethods();
-        Arrays.sort(methods, Comparator.comparing(method -> method.getName().equals("close")));
+        Arrays.sort(methods, Comparator.comparing(method -> method.getName().equals("close"))); // Closes last.
+
         for (Method method : methods) {
             if (Modifier.isStatic(method.getModifiers())) {
                 continue;
             }
-            wanted.add(signature(method));
+            expectedCalls.add(signature(method));
             Object result = call(target, method);
             assertSame(before, Thread.currentThread().getContextClassLoader(), "after " + method);
-            if (PARTS.contains(method.getReturnType())) {
-                callAll(method.getReturnType(), result, wanted);
+            if (NESTED_INTERFACES.contains(method.getReturnType())) {
+                callAll(method.getReturnType(), result, expectedCalls);
             }
         }
     }
@@ -147,16 +148,16 @@ class ContextLoaderTest {
             return method.invoke(
                     target,
                     Arrays.stream(method.getParameterTypes())
-                            .map(ContextLoaderTest::nothing)
+                            .map(ContextLoaderTest::defaultValue)
                             .toArray());
         } catch (InvocationTargetException failed) {
-            throw new AssertionError(method + " was not passed on", failed.getCause());
+            throw new AssertionError(method + " was not delegated", failed.getCause());
         }
     }
 
-    private Object recording(Class<?> type) {
+    private Object recordingProxy(Class<?> type) {
         return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-            if (!DIRECT.contains(method.getName())) {
+            if (!METHODS_WITHOUT_LOADER_SWITCH.contains(method.getName())) {
                 assertSame(loader, Thread.currentThread().getContextClassLoader(), "in " + method);
             }
             calls.add(signature(method));
@@ -167,7 +168,7 @@ class ContextLoaderTest {
             if (result == Optional.class) {
                 return Optional.empty();
             }
-            return PARTS.contains(result) ? recording(result) : nothing(result);
+            return NESTED_INTERFACES.contains(result) ? recordingProxy(result) : defaultValue(result);
         });
     }
 
@@ -176,7 +177,7 @@ class ContextLoaderTest {
     }
 
     /** A zero, false or null. */
-    private static Object nothing(Class<?> type) {
+    private static Object defaultValue(Class<?> type) {
         return type.isPrimitive() && type != void.class ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 

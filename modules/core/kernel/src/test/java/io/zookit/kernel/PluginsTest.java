@@ -77,14 +77,14 @@ class PluginsTest {
         }
     }
 
-    private static final class Net extends Recording<Transport> implements TransportProvider {
-        Net(String id) {
+    private static final class FakeTransport extends Recording<Transport> implements TransportProvider {
+        FakeTransport(String id) {
             super(id, Transport.class);
         }
     }
 
     /** A transport with only the mandatory methods. */
-    private static final class Plain implements TransportProvider {
+    private static final class PlaintextTransport implements TransportProvider {
         @Override
         public String id() {
             return "plain";
@@ -109,60 +109,64 @@ class PluginsTest {
         }
     }
 
-    private static final class Vote extends Recording<Consensus> implements ConsensusProvider {
-        Vote(String id) {
+    private static final class FakeConsensus extends Recording<Consensus> implements ConsensusProvider {
+        FakeConsensus(String id) {
             super(id, Consensus.class);
         }
     }
 
-    private static final class Disk extends Recording<Storage> implements StorageProvider {
-        Disk(String id, Setting... settings) {
+    private static final class FakeStorage extends Recording<Storage> implements StorageProvider {
+        FakeStorage(String id, Setting... settings) {
             super(id, Storage.class, settings);
         }
     }
 
-    private static final class Expiry extends Recording<SessionExpiry> implements SessionExpiryProvider {
-        Expiry(String id) {
+    private static final class FakeExpiry extends Recording<SessionExpiry> implements SessionExpiryProvider {
+        FakeExpiry(String id) {
             super(id, SessionExpiry.class, new Setting("interval", "3000", "d", List.of("tickTime")));
         }
     }
 
-    private static final class Scheme extends Recording<AuthScheme> implements AuthSchemeProvider {
-        Scheme(String id) {
+    private static final class FakeScheme extends Recording<AuthScheme> implements AuthSchemeProvider {
+        FakeScheme(String id) {
             super(id, AuthScheme.class);
         }
     }
 
-    private static final class Grant extends Recording<IdentityGrant> implements IdentityGrantProvider {
-        Grant(String id) {
+    private static final class FakeGrant extends Recording<IdentityGrant> implements IdentityGrantProvider {
+        FakeGrant(String id) {
             super(id, IdentityGrant.class);
         }
     }
 
-    private final Disk disk = new Disk(
+    private final FakeStorage disk = new FakeStorage(
             "mapdb",
             new Setting("mmap", "yes", "d"),
             new Setting("size", "5", "d", List.of("preAllocSize")),
             new Setting("secretFile", null, "d"));
-    private final Expiry expiry = new Expiry("buckets");
-    private final Net net = new Net("netty");
+    private final FakeExpiry expiry = new FakeExpiry("buckets");
+    private final FakeTransport net = new FakeTransport("netty");
 
     /** Returns a minimal set of plugins with which a server could start. */
     static List<PluginProvider<?>> usual() {
         return List.of(
-                new Net("netty"), new Vote("single"), new Disk("mapdb"), new Expiry("buckets"), new Scheme("world"));
+                new FakeTransport("netty"),
+                new FakeConsensus("single"),
+                new FakeStorage("mapdb"),
+                new FakeExpiry("buckets"),
+                new FakeScheme("world"));
     }
 
     private PluginSource source(PluginProvider<?>... more) {
         List<PluginProvider<?>> providers = new ArrayList<>(List.of(
                 net,
-                new Vote("single"),
+                new FakeConsensus("single"),
                 disk,
                 expiry,
-                new Scheme("world"),
-                new Scheme("ip"),
-                new Scheme("digest"),
-                new Grant("super")));
+                new FakeScheme("world"),
+                new FakeScheme("ip"),
+                new FakeScheme("digest"),
+                new FakeGrant("super")));
         providers.addAll(List.of(more));
         return PluginSource.instances(providers.toArray(new PluginProvider<?>[0]));
     }
@@ -195,11 +199,14 @@ class PluginsTest {
         Config config = config("plugin.transport", "plain", "clientPort", "2181", "secureClientPort", "2281");
         assertEquals(
                 List.of("This transport has no TLS. Choose another by plugin.transport, or remove secureClientPort."),
-                Problem.errorsOf(Plugins.check(config, source(new Plain()), Surroundings.ofMachine("test"))));
+                Problem.errorsOf(
+                        Plugins.check(config, source(new PlaintextTransport()), Surroundings.ofMachine("test"))));
         assertEquals(
                 List.of(),
                 Problem.errorsOf(Plugins.check(
-                        config("plugin.transport", "plain"), source(new Plain()), Surroundings.ofMachine("test"))));
+                        config("plugin.transport", "plain"),
+                        source(new PlaintextTransport()),
+                        Surroundings.ofMachine("test"))));
     }
 
     @Test
@@ -216,7 +223,7 @@ class PluginsTest {
 
     @Test
     void authSchemesFollowConfigurationOrder() {
-        Plugins plugins = load(config("plugin.auth", "digest, token ,world"), source(new Scheme("token")));
+        Plugins plugins = load(config("plugin.auth", "digest, token ,world"), source(new FakeScheme("token")));
         assertEquals("[digest, token, world]", plugins.authSchemes().toString());
         assertEquals("[]", plugins.grants().toString());
     }
@@ -229,7 +236,7 @@ class PluginsTest {
                 "authProvider.2", "org.apache.zookeeper.server.auth.SASLAuthenticationProvider");
         assertEquals(
                 "[world, ip, digest, sasl]",
-                load(config, source(new Scheme("sasl"))).authSchemes().toString());
+                load(config, source(new FakeScheme("sasl"))).authSchemes().toString());
         assertEquals("[world, ip, digest]", load(config, source()).authSchemes().toString());
     }
 
@@ -288,14 +295,14 @@ class PluginsTest {
     @Test
     void twoInstancesOfOnePluginAreRefused() {
         assertEquals(
-                List.of("storage/mapdb is provided twice: given by the application (" + Disk.class.getName()
-                        + ") and given by the application (" + Disk.class.getName() + "). Remove one."),
-                failures(config(), source(new Disk("mapdb"))));
+                List.of("storage/mapdb is provided twice: given by the application (" + FakeStorage.class.getName()
+                        + ") and given by the application (" + FakeStorage.class.getName() + "). Remove one."),
+                failures(config(), source(new FakeStorage("mapdb"))));
     }
 
     @Test
     void providerReturningNoInstanceIsRejected() {
-        StorageProvider nothing = new StorageProvider() {
+        StorageProvider returnsNull = new StorageProvider() {
             @Override
             public String id() {
                 return "nothing";
@@ -309,7 +316,7 @@ class PluginsTest {
         assertEquals(
                 List.of("given by the application: the plugin storage/nothing cannot be created:"
                         + " java.lang.NullPointerException: create returned null"),
-                failures(config("plugin.storage", "nothing"), source(nothing)));
+                failures(config("plugin.storage", "nothing"), source(returnsNull)));
     }
 
     @Test
@@ -327,10 +334,10 @@ class PluginsTest {
         assertEquals("zookit-s1-log", first.getName());
         assertTrue(first.isDaemon());
         assertEquals("zookit-s1-log-2", threads.newThread(() -> {}).getName());
-        long drawn = context.random().nextLong();
-        assertNotEquals(drawn, net.context.random().nextLong());
+        long firstRandom = context.random().nextLong();
+        assertNotEquals(firstRandom, net.context.random().nextLong());
         Plugins.load(config, source(), new Surroundings("s1", clock, 42));
-        assertEquals(drawn, disk.context.random().nextLong());
+        assertEquals(firstRandom, disk.context.random().nextLong());
     }
 
     @Test
@@ -349,7 +356,7 @@ class PluginsTest {
     @Test
     void numberedKeysAreJoinedIntoLines() {
         Setting servers = new Setting("members", null, "d", List.of("server.N"));
-        Disk numbered = new Disk("other", servers);
+        FakeStorage numbered = new FakeStorage("other", servers);
         Config ensemble = config(
                 "plugin.storage", "other",
                 "plugin.consensus", "single",
@@ -416,7 +423,7 @@ class PluginsTest {
                             new InstalledPlugin(
                                     PluginKind.STORAGE,
                                     "mapdb",
-                                    Disk.class.getName(),
+                                    FakeStorage.class.getName(),
                                     "given by the application",
                                     false),
                             new InstalledPlugin(PluginKind.STORAGE, "rocks", "a.rocks.Provider", "class path", true)),

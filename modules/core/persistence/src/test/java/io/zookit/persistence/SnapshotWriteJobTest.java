@@ -47,26 +47,28 @@ class SnapshotWriteJobTest {
             purgeFailing = failing;
         }
     };
-    private boolean logged = true;
+    private boolean logReachedSnapshot = true;
     private boolean purgeFailing;
     private boolean deletable;
 
-    /** Implements the named methods, and ignores all other calls. */
-    private <T> T of(Class<T> type, Map<String, Supplier<Object>> answers) {
+    /** Returns a stub that records every call in {@link #calls}, and implements only the named methods. */
+    private <T> T stub(Class<T> type, Map<String, Supplier<Object>> resultsByMethod) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     calls.add(method.getName());
-                    return answers.getOrDefault(method.getName(), () -> null).get();
+                    return resultsByMethod
+                            .getOrDefault(method.getName(), () -> null)
+                            .get();
                 }));
     }
 
-    private static Object fail() {
+    private static Object throwIoError() {
         throw new StorageException("the disk refuses", new IOException("Input/output error"));
     }
 
-    private SnapshotWriteJob writing(Map<String, Supplier<Object>> snapshots) {
-        SnapshotStore store = of(SnapshotStore.class, snapshots);
-        Storage storage = of(
+    private SnapshotWriteJob writeJobWith(Map<String, Supplier<Object>> snapshots) {
+        SnapshotStore store = stub(SnapshotStore.class, snapshots);
+        Storage storage = stub(
                 Storage.class,
                 Map.of(
                         "inventory",
@@ -74,13 +76,13 @@ class SnapshotWriteJobTest {
                         "snapshots",
                         () -> store,
                         "log",
-                        () -> of(TransactionLog.class, Map.of())));
+                        () -> stub(TransactionLog.class, Map.of())));
         return new SnapshotWriteJob(
                 storage,
                 new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false),
                 ZXID,
                 0,
-                () -> logged,
+                () -> logReachedSnapshot,
                 List.of(),
                 ServerClock.system(),
                 metrics,
@@ -88,7 +90,7 @@ class SnapshotWriteJobTest {
                 () -> calls.add("taken"));
     }
 
-    private static void run(SnapshotWriteJob writeJob) {
+    private static void runToCompletion(SnapshotWriteJob writeJob) {
         writeJob.finish();
         while (writeJob.work() != JobRunner.OVER) {
             assertTrue(!writeJob.isOver());
@@ -98,10 +100,10 @@ class SnapshotWriteJobTest {
 
     @Test
     void aFailedPurgeDoesNotFailTheSnapshot() {
-        run(writing(Map.of(
-                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+        runToCompletion(writeJobWith(Map.of(
+                "write", () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
                 "zxids", () -> List.of(ZXID),
-                "retain", SnapshotWriteJobTest::fail)));
+                "retain", SnapshotWriteJobTest::throwIoError)));
         assertTrue(calls.indexOf("taken") < calls.indexOf("retain") && calls.contains("taken"), calls::toString);
         assertEquals(0, Collections.frequency(calls, "failed"));
         assertTrue(calls.contains("written " + ZXID));
@@ -109,23 +111,24 @@ class SnapshotWriteJobTest {
 
     @Test
     void spaceIsReclaimedEvenIfThePurgeFails() {
-        StorageInventory inventory = of(StorageInventory.class, Map.of("logFiles", SnapshotWriteJobTest::fail));
-        Storage storage = of(
+        StorageInventory inventory =
+                stub(StorageInventory.class, Map.of("logFiles", SnapshotWriteJobTest::throwIoError));
+        Storage storage = stub(
                 Storage.class,
-                Map.of("inventory", () -> Optional.of(inventory), "snapshots", SnapshotWriteJobTest::fail));
+                Map.of("inventory", () -> Optional.of(inventory), "snapshots", SnapshotWriteJobTest::throwIoError));
         new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false)
                 .start((role, job) -> {
                     assertTrue(job.work() > 0);
-                    return of(JobRunner.Handle.class, Map.of());
+                    return stub(JobRunner.Handle.class, Map.of());
                 });
         assertTrue(calls.contains("reclaimSpace"), calls::toString);
     }
 
     @Test
     void repeatedFailureToReclaimIsReportedUntilItSucceeds() {
-        StorageInventory inventory = of(
+        StorageInventory inventory = stub(
                 StorageInventory.class,
-                Map.of("logFiles", List::of, "logBytes", List::of, "reclaimSpace", this::delete));
+                Map.of("logFiles", List::of, "logBytes", List::of, "reclaimSpace", this::deleteOrFail));
         Purger purger = purger(Optional.of(inventory), Map.of("zxids", List::of));
         JobRunner.Job periodic = periodicJob(purger);
         assertTrue(periodic.work() > 0);
@@ -140,7 +143,7 @@ class SnapshotWriteJobTest {
 
     @Test
     void repeatedFailureToDeleteOutlastsRunsThatDeleteNothing() {
-        Purger purger = purger(Optional.empty(), Map.of("zxids", () -> List.of(ZXID), "retain", this::delete));
+        Purger purger = purger(Optional.empty(), Map.of("zxids", () -> List.of(ZXID), "retain", this::deleteOrFail));
         purger.afterSnapshot();
         assertFalse(purgeFailing);
         purger.afterSnapshot();
@@ -151,18 +154,18 @@ class SnapshotWriteJobTest {
         assertFalse(purgeFailing);
     }
 
-    private Object delete() {
-        return deletable ? ZXID : fail();
+    private Object deleteOrFail() {
+        return deletable ? ZXID : throwIoError();
     }
 
     private Purger purger(Optional<StorageInventory> inventory, Map<String, Supplier<Object>> snapshots) {
-        Storage storage = of(
+        Storage storage = stub(
                 Storage.class,
                 Map.of(
                         "inventory",
                         () -> inventory,
                         "snapshots",
-                        () -> of(SnapshotStore.class, snapshots),
+                        () -> stub(SnapshotStore.class, snapshots),
                         "freeSpace",
                         () -> FreeSpace.shared(1L << 40)));
         return new Purger(storage, RetentionPolicy.ofCount(3), ServerClock.system(), metrics, zxid -> false);
@@ -172,29 +175,29 @@ class SnapshotWriteJobTest {
         List<JobRunner.Job> jobs = new ArrayList<>();
         purger.start((role, job) -> {
             jobs.add(job);
-            return of(JobRunner.Handle.class, Map.of());
+            return stub(JobRunner.Handle.class, Map.of());
         });
         return jobs.get(0);
     }
 
     @Test
     void aSnapshotIsCompletedOnlyWhenTheLogHasReachedIt() {
-        logged = false;
-        SnapshotWriteJob job = writing(Map.of(
-                "write", () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)), "zxids", List::of));
+        logReachedSnapshot = false;
+        SnapshotWriteJob job = writeJobWith(Map.of(
+                "write", () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)), "zxids", List::of));
         job.finish();
         assertTrue(job.work() > 0);
         assertFalse(calls.contains("end"));
-        logged = true;
-        run(job);
+        logReachedSnapshot = true;
+        runToCompletion(job);
         assertTrue(calls.contains("end"));
     }
 
     private boolean purgesLogWith(List<Long> snapshots) {
         calls.clear();
-        run(writing(Map.of(
+        runToCompletion(writeJobWith(Map.of(
                 "write",
-                () -> of(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+                () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
                 "zxids",
                 () -> snapshots,
                 "retain",
@@ -215,8 +218,8 @@ class SnapshotWriteJobTest {
     /** The state thread starts a snapshot, and must survive this failure. */
     @Test
     void aFailedThreadStartFailsOnlyTheSnapshot() {
-        SnapshotWriteJob writeJob = writing(Map.of());
-        writeJob.start(of(JobRunner.class, Map.of("begin", () -> {
+        SnapshotWriteJob writeJob = writeJobWith(Map.of());
+        writeJob.start(stub(JobRunner.class, Map.of("begin", () -> {
             throw new OutOfMemoryError("unable to create native thread, as a test wants it");
         })));
         assertTrue(writeJob.isOver());
@@ -227,7 +230,7 @@ class SnapshotWriteJobTest {
 
     @Test
     void aSnapshotThatCannotBeWrittenIsAFailure() {
-        run(writing(Map.of("write", SnapshotWriteJobTest::fail)));
+        runToCompletion(writeJobWith(Map.of("write", SnapshotWriteJobTest::throwIoError)));
         assertEquals(1, Collections.frequency(calls, "failed"));
         assertTrue(!calls.contains("taken"), calls::toString);
     }

@@ -125,19 +125,19 @@ class DurabilityTest {
 
     @Test
     void aDamagedNewestSnapshotFallsBackToAnOlderOneAndTheLog() throws IOException {
-        assertNotNeeded(DurabilityTest::damage);
+        assertRecoversWithoutNewestSnapshot(DurabilityTest::corrupt);
     }
 
     @Test
     void aNewestSnapshotThatCannotBeReadFallsBackToAnOlderOneAndTheLog() throws IOException {
-        assertNotNeeded(DurabilityTest::makeUnreadable);
+        assertRecoversWithoutNewestSnapshot(DurabilityTest::makeUnreadable);
     }
 
     private interface Fault {
-        void strike(Path file) throws IOException;
+        void inject(Path file) throws IOException;
     }
 
-    private void assertNotNeeded(Fault fault) throws IOException {
+    private void assertRecoversWithoutNewestSnapshot(Fault fault) throws IOException {
         for (int round = 0; round < 3; round++) {
             try (TestServer server = start("snapCount", "100");
                     RawClient client = RawClient.open(server.address())) {
@@ -147,7 +147,7 @@ class DurabilityTest {
                 awaitSnapshots(client, round + 1);
             }
         }
-        fault.strike(newest("snapshot\\."));
+        fault.inject(newestFile("snapshot\\."));
         try (TestServer server = start("snapCount", "100");
                 RawClient client = RawClient.open(server.address())) {
             for (int round = 0; round < 3; round++) {
@@ -161,8 +161,8 @@ class DurabilityTest {
         writeUntilASnapshot("first");
         copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
         writeUntilASnapshot("second");
-        Path newest = newest("snapshot\\.");
-        damage(newest);
+        Path newest = newestFile("snapshot\\.");
+        corrupt(newest);
         Files.move(newest, directory.resolve("before").resolve(newest.getFileName()));
         Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
         Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
@@ -176,7 +176,7 @@ class DurabilityTest {
         writeUntilASnapshot("first");
         copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
         writeUntilASnapshot("second");
-        Path newest = newest("snapshot\\.");
+        Path newest = newestFile("snapshot\\.");
         Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
         Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
         makeUnreadable(newest);
@@ -184,17 +184,17 @@ class DurabilityTest {
                 StorageException.class, () -> start("snapCount", "100").close());
         // The remedy is to make the file readable, not to restore a backup.
         assertTrue(refusal.getMessage().contains(newest.toString()), refusal.getMessage());
-        assertFalse(refusal.getMessage().contains("estore"), refusal.getMessage());
+        assertFalse(refusal.getMessage().contains("estore"), refusal.getMessage()); // Restore or restore.
     }
 
     /** Makes every access to the file fail, as on a faulty disk. */
     private static void makeUnreadable(Path file) throws IOException {
         Files.deleteIfExists(file);
-        Files.createSymbolicLink(file, file.getFileName());
+        Files.createSymbolicLink(file, file.getFileName()); // A link to itself.
     }
 
     private void writeUntilASnapshot(String name) throws IOException {
-        int snapshots = Files.exists(directory.resolve("version-2/mapdb-1")) ? (int) count("snapshot\\.") : 0;
+        int snapshots = Files.exists(directory.resolve("version-2/mapdb-1")) ? (int) countFiles("snapshot\\.") : 0;
         try (TestServer server = start("snapCount", "100");
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 400; i++) {
@@ -213,7 +213,7 @@ class DurabilityTest {
         }
     }
 
-    private static void damage(Path file) throws IOException {
+    private static void corrupt(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         // Most of a small snapshot is padding, which no checksum covers.
         byte[] znode = "/zookeeper".getBytes(StandardCharsets.US_ASCII);
@@ -227,30 +227,30 @@ class DurabilityTest {
 
     @Test
     void directoryWithOnlyApacheDataIsRejectedByAnotherStorage() throws IOException {
-        Path foreign = Files.createDirectories(directory.resolve("version-2"));
-        Files.writeString(foreign.resolve("log.1"), "ZKLG", StandardCharsets.US_ASCII);
+        Path apacheData = Files.createDirectories(directory.resolve("version-2"));
+        Files.writeString(apacheData.resolve("log.1"), "ZKLG", StandardCharsets.US_ASCII);
         DataDirectoryException refusal =
                 assertThrows(DataDirectoryException.class, () -> start("plugin.storage", "mapdb")
                         .close());
-        assertTrue(refusal.getMessage().contains(foreign.toAbsolutePath().toString()), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(apacheData.toAbsolutePath().toString()), refusal.getMessage());
     }
 
     @Test
     void dataThatIsNewerInAnotherStorageIsNotServedStale() throws IOException {
         Files.createDirectory(directory.resolve("mapdb-1"));
         writeUntilASnapshot("some");
-        Path foreign = Files.createDirectories(directory.resolve("version-2"));
-        // Earlier releases have written no record.
+        Path apacheData = Files.createDirectories(directory.resolve("version-2"));
+        // Earlier releases wrote no ownership file.
         Files.delete(directory.resolve(StorageOwnership.FILE));
         // If the log is corrupt, or no plugin can read it, its file names are compared.
         String content = "not what a log begins with";
-        Files.writeString(foreign.resolve("log.5"), content, StandardCharsets.US_ASCII);
+        Files.writeString(apacheData.resolve("log.5"), content, StandardCharsets.US_ASCII);
         start().close();
-        Files.writeString(foreign.resolve("log.ffff"), content, StandardCharsets.US_ASCII);
+        Files.writeString(apacheData.resolve("log.ffff"), content, StandardCharsets.US_ASCII);
         DataDirectoryException refusal = assertThrows(
                 DataDirectoryException.class, () -> TestServer.start(directory).close());
         assertTrue(refusal.getMessage().contains("plugin.storage=files"), refusal.getMessage());
-        Files.move(foreign, directory.resolve("version-2.old"));
+        Files.move(apacheData, directory.resolve("version-2.old"));
         start().close();
     }
 
@@ -270,21 +270,21 @@ class DurabilityTest {
     /** Snapshots are written in the background, so this pings until they exist. */
     private void awaitSnapshots(RawClient client, int count) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (count("snapshot\\.") < count) {
+        while (countFiles("snapshot\\.") < count) {
             assertTrue(System.nanoTime() < deadline, "a snapshot was written");
             client.call(OpCode.PING, writer -> {});
         }
     }
 
     /** Lists only the names. Files.walk would stat each file, and files may be deleted at any time. */
-    private long count(String prefix) throws IOException {
+    private long countFiles(String prefix) throws IOException {
         try (Stream<Path> files = Files.list(StoredData.folder(directory, "mapdb"))) {
             return files.filter(file -> file.getFileName().toString().matches(prefix + "[0-9a-f]{16}"))
                     .count();
         }
     }
 
-    private Path newest(String prefix) throws IOException {
+    private Path newestFile(String prefix) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             return files.filter(file -> file.getFileName().toString().matches(prefix + "[0-9a-f]{16}"))
                     .max(Comparator.comparing(file -> file.getFileName().toString()))

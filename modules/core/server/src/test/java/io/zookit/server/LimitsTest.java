@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that exceed their limits. */
 class LimitsTest {
-    private static final int EXCEEDED = ErrorCode.QUOTA_EXCEEDED.code();
-    private static final int REFUSED = ErrorCode.API_ERROR.code();
+    private static final int QUOTA_EXCEEDED = ErrorCode.QUOTA_EXCEEDED.code();
+    private static final int API_ERROR = ErrorCode.API_ERROR.code();
     private static final int CONTAINER = 4;
     private static final int EPHEMERAL = 1;
 
@@ -41,7 +41,7 @@ class LimitsTest {
             }
             assertEquals(0, first.create("/a", "", 0).error());
             second.close();
-            comeBack(server);
+            connectWithRetries(server);
         }
     }
 
@@ -70,7 +70,7 @@ class LimitsTest {
     void aLimitOfAHundredBytesForAPacketIsKept() {
         try (TestServer server = TestServer.start(directory, "jute.maxbuffer", "100");
                 RawClient client = RawClient.open(server.address());
-                RawClient again = RawClient.connect(server.address())) {
+                RawClient resumed = RawClient.connect(server.address())) {
             assertEquals(0, client.create("/foo", "x".repeat(40), 0).error());
             client.request(OpCode.SET_DATA, writer -> {
                 writer.writeString("/foo");
@@ -78,9 +78,9 @@ class LimitsTest {
                 writer.writeInt(-1);
             });
             assertTrue(client.isClosedByServer());
-            again.handshake(
+            resumed.handshake(
                     0, 10_000, client.session().sessionId(), client.session().password());
-            assertEquals(0, again.setData("/foo", "y".repeat(60), -1).error());
+            assertEquals(0, resumed.setData("/foo", "y".repeat(60), -1).error());
         }
     }
 
@@ -90,14 +90,7 @@ class LimitsTest {
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 5; i++) {
                 String credentials = i + "u".repeat(1_000) + ":secret";
-                client.send(writer -> {
-                    writer.writeInt(-4);
-                    writer.writeInt(OpCode.AUTH.code());
-                    writer.writeInt(0);
-                    writer.writeString("digest");
-                    writer.writeBuffer(credentials.getBytes(StandardCharsets.UTF_8));
-                });
-                assertEquals(0, client.read().error());
+                authenticate(client, credentials);
             }
             Frame reply = client.call(OpCode.CREATE, writer -> {
                 writer.writeString("/mine");
@@ -111,16 +104,16 @@ class LimitsTest {
     }
 
     /** Retries, because the server notices a closed connection only after a delay. */
-    private static void comeBack(TestServer server) {
+    private static void connectWithRetries(TestServer server) {
         for (int i = 0; i < 1_000; i++) {
-            try (RawClient again = RawClient.connect(server.address())) {
-                again.handshake(0, 10_000, 0, new byte[16]);
+            try (RawClient resumed = RawClient.connect(server.address())) {
+                resumed.handshake(0, 10_000, 0, new byte[16]);
                 return;
             } catch (UncheckedIOException stillClosed) {
                 // Refused while the other connection still counts toward the limit.
             }
         }
-        throw new AssertionError("no room after a connection was closed");
+        throw new AssertionError("still refused after a connection was closed");
     }
 
     @Test
@@ -154,10 +147,10 @@ class LimitsTest {
             client.create("/a", "", 0);
             assertEquals(0, client.getData("/a", true).error());
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/b", true).error());
-            assertEquals(EXCEEDED, client.exists("/c", true).error());
-            assertEquals(EXCEEDED, addWatch(client, "/c").error());
-            assertEquals(EXCEEDED, children(client, "/").error());
-            assertEquals(0, client.getData("/a", true).error(), "it has this one already");
+            assertEquals(QUOTA_EXCEEDED, client.exists("/c", true).error());
+            assertEquals(QUOTA_EXCEEDED, addWatch(client, "/c").error());
+            assertEquals(QUOTA_EXCEEDED, watchChildren(client, "/").error());
+            assertEquals(0, client.getData("/a", true).error(), "the watch exists already");
             assertEquals(0, client.getData("/a", false).error());
             assertEquals(0, other.getData("/a", true).error());
             client.setData("/a", "x", -1);
@@ -173,9 +166,9 @@ class LimitsTest {
             try (TestServer server = TestServer.start(
                             directory.resolve(key),
                             "limits.watchBytesPerConnection",
-                            key.endsWith("Bytes") ? "0" : "2000",
+                            key.equals("limits.watchBytes") ? "0" : "2000",
                             "limits.watchBytes",
-                            key.endsWith("Bytes") ? "2000" : "0");
+                            key.equals("limits.watchBytes") ? "2000" : "0");
                     RawClient client = RawClient.open(server.address())) {
                 client.create(first, "", 0);
                 client.create(second, "", 0);
@@ -183,7 +176,7 @@ class LimitsTest {
                 int refused = ErrorCode.API_ERROR.code();
                 assertEquals(refused, client.getData(second, true).error());
                 assertEquals(refused, client.exists(second + "/absent", true).error());
-                assertEquals(refused, children(client, second).error());
+                assertEquals(refused, watchChildren(client, second).error());
                 assertEquals(refused, addWatch(client, second).error());
                 assertEquals(0, client.getData(first, true).error(), "the watch exists already");
                 assertEquals(0, client.getData(second, false).error());
@@ -198,7 +191,8 @@ class LimitsTest {
         try (TestServer server = TestServer.start(directory, "limits.watchBytesPerConnection", "1000");
                 RawClient client = RawClient.connect(server.address())) {
             client.handshake(ChangesRequest.ABILITY, 0, 10_000, 0, new byte[16]);
-            assertEquals(EXCEEDED, addWatch(client, "/" + "a".repeat(1_000)).error());
+            assertEquals(
+                    QUOTA_EXCEEDED, addWatch(client, "/" + "a".repeat(1_000)).error());
         }
     }
 
@@ -207,7 +201,9 @@ class LimitsTest {
         try (TestServer server = TestServer.start(directory, "limits.watchBytesPerConnection", "1000");
                 RawClient client = RawClient.open(server.address())) {
             assertEquals(0, restoreWatch(client, "/short").error());
-            assertEquals(EXCEEDED, restoreWatch(client, "/" + "a".repeat(1_000)).error());
+            assertEquals(
+                    QUOTA_EXCEEDED,
+                    restoreWatch(client, "/" + "a".repeat(1_000)).error());
             assertTrue(client.isClosedByServer());
         }
     }
@@ -274,7 +270,7 @@ class LimitsTest {
         });
     }
 
-    private static Frame children(RawClient client, String path) {
+    private static Frame watchChildren(RawClient client, String path) {
         return client.call(OpCode.GET_CHILDREN, writer -> {
             writer.writeString(path);
             writer.writeBoolean(true);
@@ -288,7 +284,7 @@ class LimitsTest {
                 RawClient other = RawClient.open(server.address())) {
             assertEquals(0, client.create("/a", "", EPHEMERAL).error());
             assertEquals(0, client.create("/b", "", EPHEMERAL).error());
-            assertEquals(EXCEEDED, client.create("/c", "", EPHEMERAL).error());
+            assertEquals(QUOTA_EXCEEDED, client.create("/c", "", EPHEMERAL).error());
             assertEquals(0, client.create("/c", "", 0).error());
             assertEquals(0, other.create("/d", "", EPHEMERAL).error());
             client.call(OpCode.DELETE, writer -> {
@@ -300,7 +296,7 @@ class LimitsTest {
     }
 
     /** Deletes a znode and creates an ephemeral one, in one transaction. */
-    private static void exchange(RawClient client, String deleted, String created) {
+    private static void deleteAndCreateEphemeral(RawClient client, String deleted, String created) {
         client.call(OpCode.MULTI, writer -> {
             header(writer, OpCode.DELETE.code(), false);
             writer.writeString(deleted);
@@ -326,10 +322,10 @@ class LimitsTest {
                 RawClient client = RawClient.open(server.address())) {
             assertEquals(0, client.create("/a", "", EPHEMERAL).error());
             assertEquals(0, client.create("/b", "", EPHEMERAL).error());
-            exchange(client, "/a", "/c");
+            deleteAndCreateEphemeral(client, "/a", "/c");
             assertEquals(0, client.exists("/c", false).error());
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/a", false).error());
-            assertEquals(EXCEEDED, client.create("/d", "", EPHEMERAL).error(), "it owns as many as before");
+            assertEquals(QUOTA_EXCEEDED, client.create("/d", "", EPHEMERAL).error(), "it owns as many as before");
         }
     }
 
@@ -337,21 +333,21 @@ class LimitsTest {
     void clientsWithoutARequiredSchemeAreRejectedUntilTheyAuthenticate() {
         try (TestServer server =
                 TestServer.start(directory, "enforce.auth.enabled", "true", "enforce.auth.schemes", "digest")) {
-            try (RawClient stranger = RawClient.open(server.address())) {
-                Frame reply = stranger.exists("/", false);
+            try (RawClient anonymous = RawClient.open(server.address())) {
+                Frame reply = anonymous.exists("/", false);
                 assertEquals(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code(), reply.error());
                 assertEquals(0, reply.zxid());
-                assertTrue(stranger.isClosedByServer());
+                assertTrue(anonymous.isClosedByServer());
             }
-            try (RawClient stranger = RawClient.open(server.address())) {
-                stranger.request(OpCode.PING, writer -> {});
+            try (RawClient anonymous = RawClient.open(server.address())) {
+                anonymous.request(OpCode.PING, writer -> {});
                 assertEquals(
                         ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH.code(),
-                        stranger.read().error());
+                        anonymous.read().error());
             }
-            try (RawClient known = RawClient.open(server.address())) {
-                authenticate(known);
-                assertEquals(0, known.create("/a", "", 0).error());
+            try (RawClient authenticated = RawClient.open(server.address())) {
+                authenticate(authenticated);
+                assertEquals(0, authenticated.create("/a", "", 0).error());
             }
         }
     }
@@ -414,12 +410,12 @@ class LimitsTest {
         try (TestServer server =
                         TestServer.start(directory, "limits.freeSpaceFloorBytes", Long.toString(Long.MAX_VALUE - 1));
                 RawClient client = RawClient.open(server.address())) {
-            assertEquals(REFUSED, client.create("/c", "", 0).error());
-            assertEquals(REFUSED, client.setData("/a", "", -1).error());
+            assertEquals(API_ERROR, client.create("/c", "", 0).error());
+            assertEquals(API_ERROR, client.setData("/a", "", -1).error());
             assertEquals(0, client.exists("/a", true).error());
             long zxid = client.exists("/a", false).zxid();
-            assertEquals(REFUSED, client.create("/c", "", 0).error());
-            assertEquals(zxid, client.exists("/a", false).zxid(), "no transaction was made of it");
+            assertEquals(API_ERROR, client.create("/c", "", 0).error());
+            assertEquals(zxid, client.exists("/a", false).zxid(), "a refused write logs no transaction");
             Frame deleted = client.call(OpCode.DELETE, writer -> {
                 writer.writeString("/b");
                 writer.writeInt(-1);
@@ -446,7 +442,7 @@ class LimitsTest {
                 writer.writeInt(-1);
             });
             assertEquals(0, client.read().error());
-            assertEquals(-1, client.read().xid(), "the watch hears that the container has gone");
+            assertEquals(-1, client.read().xid(), "a watch event reports the deletion");
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/c", false).error());
         }
     }

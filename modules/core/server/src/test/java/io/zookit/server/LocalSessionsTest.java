@@ -56,9 +56,13 @@ class LocalSessionsTest {
     }
 
     /** The newest zxid that a member has. */
-    private static long zxid(RawClient client) {
+    private static long syncedZxid(RawClient client) {
         sync(client);
         return client.exists("/", false).zxid();
+    }
+
+    private static void assertAbsent(RawClient client, String path) {
+        assertEquals(ErrorCode.NO_NODE.code(), client.exists(path, false).error());
     }
 
     private static Frame close(RawClient client) {
@@ -78,8 +82,8 @@ class LocalSessionsTest {
         body.writeInt(error);
     }
 
-    /** Creates a persistent znode and an ephemeral one, and another. */
-    private static Frame multi(RawClient client, String path) {
+    /** Creates three znodes in one multi. Only the second one is ephemeral. */
+    private static Frame multiWithEphemeral(RawClient client, String path) {
         return client.call(OpCode.MULTI, body -> {
             for (int part = 0; part < 3; part++) {
                 header(body, OpCode.CREATE.code(), false, -1);
@@ -96,22 +100,22 @@ class LocalSessionsTest {
     @Test
     void openingReadingAndClosingLogNoTransaction() {
         try (TestEnsemble ensemble = start(false);
-                RawClient looking = RawClient.open(ensemble.address(0))) {
-            long before = zxid(looking);
-            for (int place = 0; place < 3; place++) {
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
+                RawClient reader = RawClient.open(ensemble.address(0))) {
+            long before = syncedZxid(reader);
+            for (int member = 0; member < 3; member++) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
                     assertEquals(0, client.exists("/", true).error());
                     assertEquals(0, client.getData("/", false).error());
-                    String mntr = ensemble.sendCommand(place, "mntr");
-                    assertTrue(mntr.contains("zk_local_sessions\t" + (place == 0 ? 2 : 1) + "\n"), mntr);
+                    String mntr = ensemble.sendCommand(member, "mntr");
+                    assertTrue(mntr.contains("zk_local_sessions\t" + (member == 0 ? 2 : 1) + "\n"), mntr);
                     assertTrue(mntr.contains("zk_global_sessions\t0\n"), mntr);
-                    assertEquals(before, zxid(client));
+                    assertEquals(before, syncedZxid(client));
                     assertEquals(0, close(client).error());
                     assertTrue(client.isClosedByServer());
                 }
-                ensemble.awaitAnswer(place, "mntr", "zk_local_sessions\t" + (place == 0 ? 1 : 0) + "\n");
+                ensemble.awaitAnswer(member, "mntr", "zk_local_sessions\t" + (member == 0 ? 1 : 0) + "\n");
             }
-            assertEquals(before, zxid(looking));
+            assertEquals(before, syncedZxid(reader));
         }
     }
 
@@ -119,14 +123,14 @@ class LocalSessionsTest {
     void aWriteIsATransactionLikeAnyOther() {
         try (TestEnsemble ensemble = start(false);
                 RawClient reader = RawClient.open(ensemble.address(0))) {
-            for (int place = 0; place < 3; place++) {
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
-                    long before = zxid(reader);
+            for (int member = 0; member < 3; member++) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
+                    long before = syncedZxid(reader);
                     assertEquals(
-                            0, client.create("/by-" + place, "", PERSISTENT).error());
-                    assertEquals(0, client.setData("/by-" + place, "x", 0).error());
-                    assertEquals(before + 2, zxid(reader));
-                    assertEquals(0, reader.exists("/by-" + place, false).error());
+                            0, client.create("/by-" + member, "", PERSISTENT).error());
+                    assertEquals(0, client.setData("/by-" + member, "x", 0).error());
+                    assertEquals(before + 2, syncedZxid(reader));
+                    assertEquals(0, reader.exists("/by-" + member, false).error());
                 }
             }
         }
@@ -135,23 +139,23 @@ class LocalSessionsTest {
     @Test
     void requestsBeforeCloseSessionCompleteInOrder() {
         try (TestEnsemble ensemble = start(false)) {
-            for (int place = 0; place < 3; place++) {
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
+            for (int member = 0; member < 3; member++) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
                     int rounds = 50;
                     for (int round = 0; round < rounds; round++) {
-                        String path = "/" + place + "-" + round;
+                        String path = "/" + member + "-" + round;
                         client.request(OpCode.CREATE, body -> create(body, path, PERSISTENT));
                         client.request(OpCode.EXISTS, body -> {
                             body.writeString(path);
                             body.writeBoolean(false);
                         });
                     }
-                    int last = client.request(OpCode.CLOSE_SESSION, body -> {});
+                    int closeXid = client.request(OpCode.CLOSE_SESSION, body -> {});
                     for (int round = 0; round < 2 * rounds; round++) {
                         assertEquals(0, client.read().error());
                     }
                     Frame end = client.read();
-                    assertEquals(last, end.xid());
+                    assertEquals(closeXid, end.xid());
                     assertEquals(0, end.error());
                     assertTrue(client.isClosedByServer());
                 }
@@ -163,18 +167,18 @@ class LocalSessionsTest {
     void anEphemeralIsRefusedAtEveryServerWhenSessionsStayLocal() {
         int refused = ErrorCode.EPHEMERAL_ON_LOCAL_SESSION.code();
         try (TestEnsemble ensemble = start(false);
-                RawClient looking = RawClient.open(ensemble.address(0))) {
-            long before = zxid(looking);
-            for (int place = 0; place < 3; place++) {
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
+                RawClient reader = RawClient.open(ensemble.address(0))) {
+            long before = syncedZxid(reader);
+            for (int member = 0; member < 3; member++) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
                     assertEquals(refused, client.create("/e", "", EPHEMERAL).error());
                     assertEquals(
                             refused,
                             client.call(OpCode.CREATE2, body -> create(body, "/e", EPHEMERAL))
                                     .error());
-                    Frame several = multi(client, "/several");
-                    assertEquals(0, several.error());
-                    JuteReader results = several.reader();
+                    Frame multiResponse = multiWithEphemeral(client, "/several");
+                    assertEquals(0, multiResponse.error());
+                    JuteReader results = multiResponse.reader();
                     int[] expected = {0, refused, ErrorCode.RUNTIME_INCONSISTENCY.code()};
                     for (int error : expected) {
                         assertEquals(ERROR, results.readInt());
@@ -183,8 +187,8 @@ class LocalSessionsTest {
                         assertEquals(error, results.readInt());
                     }
                     results.readInt();
-                    assertTrue(results.readBoolean(), "and that is all");
-                    assertEquals(before, zxid(client), "what is refused is no transaction");
+                    assertTrue(results.readBoolean(), "the multi has no more results");
+                    assertEquals(before, syncedZxid(client), "a refused request logs no transaction");
                 }
             }
         }
@@ -194,44 +198,42 @@ class LocalSessionsTest {
     void firstEphemeralUpgradesTheSession() {
         try (TestEnsemble ensemble = start(true)) {
             int leader = ensemble.leader();
-            for (int place = 0; place < 3; place++) {
-                String path = "/e" + place;
-                try (RawClient first = RawClient.open(ensemble.address(place));
-                        RawClient second = RawClient.connect(ensemble.address((place + 1) % 3));
-                        RawClient other = RawClient.open(ensemble.address((place + 2) % 3))) {
-                    long before = zxid(first);
+            for (int member = 0; member < 3; member++) {
+                String path = "/e" + member;
+                try (RawClient first = RawClient.open(ensemble.address(member));
+                        RawClient second = RawClient.connect(ensemble.address((member + 1) % 3));
+                        RawClient other = RawClient.open(ensemble.address((member + 2) % 3))) {
+                    long before = syncedZxid(first);
                     assertEquals(0, first.create(path, "", EPHEMERAL).error());
-                    assertEquals(before + 2, zxid(first), "createSession, then create");
+                    assertEquals(before + 2, syncedZxid(first), "createSession, then create");
                     assertEquals(0, first.create(path + "-more", "", EPHEMERAL).error());
-                    assertEquals(before + 3, zxid(first));
-                    String mntr = ensemble.sendCommand(place, "mntr");
+                    assertEquals(before + 3, syncedZxid(first));
+                    String mntr = ensemble.sendCommand(member, "mntr");
                     assertTrue(mntr.contains("zk_global_sessions\t1\n"), mntr);
-                    String dump = ensemble.sendCommand(place, "dump");
-                    String ofAll = place == leader ? "\nGlobal Session Sets (1)/(1):\n" : "\nGlobal Sessions(1):\n0x";
-                    assertTrue(dump.contains("\nLocal Session Sets (") && dump.contains(ofAll), dump);
+                    String dump = ensemble.sendCommand(member, "dump");
+                    String globalSessions =
+                            member == leader ? "\nGlobal Session Sets (1)/(1):\n" : "\nGlobal Sessions(1):\n0x";
+                    assertTrue(dump.contains("\nLocal Session Sets (") && dump.contains(globalSessions), dump);
                     sync(other);
                     assertEquals(0, other.exists(path, false).error());
                     ConnectResponse session = first.session();
                     ConnectResponse moved = resume(second, session);
                     assertEquals(session.sessionId(), moved.sessionId());
-                    if (place == leader) {
-                        assertTrue(first.isClosedByServer(), "a leader knows at once");
+                    if (member == leader) {
+                        assertTrue(first.isClosedByServer(), "a leader closes the old connection at once");
                     } else {
                         first.request(OpCode.DELETE, body -> {
                             body.writeString(path);
                             body.writeInt(-1);
                         });
-                        assertTrue(first.isClosedByServer(), "a follower when the leader has told it");
+                        assertTrue(first.isClosedByServer(), "a follower closes it on the next write");
                     }
                     assertEquals(
                             0, second.create(path + "-second", "", EPHEMERAL).error());
                     assertEquals(0, close(second).error());
                     sync(other);
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(), other.exists(path, false).error());
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(),
-                            other.exists(path + "-second", false).error());
+                    assertAbsent(other, path);
+                    assertAbsent(other, path + "-second");
                 }
             }
         }
@@ -240,14 +242,14 @@ class LocalSessionsTest {
     @Test
     void ephemeralInAMultiUpgradesTheSession() {
         try (TestEnsemble ensemble = start(true)) {
-            for (int place = 0; place < 3; place++) {
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
-                    Frame reply = multi(client, "/several-" + place);
+            for (int member = 0; member < 3; member++) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
+                    Frame reply = multiWithEphemeral(client, "/several-" + member);
                     assertEquals(CREATE_RESULT, reply.reader().readInt());
-                    String mntr = ensemble.sendCommand(place, "mntr");
+                    String mntr = ensemble.sendCommand(member, "mntr");
                     assertTrue(mntr.contains("zk_local_sessions\t0\n"), mntr);
                     assertEquals(
-                            0, client.exists("/several-" + place + "-1", false).error());
+                            0, client.exists("/several-" + member + "-1", false).error());
                     close(client);
                 }
             }
@@ -258,10 +260,10 @@ class LocalSessionsTest {
     void sessionClosedDuringItsUpgradeLeavesNoEphemerals() {
         try (TestEnsemble ensemble = start(true)) {
             for (int round = 0; round < 30; round++) {
-                int place = round % 3;
+                int member = round % 3;
                 String path = "/brief-" + round;
-                try (RawClient client = RawClient.open(ensemble.address(place));
-                        RawClient looking = RawClient.open(ensemble.address((place + 1) % 3))) {
+                try (RawClient client = RawClient.open(ensemble.address(member));
+                        RawClient reader = RawClient.open(ensemble.address((member + 1) % 3))) {
                     client.request(OpCode.CREATE, body -> create(body, path, EPHEMERAL));
                     client.request(OpCode.CREATE, body -> create(body, path + "-second", EPHEMERAL));
                     client.request(OpCode.CLOSE_SESSION, body -> {});
@@ -269,14 +271,10 @@ class LocalSessionsTest {
                         assertEquals(0, client.read().error());
                     }
                     assertTrue(client.isClosedByServer());
-                    sync(looking);
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(),
-                            looking.exists(path, false).error());
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(),
-                            looking.exists(path + "-second", false).error());
-                    String mntr = ensemble.sendCommand(place, "mntr");
+                    sync(reader);
+                    assertAbsent(reader, path);
+                    assertAbsent(reader, path + "-second");
+                    String mntr = ensemble.sendCommand(member, "mntr");
                     assertTrue(mntr.contains("zk_global_sessions\t0\n"), mntr);
                 }
             }
@@ -287,26 +285,25 @@ class LocalSessionsTest {
     void clientDisconnectedDuringAnUpgradeResumesOnTheSameServer() {
         try (TestEnsemble ensemble = start(true)) {
             for (int round = 0; round < 30; round++) {
-                int place = round % 3;
+                int member = round % 3;
                 String path = "/lost-" + round;
-                RawClient lost = RawClient.open(ensemble.address(place));
+                RawClient lost = RawClient.open(ensemble.address(member));
                 lost.request(OpCode.CREATE, body -> create(body, path, EPHEMERAL));
                 ConnectResponse session = lost.session();
-                try (RawClient again = RawClient.connect(ensemble.address(place))) {
+                try (RawClient resumed = RawClient.connect(ensemble.address(member))) {
                     if (round % 2 == 0) {
                         lost.close();
                     }
-                    assertEquals(session.sessionId(), resume(again, session).sessionId());
-                    assertEquals(0, again.create(path + "-again", "", EPHEMERAL).error());
-                    assertEquals(0, close(again).error());
+                    assertEquals(session.sessionId(), resume(resumed, session).sessionId());
+                    assertEquals(
+                            0, resumed.create(path + "-again", "", EPHEMERAL).error());
+                    assertEquals(0, close(resumed).error());
                 } finally {
                     lost.close();
                 }
-                try (RawClient looking = RawClient.open(ensemble.address(place))) {
-                    sync(looking);
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(),
-                            looking.exists(path, false).error());
+                try (RawClient reader = RawClient.open(ensemble.address(member))) {
+                    sync(reader);
+                    assertAbsent(reader, path);
                 }
             }
         }
@@ -315,27 +312,28 @@ class LocalSessionsTest {
     @Test
     void localSessionResumesOnlyOnItsOwnServer() {
         try (TestEnsemble ensemble = start(true)) {
-            for (int place = 0; place < 3; place++) {
+            for (int member = 0; member < 3; member++) {
                 ConnectResponse session;
-                try (RawClient client = RawClient.open(ensemble.address(place))) {
+                try (RawClient client = RawClient.open(ensemble.address(member))) {
                     session = client.session();
                 }
-                try (RawClient again = RawClient.connect(ensemble.address(place));
-                        RawClient guessing = RawClient.connect(ensemble.address(place))) {
+                try (RawClient resumed = RawClient.connect(ensemble.address(member));
+                        RawClient wrongPassword = RawClient.connect(ensemble.address(member))) {
                     assertEquals(
                             0,
-                            guessing.handshake(0, 10_000, session.sessionId(), new byte[16])
+                            wrongPassword
+                                    .handshake(0, 10_000, session.sessionId(), new byte[16])
                                     .timeoutMillis());
-                    assertEquals(session.sessionId(), resume(again, session).sessionId());
+                    assertEquals(session.sessionId(), resume(resumed, session).sessionId());
                     assertEquals(
-                            0, again.create("/back-" + place, "", PERSISTENT).error());
+                            0, resumed.create("/back-" + member, "", PERSISTENT).error());
                     for (int step = 1; step < 3; step++) {
-                        try (RawClient elsewhere = RawClient.connect(ensemble.address((place + step) % 3))) {
-                            assertEquals(0, resume(elsewhere, session).timeoutMillis());
+                        try (RawClient elsewhere = RawClient.connect(ensemble.address((member + step) % 3))) {
+                            assertEquals(0, resume(elsewhere, session).timeoutMillis(), "refused");
                             assertTrue(elsewhere.isClosedByServer());
                         }
                     }
-                    assertEquals(0, again.exists("/back-" + place, false).error());
+                    assertEquals(0, resumed.exists("/back-" + member, false).error());
                 }
             }
         }
@@ -344,34 +342,32 @@ class LocalSessionsTest {
     @Test
     void aSilentSessionIsExpiredLocally() {
         try (TestEnsemble ensemble = start(true);
-                RawClient looking = RawClient.open(ensemble.address(0))) {
-            long before = zxid(looking);
-            for (int place = 0; place < 3; place++) {
-                try (RawClient silent = RawClient.connect(ensemble.address(place));
-                        RawClient again = RawClient.connect(ensemble.address(place))) {
+                RawClient reader = RawClient.open(ensemble.address(0))) {
+            long before = syncedZxid(reader);
+            for (int member = 0; member < 3; member++) {
+                try (RawClient silent = RawClient.connect(ensemble.address(member));
+                        RawClient resumed = RawClient.connect(ensemble.address(member))) {
                     ConnectResponse session = silent.handshake(0, 300, 0, new byte[16]);
                     assertTrue(silent.isClosedByServer());
-                    assertEquals(0, resume(again, session).timeoutMillis());
+                    assertEquals(0, resume(resumed, session).timeoutMillis(), "expired");
                 }
             }
-            assertEquals(before, zxid(looking));
+            assertEquals(before, syncedZxid(reader));
         }
     }
 
     @Test
     void upgradedSessionIsExpiredByTheLeaderWithItsEphemerals() {
         try (TestEnsemble ensemble = start(true);
-                RawClient looking = RawClient.open(ensemble.address(0))) {
-            for (int place = 0; place < 3; place++) {
-                try (RawClient silent = RawClient.connect(ensemble.address(place))) {
+                RawClient reader = RawClient.open(ensemble.address(0))) {
+            for (int member = 0; member < 3; member++) {
+                try (RawClient silent = RawClient.connect(ensemble.address(member))) {
                     silent.handshake(0, 1_000, 0, new byte[16]);
-                    String path = "/silent-" + place;
+                    String path = "/silent-" + member;
                     assertEquals(0, silent.create(path, "", EPHEMERAL).error());
                     assertTrue(silent.isClosedByServer());
-                    sync(looking);
-                    assertEquals(
-                            ErrorCode.NO_NODE.code(),
-                            looking.exists(path, false).error());
+                    sync(reader);
+                    assertAbsent(reader, path);
                 }
             }
         }
@@ -382,20 +378,20 @@ class LocalSessionsTest {
         try (TestEnsemble ensemble = start(true)) {
             int follower = ensemble.follower();
             try (RawClient local = RawClient.open(ensemble.address(follower));
-                    RawClient known = RawClient.open(ensemble.address(follower))) {
-                assertEquals(0, known.create("/kept", "", EPHEMERAL).error());
+                    RawClient upgraded = RawClient.open(ensemble.address(follower))) {
+                assertEquals(0, upgraded.create("/kept", "", EPHEMERAL).error());
                 ensemble.stop(ensemble.leader());
                 ensemble.awaitServing();
-                try (RawClient again = RawClient.connect(ensemble.address(follower));
-                        RawClient kept = RawClient.connect(ensemble.address(follower))) {
+                try (RawClient resumed = RawClient.connect(ensemble.address(follower));
+                        RawClient resumedLocal = RawClient.connect(ensemble.address(follower))) {
                     assertEquals(
-                            known.session().sessionId(),
-                            resume(again, known.session()).sessionId());
-                    assertEquals(0, again.exists("/kept", false).error());
+                            upgraded.session().sessionId(),
+                            resume(resumed, upgraded.session()).sessionId());
+                    assertEquals(0, resumed.exists("/kept", false).error());
                     assertEquals(
                             local.session().sessionId(),
-                            resume(kept, local.session()).sessionId());
-                    assertEquals(0, kept.create("/local", "", 0).error());
+                            resume(resumedLocal, local.session()).sessionId());
+                    assertEquals(0, resumedLocal.create("/local", "", 0).error());
                 }
             }
         }
@@ -420,10 +416,10 @@ class LocalSessionsTest {
                 clients.forEach(RawClient::close);
                 ensemble.start(leader);
                 ensemble.awaitServing();
-                for (int place = 0; place < 3; place++) {
-                    ensemble.awaitAnswer(place, "mntr", "zk_global_sessions\t0\n");
-                    ensemble.awaitAnswer(place, "mntr", "zk_ephemerals_count\t0\n");
-                    ensemble.awaitAnswer(place, "mntr", "zk_local_sessions\t0\n");
+                for (int member = 0; member < 3; member++) {
+                    ensemble.awaitAnswer(member, "mntr", "zk_global_sessions\t0\n");
+                    ensemble.awaitAnswer(member, "mntr", "zk_ephemerals_count\t0\n");
+                    ensemble.awaitAnswer(member, "mntr", "zk_local_sessions\t0\n");
                 }
             }
         }

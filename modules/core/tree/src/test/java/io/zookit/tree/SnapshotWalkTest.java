@@ -64,23 +64,24 @@ class SnapshotWalkTest {
     @ValueSource(longs = {21, 22, 23, 24, 25, 26})
     void capturesTheInitialTreeDuringRandomChanges(long seed) {
         Random random = new Random(seed);
-        DataTree changing = new DataTree(new TreeOptions(true, true, seed));
-        Transactions transactions = new Transactions(random, 0, changing::find);
+        DataTree liveTree = new DataTree(new TreeOptions(true, true, seed));
+        Transactions transactions = new Transactions(random, 0, liveTree::find);
         for (int round = 0; round < 60; round++) {
             int changesBefore = random.nextInt(round == 0 ? 2000 : 200);
             for (int i = 0; i < changesBefore; i++) {
-                changing.apply(transactions.nextHeader(), next(random, transactions, changing), TreeListener.NONE);
+                liveTree.apply(transactions.nextHeader(), randomTxn(random, transactions, liveTree), TreeListener.NONE);
             }
             Collected collected = new Collected();
-            TreeModel atStart = TreeModel.of(changing);
-            long digest = changing.digest();
-            SnapshotWalk walk = changing.startWalk(collected);
-            assertEquals(changing.lastZxid(), walk.zxid());
-            boolean given = random.nextInt(4) == 0;
+            TreeModel atStart = TreeModel.of(liveTree);
+            long digest = liveTree.digest();
+            SnapshotWalk walk = liveTree.startWalk(collected);
+            assertEquals(liveTree.lastZxid(), walk.zxid());
+            boolean abortsEarly = random.nextInt(4) == 0;
             int changesPerStep = random.nextInt(10);
-            for (int step = 0; !walk.step(1 + random.nextInt(5)) && !(given && step == 10); step++) {
+            for (int step = 0; !walk.step(1 + random.nextInt(5)) && !(abortsEarly && step == 10); step++) {
                 for (int i = 0; i < changesPerStep; i++) {
-                    changing.apply(transactions.nextHeader(), next(random, transactions, changing), TreeListener.NONE);
+                    liveTree.apply(
+                            transactions.nextHeader(), randomTxn(random, transactions, liveTree), TreeListener.NONE);
                 }
             }
             if (walk.isComplete()) {
@@ -89,10 +90,10 @@ class SnapshotWalkTest {
             }
             walk.abort();
         }
-        RandomHistoryTest.compareWhole(changing, TreeModel.of(changing));
+        RandomHistoryTest.compareWhole(liveTree, TreeModel.of(liveTree));
     }
 
-    private static Txn next(Random random, Transactions transactions, DataTree changing) {
+    private static Txn randomTxn(Random random, Transactions transactions, DataTree liveTree) {
         int kind = random.nextInt(40);
         if (kind == 0) {
             return new Txn.CloseSession(null);

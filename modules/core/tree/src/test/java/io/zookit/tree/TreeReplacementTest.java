@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TreeReplacementTest {
     private static final long SESSION = 7;
-    private static final List<Acl> OWN = List.of(new Acl(Permissions.ALL, new Id("digest", "a:b")));
+    private static final List<Acl> DIGEST_ACL = List.of(new Acl(Permissions.ALL, new Id("digest", "a:b")));
     private static final int IN_FLIGHT_MAX = 3;
 
     /** A tree with pending transactions. */
@@ -44,7 +44,7 @@ class TreeReplacementTest {
             proposed.add(Map.entry(header, txn));
         }
 
-        boolean hasRoom() {
+        boolean canPropose() {
             return proposed.size() < IN_FLIGHT_MAX;
         }
 
@@ -57,15 +57,16 @@ class TreeReplacementTest {
             assertEquals(tree.digest(), pending.digest());
         }
 
-        /** Applies a change if it is valid. */
-        void change(long session, Txn txn) {
+        /** Proposes a transaction and applies it at once. */
+        void commit(long session, Txn txn) {
             propose(session, txn);
             applyAll();
         }
 
-        long become(DataTree wanted) {
-            TreeReplacement replacement = new TreeReplacement(wanted);
-            while (replacement.work(tree, pending, 5, this::hasRoom, txn -> propose(0, txn))) {
+        /** Replaces the tree with the given one, and returns the number of changes. */
+        long replaceWith(DataTree source) {
+            TreeReplacement replacement = new TreeReplacement(source);
+            while (replacement.work(tree, pending, 5, this::canPropose, txn -> propose(0, txn))) {
                 applyAll();
             }
             applyAll();
@@ -73,7 +74,7 @@ class TreeReplacementTest {
         }
 
         /** Returns the state that must be equal, by path. */
-        Map<String, String> lasting() {
+        Map<String, String> persistentZnodes() {
             Map<String, String> all = new TreeMap<>();
             collect(ZnodePath.ROOT, all);
             return all;
@@ -100,27 +101,27 @@ class TreeReplacementTest {
     }
 
     /** Applies random changes with few names, so that two such trees overlap. */
-    private static Server random(Random chance) {
+    private static Server randomServer(Random random) {
         Server server = new Server();
         List<OpCode> kinds = List.of(OpCode.CREATE, OpCode.CREATE, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL);
         for (int i = 0; i < 300; i++) {
             StringBuilder path = new StringBuilder();
-            for (int depth = chance.nextInt(3); depth >= 0; depth--) {
-                path.append('/').append((char) ('a' + chance.nextInt(4)));
+            for (int depth = random.nextInt(3); depth >= 0; depth--) {
+                path.append('/').append((char) ('a' + random.nextInt(4)));
             }
-            String at = path.toString();
-            PendingZnode parent = server.pending.find(ZnodePath.parent(at));
-            PendingZnode node = server.pending.find(at);
+            String znodePath = path.toString();
+            PendingZnode parent = server.pending.find(ZnodePath.parent(znodePath));
+            PendingZnode node = server.pending.find(znodePath);
             if (node == null && parent != null && !parent.isEphemeral()) {
-                OpCode kind = kinds.get(chance.nextInt(kinds.size()));
-                server.change(SESSION, create(at, kind, kind == OpCode.CREATE && chance.nextInt(4) == 0));
-            } else if (node != null && node.childCount() == 0 && chance.nextInt(4) == 0) {
-                server.change(0, new Txn.Delete(OpCode.DELETE, at));
-            } else if (node != null && chance.nextBoolean()) {
-                byte[] data = chance.nextBoolean() ? null : new byte[chance.nextInt(3)];
-                server.change(0, new Txn.SetData(OpCode.SET_DATA, at, data, node.version() + 1));
+                OpCode kind = kinds.get(random.nextInt(kinds.size()));
+                server.commit(SESSION, create(znodePath, kind, kind == OpCode.CREATE && random.nextInt(4) == 0));
+            } else if (node != null && node.childCount() == 0 && random.nextInt(4) == 0) {
+                server.commit(0, new Txn.Delete(OpCode.DELETE, znodePath));
+            } else if (node != null && random.nextBoolean()) {
+                byte[] data = random.nextBoolean() ? null : new byte[random.nextInt(3)];
+                server.commit(0, new Txn.SetData(OpCode.SET_DATA, znodePath, data, node.version() + 1));
             } else if (node != null) {
-                server.change(0, new Txn.SetAcl(at, OWN, node.aversion() + 1));
+                server.commit(0, new Txn.SetAcl(znodePath, DIGEST_ACL, node.aversion() + 1));
             }
         }
         return server;
@@ -129,45 +130,45 @@ class TreeReplacementTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void theReplacedTreeEqualsItsSource(long seed) {
-        Random chance = new Random(seed);
-        Server wanted = random(chance);
-        Server server = random(chance);
-        server.change(SESSION, new Txn.CloseSession(null));
-        assertTrue(server.become(wanted.tree) > 0, () -> "seed " + seed);
-        assertEquals(wanted.lasting(), server.lasting(), () -> "seed " + seed);
-        assertEquals(0, server.become(wanted.tree), () -> "seed " + seed);
-        List<String> behind = new ArrayList<>();
-        wanted.lasting().keySet().forEach(path -> {
-            if (server.tree.find(path).cversion() < wanted.tree.find(path).cversion()) {
-                behind.add(path);
+        Random random = new Random(seed);
+        Server source = randomServer(random);
+        Server server = randomServer(random);
+        server.commit(SESSION, new Txn.CloseSession(null));
+        assertTrue(server.replaceWith(source.tree) > 0, () -> "seed " + seed);
+        assertEquals(source.persistentZnodes(), server.persistentZnodes(), () -> "seed " + seed);
+        assertEquals(0, server.replaceWith(source.tree), () -> "seed " + seed);
+        List<String> lowerCversions = new ArrayList<>();
+        source.persistentZnodes().keySet().forEach(path -> {
+            if (server.tree.find(path).cversion() < source.tree.find(path).cversion()) {
+                lowerCversions.add(path);
             }
         });
-        assertEquals(List.of(), behind, () -> "seed " + seed);
+        assertEquals(List.of(), lowerCversions, () -> "seed " + seed);
     }
 
     @Test
     void sequenceNumbersContinueFromTheLastOne() {
-        Server wanted = new Server();
-        wanted.change(0, create("/queue", OpCode.CREATE, false));
+        Server source = new Server();
+        source.commit(0, create("/queue", OpCode.CREATE, false));
         for (int i = 0; i < 40; i++) {
-            wanted.change(0, create("/queue/next", OpCode.CREATE, false));
-            wanted.change(0, new Txn.Delete(OpCode.DELETE, "/queue/next"));
+            source.commit(0, create("/queue/next", OpCode.CREATE, false));
+            source.commit(0, new Txn.Delete(OpCode.DELETE, "/queue/next"));
         }
         Server server = new Server();
-        server.become(wanted.tree);
+        server.replaceWith(source.tree);
         assertEquals(40, server.tree.find("/queue").cversion());
         assertEquals(0, server.tree.find("/queue").childCount());
     }
 
     @Test
     void ephemeralsOfLiveSessionsAreKept() {
-        Server wanted = new Server();
-        wanted.change(SESSION, create("/lock", OpCode.CREATE, true));
-        wanted.change(0, create("/taken", OpCode.CREATE, false));
+        Server source = new Server();
+        source.commit(SESSION, create("/lock", OpCode.CREATE, true));
+        source.commit(0, create("/taken", OpCode.CREATE, false));
         Server server = new Server();
-        server.change(SESSION + 1, create("/other", OpCode.CREATE, true));
-        server.change(SESSION + 1, create("/taken", OpCode.CREATE, true));
-        server.become(wanted.tree);
+        server.commit(SESSION + 1, create("/other", OpCode.CREATE, true));
+        server.commit(SESSION + 1, create("/taken", OpCode.CREATE, true));
+        server.replaceWith(source.tree);
         assertNull(server.tree.find("/lock"));
         assertNotNull(server.tree.find("/other"));
         assertEquals(EphemeralOwner.PERSISTENT, server.tree.find("/taken").ephemeralOwner());
@@ -175,22 +176,23 @@ class TreeReplacementTest {
 
     @Test
     void concurrentClientWritesAreTolerated() {
-        Server wanted = new Server();
+        Server source = new Server();
         for (int steps = 1; steps < 10; steps++) {
             Server server = new Server();
-            server.change(0, create("/queue", OpCode.CREATE, false));
-            TreeReplacement replacement = new TreeReplacement(wanted.tree);
+            server.commit(0, create("/queue", OpCode.CREATE, false));
+            TreeReplacement replacement = new TreeReplacement(source.tree);
             for (int i = 0; i < steps; i++) {
-                replacement.work(server.tree, server.pending, 1, server::hasRoom, txn -> server.propose(0, txn));
+                replacement.work(server.tree, server.pending, 1, server::canPropose, txn -> server.propose(0, txn));
             }
             if (server.pending.find("/queue") != null) {
                 server.propose(0, create("/queue/next", OpCode.CREATE, false));
             }
-            while (replacement.work(server.tree, server.pending, 1, server::hasRoom, txn -> server.propose(0, txn))) {
+            while (replacement.work(
+                    server.tree, server.pending, 1, server::canPropose, txn -> server.propose(0, txn))) {
                 server.applyAll();
             }
             server.applyAll();
-            server.become(wanted.tree);
+            server.replaceWith(source.tree);
             assertNull(server.tree.find("/queue"));
         }
     }
@@ -198,22 +200,22 @@ class TreeReplacementTest {
     /** Ephemeral znodes are not restored, so they must not be counted. */
     @Test
     void quotaUsageIsRecounted() {
-        Server wanted = new Server();
-        wanted.change(0, create("/app", OpCode.CREATE, false));
-        wanted.change(0, create("/app/lasting", OpCode.CREATE, false));
-        wanted.change(SESSION, create("/app/lock", OpCode.CREATE, true));
-        wanted.change(0, create("/zookeeper/quota/app", OpCode.CREATE, false));
-        wanted.change(0, create("/zookeeper/quota/app/zookeeper_limits", OpCode.CREATE, false));
-        wanted.change(0, create("/zookeeper/quota/app/zookeeper_stats", OpCode.CREATE, false));
-        assertEquals("count=3,bytes=6", used(wanted));
+        Server source = new Server();
+        source.commit(0, create("/app", OpCode.CREATE, false));
+        source.commit(0, create("/app/lasting", OpCode.CREATE, false));
+        source.commit(SESSION, create("/app/lock", OpCode.CREATE, true));
+        source.commit(0, create("/zookeeper/quota/app", OpCode.CREATE, false));
+        source.commit(0, create("/zookeeper/quota/app/zookeeper_limits", OpCode.CREATE, false));
+        source.commit(0, create("/zookeeper/quota/app/zookeeper_stats", OpCode.CREATE, false));
+        assertEquals("count=3,bytes=6", quotaUsage(source));
         Server server = new Server();
-        server.become(wanted.tree);
-        assertEquals("count=2,bytes=4", used(server));
-        assertEquals(0, server.become(wanted.tree));
-        assertEquals("count=2,bytes=4", used(server));
+        server.replaceWith(source.tree);
+        assertEquals("count=2,bytes=4", quotaUsage(server));
+        assertEquals(0, server.replaceWith(source.tree));
+        assertEquals("count=2,bytes=4", quotaUsage(server));
     }
 
-    private static String used(Server server) {
+    private static String quotaUsage(Server server) {
         Znode node = server.tree.find("/zookeeper/quota/app/zookeeper_stats");
         String text = new String(node.content(), node.dataOffset(), node.dataLength(), StandardCharsets.UTF_8);
         return text.replaceAll("=-1[^,;]*[,;]?", "");
@@ -221,24 +223,24 @@ class TreeReplacementTest {
 
     @Test
     void ensembleMembershipIsNotReplacedWithTheData() {
-        Server wanted = new Server();
-        wanted.tree.storeConfig(new byte[] {1}, 1, 1, TreeListener.NONE);
+        Server source = new Server();
+        source.tree.storeConfig(new byte[] {1}, 1, 1, TreeListener.NONE);
         Server server = new Server();
         server.tree.storeConfig(new byte[] {2}, 2, 2, TreeListener.NONE);
-        assertEquals(0, server.become(wanted.tree));
+        assertEquals(0, server.replaceWith(source.tree));
     }
 
     @Test
     void onePassReplacesDirectoriesWhosePagesMergeMeanwhile() {
-        Server wanted = new Server();
+        Server source = new Server();
         Server server = new Server();
-        server.change(0, create("/gone", OpCode.CREATE, false));
+        server.commit(0, create("/gone", OpCode.CREATE, false));
         for (int i = 0; i < 5_000; i++) {
-            server.change(0, create("/gone/" + i, OpCode.CREATE, false));
-            server.change(0, create("/" + i, OpCode.CREATE, false));
-            wanted.change(0, create("/" + 10 * i, OpCode.CREATE, false));
+            server.commit(0, create("/gone/" + i, OpCode.CREATE, false));
+            server.commit(0, create("/" + i, OpCode.CREATE, false));
+            source.commit(0, create("/" + 10 * i, OpCode.CREATE, false));
         }
-        server.become(wanted.tree);
-        assertEquals(wanted.lasting(), server.lasting());
+        server.replaceWith(source.tree);
+        assertEquals(source.persistentZnodes(), server.persistentZnodes());
     }
 }

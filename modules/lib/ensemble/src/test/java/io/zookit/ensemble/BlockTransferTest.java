@@ -47,10 +47,13 @@ class BlockTransferTest {
     private static final int FRAME_OVERHEAD_BYTES = 13;
     private static final PersistedStat INITIAL = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
     private static final String MEMBERS = "server.1=a:2888:3888:participant\nversion=7";
-    private static final Frame SESSION =
-            new Frame(1, ByteBuffer.allocate(12).putLong(5).putInt(4000).array());
+    private static final int SESSION_KIND = 1;
+    private static final int BLOCK_KIND = 2;
+    private static final int END_KIND = 3;
+    private static final Frame SESSION = new Frame(
+            SESSION_KIND, ByteBuffer.allocate(12).putLong(5).putInt(4000).array());
     private static final Frame END =
-            new Frame(3, ByteBuffer.allocate(8).putLong(42).array());
+            new Frame(END_KIND, ByteBuffer.allocate(8).putLong(42).array());
 
     @TempDir
     Path directory = Path.of("");
@@ -64,7 +67,7 @@ class BlockTransferTest {
         BlockEncoder encoder = new BlockEncoder(1, block -> {
             byte[] payload = new byte[block.remaining()];
             block.get(payload);
-            frames.add(new Frame(2, payload));
+            frames.add(new Frame(BLOCK_KIND, payload));
         });
         encoder.node("/", null, Acl.OPEN_UNSAFE, INITIAL);
         for (String path : List.of("/a", "/b", "/c")) {
@@ -151,7 +154,7 @@ class BlockTransferTest {
             try (SnapshotWriter writer = leader.snapshots().write(ZXID)) {
                 writer.session(5, 4000);
                 frames().stream()
-                        .filter(frame -> frame.kind == 2)
+                        .filter(frame -> frame.kind == BLOCK_KIND)
                         .forEach(frame -> writer.block(ByteBuffer.wrap(frame.payload)));
                 writer.end(negotiated ? Long.valueOf(42) : null);
             }
@@ -164,7 +167,7 @@ class BlockTransferTest {
                     },
                     negotiated,
                     out);
-            assertEquals(negotiated ? 1 : 2, reads[0]);
+            assertEquals(negotiated ? 1 : 2, reads[0], "passes over the stored snapshot");
             assertEquals(negotiated, Arrays.equals(transfer(encode(frames())), out.toByteArray()));
 
             SnapshotReceiver receiver = receiver(learner, preloaded);
@@ -192,7 +195,7 @@ class BlockTransferTest {
     @CsvSource({"blocks", "records"})
     void aMalformedBlockLeavesNoSnapshotAndIsNoStorageFailure(String format) {
         List<Frame> frames = frames();
-        frames.add(3, new Frame(2, new byte[] {99}));
+        frames.add(3, new Frame(BLOCK_KIND, new byte[] {99}));
         try (Storage learner = open("learner", format);
                 Storage preloaded = open("preloaded", "blocks")) {
             SnapshotReceiver receiver = receiver(learner, preloaded);
@@ -244,14 +247,14 @@ class BlockTransferTest {
             int index = random.nextInt(frames.size());
             int kind = frames.get(index).kind;
             byte[] payload = frames.get(index).payload.clone();
-            int at = random.nextInt(payload.length - 3);
+            int offset = random.nextInt(payload.length - 3);
             switch (random.nextInt(5)) {
                 case 0 -> kind = random.nextInt(5);
                 case 1 -> payload = Arrays.copyOf(payload, random.nextInt(payload.length + 9));
                 case 2 ->
                     ByteBuffer.wrap(payload)
-                            .putInt(at, random.nextBoolean() ? Integer.MAX_VALUE : random.nextInt(-2, 3));
-                default -> payload[at] = (byte) random.nextInt();
+                            .putInt(offset, random.nextBoolean() ? Integer.MAX_VALUE : random.nextInt(-2, 3));
+                default -> payload[offset] = (byte) random.nextInt();
             }
             frames.set(index, new Frame(kind, payload));
             try {

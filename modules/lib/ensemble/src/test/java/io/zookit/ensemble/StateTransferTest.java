@@ -45,22 +45,22 @@ class StateTransferTest {
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("transfer"), Path.of("transfer"));
     private final StoredHistory history = new StoredHistory(storage);
-    private final List<Long> wanted = new ArrayList<>();
+    private final List<Long> requestedSnapshots = new ArrayList<>();
     private final List<Outgoing> sent = new ArrayList<>();
-    private final List<Consumer<ZabNode>> reports = new ArrayList<>();
-    private @Nullable Object fallback;
-    private @Nullable StorageException failure;
+    private final List<Consumer<ZabNode>> coreEvents = new ArrayList<>();
+    private @Nullable Object streamedSnapshotConsumer;
+    private @Nullable StorageException snapshotReadFailure;
     private final SnapshotStore snapshots = of(SnapshotStore.class, (method, arguments) -> {
-        if (method.equals("read") && failure != null) {
-            throw failure;
+        if (method.equals("read") && snapshotReadFailure != null) {
+            throw snapshotReadFailure;
         }
         throw new AssertionError(method);
     });
     private final EnsembleReplica replica = of(EnsembleReplica.class, (method, arguments) -> switch (method) {
         case "storage" -> of(Storage.class, (call, unused) -> call.equals("log") ? storage.log() : snapshots);
         case "takeSnapshot" -> {
-            wanted.add((Long) arguments[0]);
-            fallback = arguments[1];
+            requestedSnapshots.add((Long) arguments[0]);
+            streamedSnapshotConsumer = arguments[1];
             yield null;
         }
         default -> null;
@@ -72,11 +72,11 @@ class StateTransferTest {
     private final StateTransfer transfer = new StateTransfer(
             replica,
             history,
-            new StorageBridge(replica, history, Runnable::run, event -> reports.add(event)),
+            new StorageBridge(replica, history, Runnable::run, event -> coreEvents.add(event)),
             links,
             LONG_LOG_BYTES);
 
-    private static final TransferOutput OUTPUT = of(TransferOutput.class, (method, arguments) -> null);
+    private static final TransferOutput DISCARDING_OUTPUT = of(TransferOutput.class, (method, arguments) -> null);
 
     interface Answers {
         Object answer(String method, Object[] arguments);
@@ -90,10 +90,10 @@ class StateTransferTest {
     }
 
     @BeforeEach
-    void open() {
+    void requestSnapshotForLearner() {
         storage.open();
         transfer.sendSnapshot(LEARNER, ZXID, true);
-        assertEquals(List.of(ZXID), wanted);
+        assertEquals(List.of(ZXID), requestedSnapshots);
         assertEquals(List.of(), sent);
     }
 
@@ -102,7 +102,7 @@ class StateTransferTest {
         storage.close();
     }
 
-    private void snapshotIsTaken() {
+    private void completeSnapshot() {
         try (SnapshotWriter writer = storage.snapshots().write(ZXID)) {
             writer.end(null);
         }
@@ -113,21 +113,21 @@ class StateTransferTest {
     @Test
     void aLearnerThatWaitsWhenTheLeaderBeginsToLeadGetsItsSnapshot() {
         transfer.roleChanged(Role.LEADING);
-        snapshotIsTaken();
+        completeSnapshot();
         assertEquals(1, sent.size());
     }
 
     /** Recovery skips such a snapshot, and with few writes it remains the newest one for a long time. */
     @Test
     void corruptSnapshotTriggersANewSnapshot() {
-        failure = new CorruptStorageException("a bit has changed");
-        anotherSnapshotIsTaken();
+        snapshotReadFailure = new CorruptStorageException("a bit has changed");
+        assertFailedTransferRequestsANewSnapshot();
     }
 
     @Test
     void unreadableSnapshotTriggersANewSnapshot() {
-        failure = new StorageException("snapshot: cannot be read", new IOException("Input/output error"));
-        anotherSnapshotIsTaken();
+        snapshotReadFailure = new StorageException("snapshot: cannot be read", new IOException("Input/output error"));
+        assertFailedTransferRequestsANewSnapshot();
     }
 
     @Test
@@ -140,14 +140,14 @@ class StateTransferTest {
             storage.log().append(zxid, new byte[8]);
         }
         storage.log().sync();
-        failure = new CorruptStorageException("a bit has changed");
-        snapshotIsTaken();
-        assertThrows(IOException.class, () -> sent.get(0).writeNext(OUTPUT));
-        reports.forEach(report -> report.accept(null));
+        snapshotReadFailure = new CorruptStorageException("a bit has changed");
+        completeSnapshot();
+        assertThrows(IOException.class, () -> sent.get(0).writeNext(DISCARDING_OUTPUT));
+        coreEvents.forEach(report -> report.accept(null));
 
         transfer.sendSnapshot(LEARNER, 0, true);
 
-        assertEquals(List.of(ZXID), wanted);
+        assertEquals(List.of(ZXID), requestedSnapshots, "no second snapshot is requested");
         List<Object> written = new ArrayList<>();
         TransferOutput recording = of(TransferOutput.class, (method, arguments) -> {
             written.add(arguments == null ? method : arguments[0]);
@@ -157,14 +157,14 @@ class StateTransferTest {
         assertEquals(new QuorumMessage.Snap(older), written.get(0));
     }
 
-    private void anotherSnapshotIsTaken() {
-        snapshotIsTaken();
-        assertThrows(IOException.class, () -> sent.get(0).writeNext(OUTPUT));
-        reports.forEach(report -> report.accept(null));
+    private void assertFailedTransferRequestsANewSnapshot() {
+        completeSnapshot();
+        assertThrows(IOException.class, () -> sent.get(0).writeNext(DISCARDING_OUTPUT));
+        coreEvents.forEach(report -> report.accept(null));
         transfer.sendSnapshot(LEARNER, 0, true);
-        assertEquals(List.of(ZXID, ZXID), wanted);
+        assertEquals(List.of(ZXID, ZXID), requestedSnapshots);
         assertEquals(1, sent.size());
-        snapshotIsTaken();
+        completeSnapshot();
         assertEquals(2, sent.size());
     }
 
@@ -179,11 +179,11 @@ class StateTransferTest {
         storage.log().sync();
         transfer.sendLog(LEARNER, 0, Zxid.of(1, last));
         for (long counter = 1; counter < last; counter++) {
-            sent.get(0).writeNext(OUTPUT);
+            sent.get(0).writeNext(DISCARDING_OUTPUT);
         }
-        assertEquals(0, reports.size());
-        sent.get(0).writeNext(OUTPUT);
-        assertEquals(1, reports.size());
+        assertEquals(0, coreEvents.size());
+        sent.get(0).writeNext(DISCARDING_OUTPUT);
+        assertEquals(1, coreEvents.size());
     }
 
     @Test
@@ -192,29 +192,29 @@ class StateTransferTest {
         TransactionLog log = of(TransactionLog.class, (method, arguments) -> {
             throw corrupt;
         });
-        StorageBridge bridge = new StorageBridge(replica, history, Runnable::run, reports::add);
+        StorageBridge bridge = new StorageBridge(replica, history, Runnable::run, coreEvents::add);
         LogSender sender = new LogSender(log, history, bridge, LEARNER, 0, ZXID, LONG_LOG_BYTES);
 
-        IOException failed = assertThrows(IOException.class, () -> sender.writeNext(OUTPUT));
+        IOException failed = assertThrows(IOException.class, () -> sender.writeNext(DISCARDING_OUTPUT));
 
         assertEquals(corrupt, failed.getCause());
-        assertEquals(2, reports.size(), "the failure, and the new start of the readable log");
+        assertEquals(2, coreEvents.size(), "the failure, and the new start of the readable log");
     }
 
     @Test
     void noLearnerWaitsForAFormerLeader() {
         transfer.roleChanged(Role.LOOKING);
-        snapshotIsTaken();
+        completeSnapshot();
         assertEquals(List.of(), sent);
     }
 
     @Test
     void learnersTakeTurnsIfNoSnapshotCanBeStored() throws IOException {
         transfer.sendSnapshot(LEARNER + 1, ZXID, false);
-        offer(ZXID);
+        offerStreamedSnapshot(ZXID);
         assertEquals(1, sent.size());
-        assertEquals(3, wanted.size(), "the second learner requests another snapshot");
-        InitialState second = offer(ZXID + 1);
+        assertEquals(3, requestedSnapshots.size(), "the second learner requests another snapshot");
+        InitialState second = offerStreamedSnapshot(ZXID + 1);
 
         ByteArrayOutputStream streamed = new ByteArrayOutputStream();
         try (Outgoing sender = sent.get(1)) {
@@ -224,23 +224,23 @@ class StateTransferTest {
         SnapshotStream.writeTransfer(second::read, false, stored);
         assertArrayEquals(stored.toByteArray(), streamed.toByteArray());
         assertTrue(second.closed().get());
-        assertEquals(1, reports.size());
+        assertEquals(1, coreEvents.size());
     }
 
     @Test
     void aStreamedSnapshotThatIsTooOldOrTooLateIsClosed() {
-        assertTrue(offer(ZXID - 1).closed().get());
-        assertEquals(List.of(ZXID, ZXID), wanted);
+        assertTrue(offerStreamedSnapshot(ZXID - 1).closed().get());
+        assertEquals(List.of(ZXID, ZXID), requestedSnapshots);
         transfer.roleChanged(Role.LOOKING);
-        assertTrue(offer(ZXID).closed().get());
+        assertTrue(offerStreamedSnapshot(ZXID).closed().get());
         assertEquals(List.of(), sent);
     }
 
     @SuppressWarnings("unchecked")
-    private InitialState offer(long zxid) {
+    private InitialState offerStreamedSnapshot(long zxid) {
         InitialState snapshot = new InitialState(zxid, new AtomicBoolean());
-        ((Consumer<StreamedSnapshot>) fallback).accept(snapshot);
-        reports.remove(0).accept(null);
+        ((Consumer<StreamedSnapshot>) streamedSnapshotConsumer).accept(snapshot);
+        coreEvents.remove(0).accept(null);
         return snapshot;
     }
 

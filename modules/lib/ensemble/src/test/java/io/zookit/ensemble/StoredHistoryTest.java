@@ -54,18 +54,18 @@ class StoredHistoryTest {
         storage.close();
     }
 
-    private StoredState read() {
+    private StoredState storedState() {
         return history.read(EmptyVote.ALWAYS);
     }
 
-    private void log(long epoch, int from, int to) {
+    private void appendRange(long epoch, int from, int to) {
         for (int counter = from; counter <= to; counter++) {
             storage.log().append(Zxid.of(epoch, counter), new byte[32]);
         }
         storage.log().sync();
     }
 
-    private void snapshot(long zxid) {
+    private void writeSnapshot(long zxid) {
         try (SnapshotWriter writer = storage.snapshots().write(zxid)) {
             writer.end(null);
         }
@@ -73,38 +73,38 @@ class StoredHistoryTest {
 
     @Test
     void emptyStorageYieldsEmptyState() {
-        assertEquals(StoredState.empty(), read());
+        assertEquals(StoredState.empty(), storedState());
     }
 
-    /** Such a hole is left where a server has installed its leader's snapshot and kept its older files. */
+    /** Such a gap is left where a server has installed its leader's snapshot and kept its older files. */
     @Test
     void logCanBeTruncatedInAGapCoveredByASnapshot() {
-        log(1, 1, 5);
-        snapshot(Zxid.of(3, 7));
-        log(3, 8, 9);
+        appendRange(1, 1, 5);
+        writeSnapshot(Zxid.of(3, 7));
+        appendRange(3, 8, 9);
         history.cutAfter(Zxid.of(3, 7));
         assertEquals(0, storage.log().lastZxid());
-        assertEquals(History.startingAt(Zxid.of(3, 7)), read().history());
+        assertEquals(History.startingAt(Zxid.of(3, 7)), storedState().history());
     }
 
     @Test
     void aStandaloneHistoryHasAnOriginDespiteASnapshot() {
-        log(0, 1, 5);
-        snapshot(4);
-        assertEquals(HistoryOrigin.of(new byte[32]), read().origin());
+        appendRange(0, 1, 5);
+        writeSnapshot(4);
+        assertEquals(HistoryOrigin.of(new byte[32]), storedState().origin());
     }
 
     @Test
     void aPurgedStandaloneHistoryHasNoOrigin() {
-        snapshot(4);
-        log(0, 5, 6);
-        assertEquals(HistoryOrigin.UNKNOWN, read().origin());
+        writeSnapshot(4);
+        appendRange(0, 5, 6);
+        assertEquals(HistoryOrigin.UNKNOWN, storedState().origin());
     }
 
     @Test
     void truncationToAnUnknownZxidFails() {
-        log(1, 1, 5);
-        log(3, 8, 9);
+        appendRange(1, 1, 5);
+        appendRange(3, 8, 9);
         assertThrows(StorageException.class, () -> history.cutAfter(Zxid.of(3, 7)));
         assertEquals(Zxid.of(3, 9), storage.log().lastZxid());
     }
@@ -112,13 +112,13 @@ class StoredHistoryTest {
     @Test
     void epochsAreReadAsTheyWereSaved() {
         history.saveEpochs(7, 5);
-        assertEquals(new StoredState(7, 5, History.EMPTY), read());
+        assertEquals(new StoredState(7, 5, History.EMPTY), storedState());
     }
 
     @Test
     void malformedEpochsFailTheStartup() {
         storage.values().put("currentEpoch", new byte[3]);
-        assertThrows(CorruptStorageException.class, this::read);
+        assertThrows(CorruptStorageException.class, this::storedState);
     }
 
     @Test
@@ -127,25 +127,25 @@ class StoredHistoryTest {
         assertArrayEquals("12".getBytes(US_ASCII), storage.values().get("acceptedEpoch"));
         assertArrayEquals("11".getBytes(US_ASCII), storage.values().get("currentEpoch"));
         storage.values().put("acceptedEpoch", "13\n".getBytes(US_ASCII));
-        assertEquals(new StoredState(13, 11, History.EMPTY), read());
+        assertEquals(new StoredState(13, 11, History.EMPTY), storedState());
     }
 
     @Test
     void anIncompleteSynchronizationIsRecorded() {
         for (Unsynced unsynced : List.of(Unsynced.YES, Unsynced.PART)) {
             history.saveUnsynced(unsynced);
-            assertEquals(new StoredState(0, 0, History.EMPTY, EmptyVote.ALWAYS, unsynced), read());
+            assertEquals(new StoredState(0, 0, History.EMPTY, EmptyVote.ALWAYS, unsynced), storedState());
         }
         history.saveUnsynced(Unsynced.NO);
-        assertEquals(StoredState.empty(), read());
+        assertEquals(StoredState.empty(), storedState());
     }
 
     /** A learner that is sent the first transaction of the new epoch would lack the end of the previous one. */
     @Test
     void purgedTransactionsCountAsAGapAtAnEpochBoundary() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 9));
-        log(2, 1, 3);
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 9));
+        appendRange(2, 1, 3);
         assertTrue(history.isNext(Zxid.of(1, 6), Zxid.of(1, 5)));
         assertFalse(history.isNext(Zxid.of(1, 7), Zxid.of(1, 5)));
         storage.log().purgeBefore(Zxid.of(2, 1));
@@ -157,25 +157,25 @@ class StoredHistoryTest {
     @Test
     void committedZxidIsPersisted() {
         history.saveEpochs(1, 1);
-        log(1, 1, 9);
-        assertEquals(0, read().committedZxid());
+        appendRange(1, 1, 9);
+        assertEquals(0, storedState().committedZxid());
         history.saveCommitted(Zxid.of(1, 7), 42);
-        assertEquals(Zxid.of(1, 7), read().committedZxid());
-        assertEquals(42, read().origin());
-        snapshot(Zxid.of(1, 8));
-        assertEquals(Zxid.of(1, 8), read().committedZxid());
-        assertEquals(42, read().origin());
+        assertEquals(Zxid.of(1, 7), storedState().committedZxid());
+        assertEquals(42, storedState().origin());
+        writeSnapshot(Zxid.of(1, 8));
+        assertEquals(Zxid.of(1, 8), storedState().committedZxid());
+        assertEquals(42, storedState().origin());
     }
 
     @Test
     void dataWithoutACommitMarkerIsReportedAsUnmarked() {
-        log(1, 1, 9);
+        appendRange(1, 1, 9);
         history.saveEpochs(2, 1);
-        assertEquals(StoredState.UNMARKED, read().committedZxid());
-        assertEquals(HistoryOrigin.of(new byte[32]), read().origin());
-        snapshot(Zxid.of(1, 8));
-        assertEquals(Zxid.of(1, 8), read().committedZxid());
-        assertEquals(HistoryOrigin.UNKNOWN, read().origin());
+        assertEquals(StoredState.UNMARKED, storedState().committedZxid());
+        assertEquals(HistoryOrigin.of(new byte[32]), storedState().origin());
+        writeSnapshot(Zxid.of(1, 8));
+        assertEquals(Zxid.of(1, 8), storedState().committedZxid());
+        assertEquals(HistoryOrigin.UNKNOWN, storedState().origin());
     }
 
     @Test
@@ -190,7 +190,7 @@ class StoredHistoryTest {
 
     @Test
     void dataMayBeOnlyInASnapshot() {
-        snapshot(Zxid.of(1, 1));
+        writeSnapshot(Zxid.of(1, 1));
         assertFalse(history.hasWrittenZnodes());
         try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(1, 2))) {
             writer.node("/", null, Acl.OPEN_UNSAFE, new PersistedStat(0, 0, 0, 0, 0, 1, 0, 0, Zxid.of(1, 2)));
@@ -213,118 +213,123 @@ class StoredHistoryTest {
     @Test
     void aMalformedMarkerFailsTheStartup() {
         storage.values().put("committed", "100000007".getBytes(US_ASCII));
-        assertThrows(CorruptStorageException.class, this::read);
+        assertThrows(CorruptStorageException.class, this::storedState);
     }
 
     @Test
     void theEndOfEachEpochIsFound() {
-        log(1, 1, 9);
-        log(2, 1, 1);
-        log(5, 1, 300);
+        appendRange(1, 1, 9);
+        appendRange(2, 1, 1);
+        appendRange(5, 1, 300);
         assertEquals(
                 new History(0, Zxid.of(5, 300), List.of(Zxid.of(1, 9), Zxid.of(2, 1), Zxid.of(5, 300))),
-                read().history());
+                storedState().history());
     }
 
     @Test
     void theWholeLogIsOfferedIfRecoverySkippedEverySnapshot() {
         for (long epoch = 1; epoch <= 4; epoch++) {
-            log(epoch, 1, 2);
-            snapshot(Zxid.of(epoch, 2));
+            appendRange(epoch, 1, 2);
+            writeSnapshot(Zxid.of(epoch, 2));
         }
-        assertEquals(Zxid.of(2, 1), read().history().afterZxid());
+        assertEquals(Zxid.of(2, 1), storedState().history().afterZxid());
         history.recoveredFrom(0);
-        assertEquals(0, read().history().afterZxid());
+        assertEquals(0, storedState().history().afterZxid());
     }
 
     @Test
     void theLogAfterAnOlderSnapshotIsOfferedUntilItIsPurged() {
-        snapshot(Zxid.of(1, 9));
-        log(2, 1, 4);
-        snapshot(Zxid.of(2, 4));
-        log(3, 1, 2);
-        snapshot(Zxid.of(3, 2));
+        writeSnapshot(Zxid.of(1, 9));
+        appendRange(2, 1, 4);
+        writeSnapshot(Zxid.of(2, 4));
+        appendRange(3, 1, 2);
+        writeSnapshot(Zxid.of(3, 2));
         assertEquals(Zxid.of(2, 1), history.afterZxid());
         history.recoveredFrom(Zxid.of(1, 9));
-        assertEquals(Zxid.of(1, 9), read().history().afterZxid());
+        assertEquals(Zxid.of(1, 9), storedState().history().afterZxid());
         storage.log().purgeBefore(Zxid.of(3, 1));
         assertEquals(Zxid.of(3, 1), history.afterZxid());
     }
 
     @Test
     void theFallbackDoesNotApplyToAnotherHistory() {
-        log(2, 1, 4);
-        snapshot(Zxid.of(2, 4));
+        appendRange(2, 1, 4);
+        writeSnapshot(Zxid.of(2, 4));
         history.recoveredFrom(0);
         history.discard();
-        snapshot(Zxid.of(1, 9));
-        log(2, 1, 4);
+        writeSnapshot(Zxid.of(1, 9));
+        appendRange(2, 1, 4);
         assertEquals(Zxid.of(1, 9), history.afterZxid());
     }
 
     @Test
     void theFallbackEndsWhenALeadersSnapshotIsInstalled() {
-        log(2, 1, 4);
-        snapshot(Zxid.of(2, 4));
+        appendRange(2, 1, 4);
+        writeSnapshot(Zxid.of(2, 4));
         history.recoveredFrom(0);
         history.retireLog(Zxid.of(2, 4));
-        log(2, 1, 4);
+        appendRange(2, 1, 4);
         assertEquals(Zxid.of(2, 1), history.afterZxid());
     }
 
     @Test
     void aNewerSnapshotIsUsedIfTheLogAfterTheFallbackHasAGap() {
-        snapshot(Zxid.of(1, 2));
-        log(1, 3, 4);
-        snapshot(Zxid.of(1, 4));
-        log(1, 7, 9);
-        snapshot(Zxid.of(1, 9));
-        log(3, 1, 2);
-        TransactionLog unproven = StateTransferTest.of(TransactionLog.class, (method, arguments) -> switch (method) {
+        writeSnapshot(Zxid.of(1, 2));
+        appendRange(1, 3, 4);
+        writeSnapshot(Zxid.of(1, 4));
+        appendRange(1, 7, 9);
+        writeSnapshot(Zxid.of(1, 9));
+        appendRange(3, 1, 2);
+        TransactionLog logWithGap = StateTransferTest.of(TransactionLog.class, (method, arguments) -> switch (method) {
             case "unbrokenFrom" -> Zxid.of(3, 1);
             case "firstZxid" -> storage.log().firstZxid();
             case "read" -> storage.log().read((Long) arguments[0]);
             default -> throw new AssertionError(method);
         });
         StoredHistory damaged = new StoredHistory(StateTransferTest.of(
-                Storage.class, (method, arguments) -> method.equals("log") ? unproven : storage.snapshots()));
+                Storage.class, (method, arguments) -> method.equals("log") ? logWithGap : storage.snapshots()));
         damaged.recoveredFrom(Zxid.of(1, 2));
         assertEquals(Zxid.of(1, 9), damaged.afterZxid());
     }
 
     @Test
     void aPurgedLogBeginsAtTheSnapshotBeforeItOrAtItsFirstRecord() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 9));
-        log(2, 1, 4);
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 9));
+        appendRange(2, 1, 4);
         storage.log().purgeBefore(Zxid.of(2, 1));
-        assertEquals(new History(Zxid.of(1, 9), Zxid.of(2, 4), List.of(Zxid.of(2, 4))), read().history());
+        assertEquals(
+                new History(Zxid.of(1, 9), Zxid.of(2, 4), List.of(Zxid.of(2, 4))),
+                storedState().history());
         storage.log().purgeBefore(Zxid.of(2, 3));
-        assertEquals(new History(Zxid.of(2, 3), Zxid.of(2, 4), List.of(Zxid.of(2, 4))), read().history());
+        assertEquals(
+                new History(Zxid.of(2, 3), Zxid.of(2, 4), List.of(Zxid.of(2, 4))),
+                storedState().history());
     }
 
     @Test
     void possibleGapBetweenAnOldSnapshotAndTheLogIsExcludedFromHistory() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 5));
-        log(2, 1, 4);
-        snapshot(Zxid.of(2, 2));
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 5));
+        appendRange(2, 1, 4);
+        writeSnapshot(Zxid.of(2, 2));
         storage.log().purgeBefore(Zxid.of(2, 1));
-        assertEquals(Zxid.of(2, 1), read().history().afterZxid());
+        assertEquals(Zxid.of(2, 1), storedState().history().afterZxid());
     }
 
     @Test
     void historyExcludesTransactionsBeforeAGap() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 400));
-        log(1, 401, 410);
-        log(2, 1, 4);
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 400));
+        appendRange(1, 401, 410);
+        appendRange(2, 1, 4);
         assertEquals(
-                new History(Zxid.of(1, 400), Zxid.of(2, 4), List.of(Zxid.of(1, 410), Zxid.of(2, 4))), read().history());
-        log(3, 2, 4);
+                new History(Zxid.of(1, 400), Zxid.of(2, 4), List.of(Zxid.of(1, 410), Zxid.of(2, 4))),
+                storedState().history());
+        appendRange(3, 2, 4);
         assertEquals(
                 new History(Zxid.of(3, 2), Zxid.of(3, 4), List.of(Zxid.of(3, 4))),
-                read().history(),
+                storedState().history(),
                 "the beginning of an epoch is missing");
     }
 
@@ -352,27 +357,29 @@ class StoredHistoryTest {
 
     @Test
     void aGapAfterTheSnapshotIsNoHistory() {
-        log(2, 50, 59);
-        snapshot(Zxid.of(2, 55));
-        log(2, 80, 90);
-        assertEquals(Zxid.of(2, 80), read().history().afterZxid());
+        appendRange(2, 50, 59);
+        writeSnapshot(Zxid.of(2, 55));
+        appendRange(2, 80, 90);
+        assertEquals(Zxid.of(2, 80), storedState().history().afterZxid());
     }
 
     @Test
     void aSnapshotWithoutALogIsACompleteHistory() {
-        snapshot(Zxid.of(3, 0));
-        assertEquals(History.startingAt(Zxid.of(3, 0)), read().history());
-        log(3, 1, 2);
-        assertEquals(new History(Zxid.of(3, 0), Zxid.of(3, 2), List.of(Zxid.of(3, 2))), read().history());
+        writeSnapshot(Zxid.of(3, 0));
+        assertEquals(History.startingAt(Zxid.of(3, 0)), storedState().history());
+        appendRange(3, 1, 2);
+        assertEquals(
+                new History(Zxid.of(3, 0), Zxid.of(3, 2), List.of(Zxid.of(3, 2))),
+                storedState().history());
     }
 
     @Test
     void anInstallationThatWasInterruptedIsCompleted() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(2, 5));
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(2, 5));
         history.finishInstallation();
         assertEquals(0, storage.log().lastZxid());
-        assertEquals(History.startingAt(Zxid.of(2, 5)), read().history());
+        assertEquals(History.startingAt(Zxid.of(2, 5)), storedState().history());
     }
 
     /** Another implementation leaves one when it is killed, and only the log may have the acknowledged writes. */
@@ -400,8 +407,8 @@ class StoredHistoryTest {
 
     @Test
     void aLogThatGoesBeyondItsSnapshotIsLeftAlone() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 5));
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 5));
         history.finishInstallation();
         assertEquals(Zxid.of(1, 9), storage.log().lastZxid());
     }
@@ -409,22 +416,24 @@ class StoredHistoryTest {
     @Test
     void epochsThatAPurgeWouldDeleteAreNotSearched() {
         for (int epoch = 1; epoch <= 5; epoch++) {
-            log(epoch, 1, 9);
-            snapshot(Zxid.of(epoch, 4));
+            appendRange(epoch, 1, 9);
+            writeSnapshot(Zxid.of(epoch, 4));
         }
         assertEquals(
                 new History(Zxid.of(3, 1), Zxid.of(5, 9), List.of(Zxid.of(3, 9), Zxid.of(4, 9), Zxid.of(5, 9))),
-                read().history());
+                storedState().history());
     }
 
     @Test
     void aSnapshotOfATruncatedTransactionAddsNothingToTheHistory() {
-        log(1, 1, 9);
-        snapshot(Zxid.of(1, 4));
-        snapshot(Zxid.of(2, 4));
-        log(3, 1, 9);
-        snapshot(Zxid.of(3, 4));
-        snapshot(Zxid.of(3, 8));
-        assertEquals(new History(Zxid.of(3, 1), Zxid.of(3, 9), List.of(Zxid.of(3, 9))), read().history());
+        appendRange(1, 1, 9);
+        writeSnapshot(Zxid.of(1, 4));
+        writeSnapshot(Zxid.of(2, 4));
+        appendRange(3, 1, 9);
+        writeSnapshot(Zxid.of(3, 4));
+        writeSnapshot(Zxid.of(3, 8));
+        assertEquals(
+                new History(Zxid.of(3, 1), Zxid.of(3, 9), List.of(Zxid.of(3, 9))),
+                storedState().history());
     }
 }

@@ -44,24 +44,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The formats and entries of the revocation file. Texts hold bytes as ISO 8859-1. */
 class RevocationFileTest {
-    private static final Instant NEXT = Instant.now().plus(Duration.ofDays(9));
+    private static final Instant NEXT_UPDATE = Instant.now().plus(Duration.ofDays(9));
     private static final Time PAST = new Time(Date.from(Instant.EPOCH));
 
-    private final X509Bundle root = authority("root");
-    private final X509Bundle other = authority("other");
-    private final X509Bundle app = KeyFiles.issued("app", root);
-    private final X509Bundle foreign = KeyFiles.issued("foreign", other);
-    private final String first = KeyFiles.revocationList(root, NEXT, app);
-    private final String second = KeyFiles.revocationList(other, NEXT, foreign);
+    private final X509Bundle rootCa = newCa("root");
+    private final X509Bundle otherCa = newCa("other");
+    private final X509Bundle app = KeyFiles.issued("app", rootCa);
+    private final X509Bundle foreign = KeyFiles.issued("foreign", otherCa);
+    private final String rootCrl = KeyFiles.revocationList(rootCa, NEXT_UPDATE, app);
+    private final String otherCrl = KeyFiles.revocationList(otherCa, NEXT_UPDATE, foreign);
     private final RevocationFileReader reader = new RevocationFileReader(Revocation.NONE, false);
     private final Path directory;
 
     RevocationFileTest(@TempDir Path directory) throws Exception {
         this.directory = directory;
-        KeyFiles.secret(directory, app, root);
+        KeyFiles.secret(directory, app, rootCa);
     }
 
-    private static X509Bundle authority(String name) throws Exception {
+    private static X509Bundle newCa(String name) throws Exception {
         return KeyFiles.builder()
                 .subject("CN=" + name)
                 .setIsCertificateAuthority(true)
@@ -83,14 +83,14 @@ class RevocationFileTest {
         return reader.read(Optional.of(StoreContent.ofAuthorities(store)));
     }
 
-    private static byte[] decoded(String pem) throws Exception {
+    private static byte[] toDer(String pem) throws Exception {
         return PemText.of(pem.getBytes(StandardCharsets.ISO_8859_1))
                 .revocationLists()
                 .get(0)
                 .content();
     }
 
-    private static String text(byte[] bytes) {
+    private static String latin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
@@ -98,8 +98,8 @@ class RevocationFileTest {
         return new ASN1Integer(bundle.getCertificate().getSerialNumber());
     }
 
-    private String list(Consumer<V2TBSCertListGenerator> entries) throws Exception {
-        return KeyFiles.revocationList(root, NEXT, entries);
+    private String rootCrlWith(Consumer<V2TBSCertListGenerator> entries) throws Exception {
+        return KeyFiles.revocationList(rootCa, NEXT_UPDATE, entries);
     }
 
     @Test
@@ -115,39 +115,39 @@ class RevocationFileTest {
                 pem -> "0 is the first line of a comment\n" + pem,
                 String::strip);
         for (UnaryOperator<String> form : forms) {
-            String certificates = form.apply(root.getCertificatePEM()) + form.apply(other.getCertificatePEM());
+            String certificates = form.apply(rootCa.getCertificatePEM()) + form.apply(otherCa.getCertificatePEM());
             assertEquals(
                     2,
                     PemText.of(certificates.getBytes(StandardCharsets.ISO_8859_1))
                             .certificates()
                             .size());
-            assertBoth(form.apply(first) + form.apply(second));
+            assertRevokesBothCertificates(form.apply(rootCrl) + form.apply(otherCrl));
         }
-        assertBoth(first + root.getCertificatePEM() + second);
+        assertRevokesBothCertificates(rootCrl + rootCa.getCertificatePEM() + otherCrl);
     }
 
     @Test
     void aListIsReadWhateverItsLabel() throws Exception {
-        assertBoth(first + KeyFiles.pem("CERTIFICATE REVOCATION LIST", decoded(second)));
+        assertRevokesBothCertificates(rootCrl + KeyFiles.pem("CERTIFICATE REVOCATION LIST", toDer(otherCrl)));
     }
 
     @Test
     void derAndPkcs7AreRead() throws Exception {
-        assertBoth(text(decoded(first)) + text(decoded(second)) + "\n");
-        assertBoth(text(decoded(first)) + second);
+        assertRevokesBothCertificates(latin1(toDer(rootCrl)) + latin1(toDer(otherCrl)) + "\n");
+        assertRevokesBothCertificates(latin1(toDer(rootCrl)) + otherCrl);
         SignedData bundle = new SignedData(
                 new ASN1Integer(1),
                 new DERSet(),
                 new ContentInfo(PKCSObjectIdentifiers.data, null),
                 null,
-                new DERSet(CertificateList.getInstance(decoded(second))),
+                new DERSet(CertificateList.getInstance(toDer(otherCrl))),
                 new DERSet());
         byte[] pkcs7 = new ContentInfo(PKCSObjectIdentifiers.signedData, bundle).getEncoded("DER");
-        assertBoth(text(pkcs7) + first);
-        assertBoth(first + KeyFiles.pem("PKCS7", pkcs7));
+        assertRevokesBothCertificates(latin1(pkcs7) + rootCrl);
+        assertRevokesBothCertificates(rootCrl + KeyFiles.pem("PKCS7", pkcs7));
     }
 
-    private void assertBoth(String content) throws Exception {
+    private void assertRevokesBothCertificates(String content) throws Exception {
         RevocationFile file = read(content);
         assertEquals(2, file.size(), content);
         assertTrue(file.contains(app.getCertificate()) && file.contains(foreign.getCertificate()), content);
@@ -156,17 +156,17 @@ class RevocationFileTest {
     @Test
     void noListIsSkipped() throws Exception {
         for (String damaged : List.of(
-                second.substring(second.indexOf('\n')),
-                second.substring(0, second.indexOf("-----END")),
-                second.replaceFirst("\n....", "\n"),
-                text(decoded(second)),
-                other.getPrivateKeyPEM(),
-                text(second.getBytes(StandardCharsets.UTF_16LE)))) {
-            StoreException refusal = assertThrows(StoreException.class, () -> read(first + damaged), damaged);
+                otherCrl.substring(otherCrl.indexOf('\n')),
+                otherCrl.substring(0, otherCrl.indexOf("-----END")),
+                otherCrl.replaceFirst("\n....", "\n"),
+                latin1(toDer(otherCrl)),
+                otherCa.getPrivateKeyPEM(),
+                latin1(otherCrl.getBytes(StandardCharsets.UTF_16LE)))) {
+            StoreException refusal = assertThrows(StoreException.class, () -> read(rootCrl + damaged), damaged);
             assertTrue(refusal.text().contains("ca.crl is not a certificate revocation list"), refusal.text());
         }
-        assertThrows(StoreException.class, () -> read(root.getCertificatePEM()));
-        String der = text(decoded(first));
+        assertThrows(StoreException.class, () -> read(rootCa.getCertificatePEM()));
+        String der = latin1(toDer(rootCrl));
         for (int length = 1; length < der.length(); length++) {
             String truncated = der.substring(0, length);
             assertThrows(StoreException.class, () -> read(truncated));
@@ -175,7 +175,7 @@ class RevocationFileTest {
 
     @Test
     void anUnchangedFileIsNotParsedAgain() throws Exception {
-        assertSame(read(first), read(first));
+        assertSame(read(rootCrl), read(rootCrl));
         assertSame(
                 assertThrows(StoreException.class, () -> read("text")),
                 assertThrows(StoreException.class, () -> read("text")));
@@ -184,16 +184,16 @@ class RevocationFileTest {
     @Test
     void aListIsNotRetainedOnceItsSignerIsKnown() throws Exception {
         X509CRL list =
-                (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(decoded(first)));
+                (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(toDer(rootCrl)));
         byte[] signedPart = list.getTBSCertList();
         WeakReference<byte[]> retained = new WeakReference<>(signedPart);
         RevocationListHeader header = new RevocationListHeader(list, signedPart);
         signedPart = null;
-        assertFalse(header.isSignedBy(other.getKeyPair().getPublic()));
-        assertTrue(header.isSignedBy(root.getKeyPair().getPublic()));
+        assertFalse(header.isSignedBy(otherCa.getKeyPair().getPublic()));
+        assertTrue(header.isSignedBy(rootCa.getKeyPair().getPublic()));
         System.gc();
         assertTrue(retained.refersTo(null));
-        assertTrue(header.isSignedBy(root.getKeyPair().getPublic()));
+        assertTrue(header.isSignedBy(rootCa.getKeyPair().getPublic()));
         assertFalse(header.isSignedBy(app.getKeyPair().getPublic()));
     }
 
@@ -201,7 +201,7 @@ class RevocationFileTest {
     void theSizeIsLimited() throws Exception {
         assertEquals(
                 1,
-                read(first + "\n".repeat(RevocationFileReader.BYTES_MAX - first.length()))
+                read(rootCrl + "\n".repeat(RevocationFileReader.BYTES_MAX - rootCrl.length()))
                         .size());
         try (RandomAccessFile file =
                 new RandomAccessFile(directory.resolve("ca.crl").toFile(), "rw")) {
@@ -212,32 +212,32 @@ class RevocationFileTest {
 
     @Test
     void theFingerprintDependsOnlyOnTheRevokedCertificates() throws Exception {
-        long fingerprint = read(first + second).fingerprint();
+        long fingerprint = read(rootCrl + otherCrl).fingerprint();
         assertEquals(
                 fingerprint,
-                read(second + first + KeyFiles.revocationList(root, NEXT.plusSeconds(60), app))
+                read(otherCrl + rootCrl + KeyFiles.revocationList(rootCa, NEXT_UPDATE.plusSeconds(60), app))
                         .fingerprint());
-        assertNotEquals(fingerprint, read(first).fingerprint());
+        assertNotEquals(fingerprint, read(rootCrl).fingerprint());
     }
 
     @Test
     void removeFromCrlEndsOnlyAHold() throws Exception {
-        String hold = list(entries -> entries.addCRLEntry(serial(app), PAST, CRLReason.certificateHold));
-        String removal = list(entries -> entries.addCRLEntry(serial(app), PAST, CRLReason.removeFromCRL));
+        String hold = rootCrlWith(entries -> entries.addCRLEntry(serial(app), PAST, CRLReason.certificateHold));
+        String removal = rootCrlWith(entries -> entries.addCRLEntry(serial(app), PAST, CRLReason.removeFromCRL));
         assertEquals(0, read(removal).size());
         assertEquals(1, read(hold).size());
         assertEquals(0, read(hold + removal).size());
-        assertEquals(1, read(first + removal).size());
+        assertEquals(1, read(rootCrl + removal).size());
     }
 
     @Test
     void anEntryAppliesOnlyToItsIssuer() throws Exception {
-        assertFalse(read(KeyFiles.revocationList(root, NEXT, foreign)).contains(foreign.getCertificate()));
+        assertFalse(read(KeyFiles.revocationList(rootCa, NEXT_UPDATE, foreign)).contains(foreign.getCertificate()));
         Extensions issuer = new Extensions(new Extension(
                 Extension.certificateIssuer,
                 true,
                 new GeneralNames(new GeneralName(new X500Name("CN=other"))).getEncoded()));
-        assertBoth(list(entries -> {
+        assertRevokesBothCertificates(rootCrlWith(entries -> {
             entries.addCRLEntry(serial(app), PAST, 0);
             entries.addCRLEntry(serial(foreign), PAST, issuer);
         }));

@@ -35,15 +35,15 @@ class ServerTlsTest {
     @TempDir
     Path directory = Path.of("");
 
-    private final X509Bundle authority;
+    private final X509Bundle ca;
 
     ServerTlsTest() throws Exception {
-        authority = KeyFiles.authority("authority");
+        ca = KeyFiles.authority("authority");
     }
 
     @BeforeEach
     void writeTheSecret() throws Exception {
-        KeyFiles.secret(directory.resolve("first"), KeyFiles.issued("first", authority), authority);
+        KeyFiles.secret(directory.resolve("first"), KeyFiles.issued("first", ca), ca);
         Files.createSymbolicLink(directory.resolve("tls"), Path.of("first"));
     }
 
@@ -61,9 +61,8 @@ class ServerTlsTest {
                 address -> "app.example");
     }
 
-    private int certificatesOf(@Nullable X509Bundle client, ServerTls tls) throws Exception {
-        return Handshake.run(Handshake.client(authority, client), tls.engine(PEER))
-                .size();
+    private int acceptedCertificateCount(@Nullable X509Bundle client, ServerTls tls) throws Exception {
+        return Handshake.run(Handshake.client(ca, client), tls.engine(PEER)).size();
     }
 
     private void assertRefused(String reason, @Nullable X509Bundle client, ServerTls tls) {
@@ -72,11 +71,11 @@ class ServerTlsTest {
     }
 
     private String refusal(@Nullable X509Bundle client, ServerTls tls) {
-        return HandshakeFailure.reason(assertThrows(SSLException.class, () -> certificatesOf(client, tls)));
+        return HandshakeFailure.reason(assertThrows(SSLException.class, () -> acceptedCertificateCount(client, tls)));
     }
 
-    private String nameShownBy(ServerTls tls) throws Exception {
-        SSLEngine client = Handshake.client(authority, null);
+    private String presentedSubject(ServerTls tls) throws Exception {
+        SSLEngine client = Handshake.client(ca, null);
         Handshake.run(client, tls.engine(PEER));
         return client.getSession().getPeerPrincipal().getName();
     }
@@ -84,52 +83,52 @@ class ServerTlsTest {
     @Test
     void byDefaultEveryClientNeedsATrustedCertificate() throws Exception {
         ServerTls tls = open();
-        assertEquals(1, certificatesOf(KeyFiles.issued("client", authority), tls));
+        assertEquals(1, acceptedCertificateCount(KeyFiles.issued("client", ca), tls));
         assertRefused("the client presented no certificate from a CA", null, tls);
-        X509Bundle stranger = KeyFiles.issued("stranger", KeyFiles.authority("elsewhere"));
-        assertRefused("the client presented no certificate from a CA", stranger, tls);
-        X509Bundle namesake = KeyFiles.issued("stranger", KeyFiles.authority("authority"));
-        assertRefused("the client's certificate is not signed by a CA", namesake, tls);
-        assertRefused("the client's certificate is not valid now", KeyFiles.expired("old", authority), tls);
+        X509Bundle untrusted = KeyFiles.issued("stranger", KeyFiles.authority("elsewhere"));
+        assertRefused("the client presented no certificate from a CA", untrusted, tls);
+        X509Bundle fromCaWithSameName = KeyFiles.issued("stranger", KeyFiles.authority("authority"));
+        assertRefused("the client's certificate is not signed by a CA", fromCaWithSameName, tls);
+        assertRefused("the client's certificate is not valid now", KeyFiles.expired("old", ca), tls);
     }
 
     @Test
     void clientAuthCanBeWantOrNone() throws Exception {
-        X509Bundle client = KeyFiles.issued("client", authority);
-        assertEquals(1, certificatesOf(client, open("clientAuth", "WANT")));
-        assertEquals(0, certificatesOf(null, open("clientAuth", "want")));
-        assertEquals(0, certificatesOf(client, open("clientAuth", "none")));
+        X509Bundle client = KeyFiles.issued("client", ca);
+        assertEquals(1, acceptedCertificateCount(client, open("clientAuth", "WANT")));
+        assertEquals(0, acceptedCertificateCount(null, open("clientAuth", "want")));
+        assertEquals(0, acceptedCertificateCount(client, open("clientAuth", "none")));
         assertThrows(SettingException.class, () -> open("clientAuth", "please"));
     }
 
     @Test
     void aCertificateMayHaveToBeForTheClientsAddress() throws Exception {
         ServerTls tls = open("clientHostnameVerification", "true");
-        X509Bundle here = KeyFiles.builder()
+        X509Bundle forLoopback = KeyFiles.builder()
                 .subject("CN=here")
                 .addSanIpAddress(InetAddress.getLoopbackAddress())
-                .buildIssuedBy(authority);
-        assertEquals(1, certificatesOf(here, tls));
-        assertThrows(SSLException.class, () -> certificatesOf(KeyFiles.issued("127.0.0.1", authority), tls));
+                .buildIssuedBy(ca);
+        assertEquals(1, acceptedCertificateCount(forLoopback, tls));
+        assertThrows(SSLException.class, () -> acceptedCertificateCount(KeyFiles.issued("127.0.0.1", ca), tls));
         assertEquals(
                 1,
-                certificatesOf(
-                        KeyFiles.issued("any", authority),
+                acceptedCertificateCount(
+                        KeyFiles.issued("any", ca),
                         open("clientHostnameVerification", "true", "hostnameVerification", "false")));
     }
 
     @Test
     void theReverseDnsNameOfAClientIsAcceptedOnlyIfLookupsAreAllowed() throws Exception {
-        X509Bundle named = KeyFiles.builder()
+        X509Bundle withDnsName = KeyFiles.builder()
                 .subject("CN=app")
                 .addSanDnsName("app.example")
-                .buildIssuedBy(authority);
-        X509Bundle numbered = KeyFiles.builder()
+                .buildIssuedBy(ca);
+        X509Bundle withIpAddress = KeyFiles.builder()
                 .subject("CN=app")
                 .addSanIpAddress(PEER.getAddress())
-                .buildIssuedBy(authority);
+                .buildIssuedBy(ca);
         X509Bundle other =
-                KeyFiles.builder().subject("CN=app").addSanDnsName("db.example").buildIssuedBy(authority);
+                KeyFiles.builder().subject("CN=app").addSanDnsName("db.example").buildIssuedBy(ca);
         X509Bundle forged = KeyFiles.builder()
                 .subject("CN=app")
                 .addSanDnsName("app.example")
@@ -137,32 +136,34 @@ class ServerTlsTest {
         ServerTls tls = open("clientHostnameVerification", "true", "allowReverseDnsLookup", "true");
 
         assertTrue(tls.mayBlockOnRemoteServers());
-        assertEquals(1, certificatesOf(named, tls));
-        assertEquals(1, certificatesOf(numbered, tls));
+        assertEquals(1, acceptedCertificateCount(withDnsName, tls));
+        assertEquals(1, acceptedCertificateCount(withIpAddress, tls));
         assertRefused("the client's certificate is for db.example, and not for 127.0.0.1", other, tls);
         assertRefused("the client's certificate is not signed by a CA", forged, tls);
-        assertThrows(SSLException.class, () -> certificatesOf(named, open("clientHostnameVerification", "true")));
-        assertEquals(1, certificatesOf(other, open("allowReverseDnsLookup", "true")));
+        assertThrows(
+                SSLException.class,
+                () -> acceptedCertificateCount(withDnsName, open("clientHostnameVerification", "true")));
+        assertEquals(1, acceptedCertificateCount(other, open("allowReverseDnsLookup", "true")));
     }
 
     @Test
     void aCertificateInTheCrlIsRefused() throws Exception {
-        RevocationServer lists = RevocationServer.getInstance();
-        lists.register(authority);
+        RevocationServer crlServer = RevocationServer.getInstance();
+        crlServer.register(ca);
         X509Bundle good = KeyFiles.builder()
                 .subject("CN=good")
-                .addCrlDistributionPoint(lists.getCrlUri(authority))
-                .buildIssuedBy(authority);
-        X509Bundle bad = KeyFiles.builder()
+                .addCrlDistributionPoint(crlServer.getCrlUri(ca))
+                .buildIssuedBy(ca);
+        X509Bundle revoked = KeyFiles.builder()
                 .subject("CN=bad")
-                .addCrlDistributionPoint(lists.getCrlUri(authority))
-                .buildIssuedBy(authority);
-        lists.revoke(bad, Instant.now());
+                .addCrlDistributionPoint(crlServer.getCrlUri(ca))
+                .buildIssuedBy(ca);
+        crlServer.revoke(revoked, Instant.now());
         ServerTls tls = open("crl", "true");
         assertTrue(tls.mayBlockOnRemoteServers());
-        assertEquals(1, certificatesOf(good, tls));
-        assertEquals("the client's certificate was revoked", refusal(bad, tls));
-        assertEquals(1, certificatesOf(bad, open()));
+        assertEquals(1, acceptedCertificateCount(good, tls));
+        assertEquals("the client's certificate was revoked", refusal(revoked, tls));
+        assertEquals(1, acceptedCertificateCount(revoked, open()));
     }
 
     @Test
@@ -170,9 +171,9 @@ class ServerTlsTest {
         assertEquals(List.of("TLSv1.3", "TLSv1.2"), List.of(open().engine(PEER).getEnabledProtocols()));
         SSLEngine older = open("enabledProtocols", "TLSv1.3, TLSv1.2").engine(PEER);
         assertEquals(List.of("TLSv1.3", "TLSv1.2"), List.of(older.getEnabledProtocols()));
-        SSLEngine client = Handshake.client(authority, KeyFiles.issued("client", authority));
+        SSLEngine client = Handshake.client(ca, KeyFiles.issued("client", ca));
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
-        SSLEngine accepted = Handshake.client(authority, KeyFiles.issued("client", authority));
+        SSLEngine accepted = Handshake.client(ca, KeyFiles.issued("client", ca));
         accepted.setEnabledProtocols(new String[] {"TLSv1.2"});
         Handshake.run(accepted, open().engine(PEER));
         assertTrue(accepted.getSession().getCipherSuite().matches("TLS_ECDHE_.*_GCM_.*"));
@@ -185,10 +186,12 @@ class ServerTlsTest {
 
         assertThrows(SettingException.class, () -> open("protocol", "TLSv9"));
         assertThrows(SettingException.class, () -> open("ciphersuites", "TLS_NONE"));
-        SettingException never = assertThrows(
+        SettingException incompatible = assertThrows(
                 SettingException.class,
                 () -> open("enabledProtocols", "TLSv1.3", "ciphersuites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"));
-        assertTrue(String.valueOf(never.getMessage()).contains("no client could connect"), never.getMessage());
+        assertTrue(
+                String.valueOf(incompatible.getMessage()).contains("no client could connect"),
+                incompatible.getMessage());
         assertThrows(SettingException.class, () -> open("context.supplier.class", "com.example.Supplier"));
     }
 
@@ -196,49 +199,49 @@ class ServerTlsTest {
     @Test
     void filesAreReloadedWhenTheirSymbolicLinkChanges() throws Exception {
         ServerTls tls = open("clientAuth", "none");
-        assertEquals("CN=first", nameShownBy(tls));
+        assertEquals("CN=first", presentedSubject(tls));
         tls.refresh();
-        assertEquals("CN=first", nameShownBy(tls));
+        assertEquals("CN=first", presentedSubject(tls));
 
-        KeyFiles.secret(directory.resolve("second"), KeyFiles.issued("second", authority), authority);
+        KeyFiles.secret(directory.resolve("second"), KeyFiles.issued("second", ca), ca);
         Files.createSymbolicLink(directory.resolve("next"), Path.of("second"));
         Files.move(directory.resolve("next"), directory.resolve("tls"), StandardCopyOption.ATOMIC_MOVE);
         tls.refresh();
-        assertEquals("CN=second", nameShownBy(tls));
+        assertEquals("CN=second", presentedSubject(tls));
     }
 
     @Test
     void invalidKeyPairKeepsTheOldOneUntilFixed() throws Exception {
         ServerTls tls = open("clientAuth", "none");
-        X509Bundle next = KeyFiles.issued("next", authority);
+        X509Bundle next = KeyFiles.issued("next", ca);
         Path files = directory.resolve("tls");
         Files.writeString(files.resolve("tls.crt"), next.getCertificatePathPEM());
         for (int attempt = 0; attempt < 3; attempt++) {
             tls.refresh();
-            assertEquals("CN=first", nameShownBy(tls));
+            assertEquals("CN=first", presentedSubject(tls));
         }
         Files.writeString(files.resolve("tls.key"), next.getPrivateKeyPEM());
         tls.refresh();
-        assertEquals("CN=next", nameShownBy(tls));
+        assertEquals("CN=next", presentedSubject(tls));
 
         for (String damaged : List.of("tls.crt", "tls.key", "ca.crt")) {
             Path file = files.resolve(damaged);
-            String whole = Files.readString(file);
+            String original = Files.readString(file);
             // Inserts Base64 padding, which must only appear at the end.
-            Files.writeString(file, whole.replaceFirst("-----\n", "-----\nAA==\n"));
+            Files.writeString(file, original.replaceFirst("-----\n", "-----\nAA==\n"));
             for (int attempt = 0; attempt < 3; attempt++) {
                 tls.refresh();
-                assertEquals("CN=next", nameShownBy(tls));
+                assertEquals("CN=next", presentedSubject(tls));
             }
-            Files.writeString(file, whole);
+            Files.writeString(file, original);
         }
 
-        KeyFiles.secret(files, KeyFiles.expired("late", authority), authority);
+        KeyFiles.secret(files, KeyFiles.expired("late", ca), ca);
         tls.refresh();
-        assertEquals("CN=next", nameShownBy(tls));
+        assertEquals("CN=next", presentedSubject(tls));
         Files.delete(files.resolve("tls.crt"));
         tls.refresh();
-        assertEquals("CN=next", nameShownBy(tls));
+        assertEquals("CN=next", presentedSubject(tls));
     }
 
     @Test
@@ -254,20 +257,20 @@ class ServerTlsTest {
 
     @Test
     void aClientPresentsItsSeparateKeyStoreAndDetectsItsExpiry() throws Exception {
-        Path own = directory.resolve("own");
+        Path clientKeyStore = directory.resolve("own");
         Map<String, String> given = Map.of(
                 "ssl.keyStore.location", directory.resolve("tls").toString(),
                 "ssl.trustStore.location", directory.resolve("tls").toString(),
-                "ssl.client.keyStore.location", own.toString(),
+                "ssl.client.keyStore.location", clientKeyStore.toString(),
                 "ssl.hostnameVerification", "false");
-        KeyFiles.secret(own, KeyFiles.issued("own", authority), authority);
+        KeyFiles.secret(clientKeyStore, KeyFiles.issued("own", ca), ca);
         ClientTls client = ClientTls.open(PluginUnderTest.settings(ClientTls.settings("ssl."), given), "ssl.");
         SSLEngine server = open().engine(PEER);
         Handshake.run(client.engine("localhost", 1), server);
 
         assertEquals("CN=own", server.getSession().getPeerPrincipal().getName());
         assertTrue(client.validityProblem(Instant.now()).isEmpty());
-        KeyFiles.secret(own, KeyFiles.expired("own", authority), authority);
+        KeyFiles.secret(clientKeyStore, KeyFiles.expired("own", ca), ca);
         assertTrue(client.validityProblem(Instant.now()).orElseThrow().contains("CN=own expired"));
     }
 }

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests heartbeats, member reports and leader transfer on whole ensembles, in simulated time and with the sample configuration's timeouts. */
 class SupervisionTest {
+    /** The sync limit is 10 s (five ticks of 2 s), and the heartbeat timeout is 700 ms. */
     private static final ZabSettings SETTINGS = ZabSettings.of(0, 2000, 10, 5).withHeartbeatTimeout(700);
+
     private static final Membership WITH_OBSERVER =
             Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer");
     private static final Membership FIVE =
@@ -33,7 +35,7 @@ class SupervisionTest {
 
     @Test
     void aFrozenLeaderIsReplacedWithinTheTimeoutAndItsObserverFollows() {
-        Cluster cluster = started(WITH_OBSERVER, Map.of());
+        Cluster cluster = startCluster(WITH_OBSERVER, Map.of());
         Cluster.Server frozen = cluster.leader();
         frozen.paused = true;
         cluster.run(590);
@@ -52,13 +54,13 @@ class SupervisionTest {
 
     @Test
     void aPartitionedLeaderStepsDownWithinTwiceTheTimeout() {
-        Cluster cluster = started(FIVE, Map.of());
+        Cluster cluster = startCluster(FIVE, Map.of());
         Cluster.Server leader = cluster.leader();
         long companion = followers(cluster).get(0).id;
-        for (long inside : List.of(leader.id, companion)) {
-            for (Cluster.Server outside : followers(cluster).subList(1, 4)) {
-                cluster.silenced.add(List.of(inside, outside.id));
-                cluster.silenced.add(List.of(outside.id, inside));
+        for (long minorityId : List.of(leader.id, companion)) {
+            for (Cluster.Server majorityMember : followers(cluster).subList(1, 4)) {
+                cluster.silenced.add(List.of(minorityId, majorityMember.id));
+                cluster.silenced.add(List.of(majorityMember.id, minorityId));
             }
         }
         cluster.run(1400);
@@ -69,21 +71,21 @@ class SupervisionTest {
 
     @Test
     void aLeaderThatCanSendButNotReceiveIsNotElectedAgain() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
-        Cluster.Server deaf = cluster.leader();
-        followers(cluster).forEach(follower -> cluster.silenced.add(List.of(follower.id, deaf.id)));
+        Cluster cluster = startThreeVoters();
+        Cluster.Server leader = cluster.leader();
+        followers(cluster).forEach(follower -> cluster.silenced.add(List.of(follower.id, leader.id)));
         cluster.run(2500);
-        assertEquals(PeerState.LOOKING, deaf.served);
+        assertEquals(PeerState.LOOKING, leader.served);
         assertEquals(2, cluster.served(), cluster.trace.toString());
 
         cluster.silenced.clear();
         cluster.run(5000);
-        assertEquals(PeerState.FOLLOWING, deaf.served);
+        assertEquals(PeerState.FOLLOWING, leader.served);
     }
 
     @Test
     void aFollowerThatAloneMissesTheLeaderStaysUntilTheSyncLimit() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server leader = cluster.leader();
         Cluster.Server follower = followers(cluster).get(0);
         cluster.silenced.add(List.of(leader.id, follower.id));
@@ -97,7 +99,7 @@ class SupervisionTest {
 
     @Test
     void followersThatMissTheLeaderInTurnStartNoElection() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         for (int round = 0; round < 10; round++) {
             cluster.silenced.clear();
             cluster.silenced.add(List.of(cluster.leader().id, followers(cluster).get(round % 2).id));
@@ -108,7 +110,7 @@ class SupervisionTest {
 
     @Test
     void aPauseOfAllServersStartsNoElection() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         cluster.servers.values().forEach(server -> server.paused = true);
         cluster.run(5000);
         followers(cluster).forEach(server -> server.paused = false);
@@ -120,7 +122,7 @@ class SupervisionTest {
 
     @Test
     void shortPausesOfTheLeaderStartNoElection() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server leader = cluster.leader();
         for (int round = 0; round < 20; round++) {
             leader.paused = true;
@@ -133,7 +135,7 @@ class SupervisionTest {
 
     @Test
     void congestedQuorumLinksStartNoElectionWhileTheElectionLinksWork() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         cluster.congested.addAll(cluster.servers.keySet());
         cluster.run(8000);
         assertEquals(List.of(), elections(cluster));
@@ -142,7 +144,7 @@ class SupervisionTest {
     @ParameterizedTest
     @ValueSource(ints = {0, ZabSettings.NO_SUPERVISION})
     void onlyTheSyncLimitAppliesWhileOneVoterLacksHeartbeats(int timeoutMillis) {
-        Cluster cluster = started(FIVE, Map.of());
+        Cluster cluster = startCluster(FIVE, Map.of());
         Cluster.Server downgraded = followers(cluster).get(0);
         downgraded.crash();
         cluster.heartbeatTimeouts.put(downgraded.id, timeoutMillis);
@@ -158,7 +160,7 @@ class SupervisionTest {
 
     @Test
     void theLongestTimeoutOfTheVotersApplies() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of(1L, 2800));
+        Cluster cluster = startCluster(Cluster.threeVoters(), Map.of(1L, 2800));
         cluster.leader().paused = true;
         cluster.run(2300);
         assertNull(cluster.leader());
@@ -168,7 +170,7 @@ class SupervisionTest {
 
     @Test
     void everyMemberReceivesTheAttributesOfAllAndKeepsThoseOfALostLeader() {
-        Cluster cluster = started(WITH_OBSERVER, Map.of());
+        Cluster cluster = startCluster(WITH_OBSERVER, Map.of());
         cluster.servers
                 .values()
                 .forEach(server -> server.node.publishAttributes(MemberInfo.validate(Map.of("heap", "h" + server.id))));
@@ -196,7 +198,7 @@ class SupervisionTest {
 
     @Test
     void aMemberThatReturnsWithoutTheExtensionLosesItsAttributes() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server follower = followers(cluster).get(0);
         follower.node.publishAttributes(MemberInfo.validate(Map.of("heap", "1")));
         cluster.run(100);
@@ -211,7 +213,7 @@ class SupervisionTest {
 
     @Test
     void aTransferElectsTheTargetAndKeepsEveryProposal() {
-        Cluster cluster = started(FIVE, Map.of());
+        Cluster cluster = startCluster(FIVE, Map.of());
         for (int round = 0; round < 40; round++) {
             Cluster.Server leader = cluster.leader();
             long target = followers(cluster).get(cluster.random.nextInt(4)).id;
@@ -230,7 +232,7 @@ class SupervisionTest {
 
     @Test
     void aTransferThatCannotSucceedChangesNothing() {
-        Cluster cluster = started(WITH_OBSERVER, Map.of());
+        Cluster cluster = startCluster(WITH_OBSERVER, Map.of());
         Cluster.Server leader = cluster.leader();
         Cluster.Server slow = followers(cluster).get(0);
         assertEquals(List.of(TransferOutcome.ALREADY_LEADER), transfer(leader, leader.id));
@@ -251,7 +253,7 @@ class SupervisionTest {
 
     @Test
     void anIdleLeaderDoesNotStepDownForAFrozenTarget() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server target = followers(cluster).get(0);
         target.paused = true;
         List<TransferOutcome> outcomes = transfer(cluster.leader(), target.id);
@@ -262,7 +264,7 @@ class SupervisionTest {
 
     @Test
     void onlyTheSyncLimitAppliesWhileAnObserverWithoutLeasesIsConnected() {
-        Cluster cluster = started(WITH_OBSERVER, Map.of());
+        Cluster cluster = startCluster(WITH_OBSERVER, Map.of());
         cluster.servers.get(4L).crash();
         cluster.run(100);
         Cluster.Server leader = cluster.leader();
@@ -282,7 +284,7 @@ class SupervisionTest {
 
     @Test
     void aTransferIsRefusedWhileAVoterLacksTheExtension() {
-        Cluster cluster = started(FIVE, Map.of(1L, ZabSettings.NO_SUPERVISION));
+        Cluster cluster = startCluster(FIVE, Map.of(1L, ZabSettings.NO_SUPERVISION));
         assertNotEquals(1, cluster.leader().id);
         assertEquals(
                 List.of(TransferOutcome.UNSUPPORTED),
@@ -291,7 +293,7 @@ class SupervisionTest {
 
     @Test
     void theEnsembleRecoversIfTheTargetDiesDuringTheTransfer() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server target = followers(cluster).get(0);
         Cluster.Server leader = cluster.leader();
         leader.propose("committed, so that votes carry an origin");
@@ -309,7 +311,7 @@ class SupervisionTest {
 
     @Test
     void aLeaderThatCannotHaveASuccessorWaitsForTheSyncLimit() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server leader = cluster.leader();
         List<Cluster.Server> followers = followers(cluster);
         followers.get(0).crash();
@@ -323,7 +325,7 @@ class SupervisionTest {
 
     @Test
     void aMemberThatReturnsReplacesAFrozenFollower() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         List<Cluster.Server> followers = followers(cluster);
         followers.get(0).crash();
         cluster.run(1000);
@@ -336,7 +338,7 @@ class SupervisionTest {
 
     @Test
     void theLastRunningFollowerKnowsThatNoMemberServes() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         List<Cluster.Server> followers = followers(cluster);
         followers.get(0).crash();
         cluster.run(1000);
@@ -347,7 +349,7 @@ class SupervisionTest {
 
     @Test
     void aLeaderThatCannotSendExpectsTheOthersToServe() {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server leader = cluster.leader();
         followers(cluster).forEach(follower -> cluster.silenced.add(List.of(leader.id, follower.id)));
         cluster.run(2500);
@@ -358,7 +360,7 @@ class SupervisionTest {
     @ParameterizedTest
     @ValueSource(ints = {720, 750, 800, 1500})
     void aThrottledLeaderIsReplacedOnce(int pauseMillis) {
-        Cluster cluster = started(Cluster.threeVoters(), Map.of());
+        Cluster cluster = startThreeVoters();
         Cluster.Server throttled = cluster.leader();
         for (int round = 0; round < 5; round++) {
             throttled.paused = true;
@@ -375,7 +377,7 @@ class SupervisionTest {
     void aLeaderThatResumesAtAnyStepOfTheFailoverGetsNoFollowerBack() {
         for (int pauseMillis = 580; pauseMillis < 760; pauseMillis += 10) {
             for (int steps = 0; steps < 12; steps++) {
-                Cluster cluster = started(Cluster.threeVoters(), Map.of());
+                Cluster cluster = startThreeVoters();
                 Cluster.Server leader = cluster.leader();
                 leader.paused = true;
                 cluster.run(pauseMillis);
@@ -409,7 +411,12 @@ class SupervisionTest {
                 .toList();
     }
 
-    private static Cluster started(Membership membership, Map<Long, Integer> timeouts) {
+    private static Cluster startThreeVoters() {
+        return startCluster(Cluster.threeVoters(), Map.of());
+    }
+
+    /** Returns a serving cluster, and forgets its first election. The map overrides heartbeat timeouts by server id. */
+    private static Cluster startCluster(Membership membership, Map<Long, Integer> timeouts) {
         Cluster cluster = new Cluster(1, membership, SETTINGS);
         cluster.heartbeatTimeouts.putAll(timeouts);
         cluster.servers.values().forEach(Cluster.Server::start);

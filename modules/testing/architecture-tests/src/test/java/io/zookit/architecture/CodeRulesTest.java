@@ -96,7 +96,7 @@ class CodeRulesTest {
                                 "java.util.Timer",
                                 "java.util.Date",
                                 "java.security.SecureRandom")))
-                .because("a pure module knows no thread, lock, socket, file, clock, random or logger")
+                .because("a pure module uses no thread, lock, socket, file, clock, random or logger")
                 .check(CLASSES);
         noClasses()
                 .that()
@@ -113,14 +113,14 @@ class CodeRulesTest {
                         "java.lang.Object.wait",
                         "java.lang.Object.notify",
                         "java.lang.Object.notifyAll"))
-                .because("time and chance are arguments")
+                .because("time and randomness are injected")
                 .check(CLASSES);
         noClasses()
                 .that()
                 .resideInAnyPackage(PURE_PACKAGES)
                 .should()
                 .callConstructor(java.util.Random.class)
-                .because("chance is an argument, and a seed is one")
+                .because("randomness must come from an injected seed")
                 .check(CLASSES);
     }
 
@@ -162,7 +162,7 @@ class CodeRulesTest {
                         "java.lang.System.nanoTime",
                         "java.lang.Math.random",
                         "java.lang.Object.wait"))
-                .because("threads, rings, clocks and chance are handed in")
+                .because("threads, ring buffers, clocks and randomness are injected")
                 .check(CLASSES);
     }
 
@@ -269,7 +269,7 @@ class CodeRulesTest {
                 .areStatic()
                 .and(not(modifier(JavaModifier.SYNTHETIC)))
                 .should(holdAnImmutableValue())
-                .because("a final reference to something that changes is a changing static all the same")
+                .because("a final reference to a mutable object is still shared state")
                 .check(CLASSES);
     }
 
@@ -334,13 +334,14 @@ class CodeRulesTest {
                 .should()
                 .callConstructorWhere(
                         describe("makes a thread", call -> call.getTargetOwner().isAssignableTo(Thread.class)))
-                .because("the kernel's factories name the threads of a server and know them")
+                .because("the kernel's factories name and track the threads of a server")
                 .check(CLASSES);
         noClasses()
                 .that()
                 .resideOutsideOfPackage("io.zookit.tck")
                 .should()
-                .callMethodWhere(describe("makes an executor with threads of its own", CodeRulesTest::ownThreads))
+                .callMethodWhere(
+                        describe("makes an executor with threads of its own", CodeRulesTest::usesDefaultThreads))
                 .orShould()
                 .callMethodWhere(calls(
                         "java.util.concurrent.ForkJoinPool.commonPool",
@@ -462,19 +463,19 @@ class CodeRulesTest {
                         || within(type.getPackageName(), "org.apache.zookeeper"));
     }
 
-    private static boolean ownThreads(JavaCall<?> call) {
-        boolean factory = call.getTarget().getRawParameterTypes().stream()
+    private static boolean usesDefaultThreads(JavaCall<?> call) {
+        boolean takesFactoryOrExecutor = call.getTarget().getRawParameterTypes().stream()
                 .anyMatch(type -> type.isAssignableTo(ThreadFactory.class)
                         || type.getName().equals("java.util.concurrent.Executor"));
         String owner = call.getTargetOwner().getName();
         String name = call.getTarget().getName();
-        return !factory
+        return !takesFactoryOrExecutor
                 && (owner.equals("java.util.concurrent.Executors") && name.startsWith("new")
                         || owner.equals("java.util.concurrent.CompletableFuture") && name.endsWith("Async"));
     }
 
     private static ArchCondition<JavaField> holdAnImmutableValue() {
-        List<String> changing = Arrays.asList(
+        List<String> mutableTypes = Arrays.asList(
                 "java.util.ArrayList",
                 "java.util.ArrayDeque",
                 "java.util.HashMap",
@@ -496,8 +497,8 @@ class CodeRulesTest {
                 boolean concurrent = type.getPackageName().startsWith("java.util.concurrent")
                         && !type.getName().equals("java.util.concurrent.TimeUnit");
                 // A private array can be a constant table, but other classes can modify an accessible one.
-                boolean openArray = type.isArray() && !field.getModifiers().contains(JavaModifier.PRIVATE);
-                if (concurrent || openArray || changing.contains(type.getName())) {
+                boolean exposedArray = type.isArray() && !field.getModifiers().contains(JavaModifier.PRIVATE);
+                if (concurrent || exposedArray || mutableTypes.contains(type.getName())) {
                     events.add(SimpleConditionEvent.violated(field, field.getFullName() + " is a " + type.getName()));
                 }
             }

@@ -19,8 +19,8 @@ class DocumentationRulesTest {
     private static final Path ROOT = SourceTree.root();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
     private static final Pattern DOCS_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
-    private static final String POINTER = "This page has moved";
-    private static final Pattern NAMED =
+    private static final String REDIRECT_PREFIX = "This page has moved";
+    private static final Pattern QUOTED_PATH =
             Pattern.compile("`((?:docs|deploy|modules|plugins|templates)/[\\w./-]+\\.\\w+)`");
 
     private static List<Path> pages() {
@@ -86,7 +86,7 @@ class DocumentationRulesTest {
         Path page = ROOT.resolve("docs").resolve(name);
         String text = SourceTree.textOf(page);
         List<String> found = new ArrayList<>(anchors(page));
-        if (text.startsWith(POINTER)) {
+        if (text.startsWith(REDIRECT_PREFIX)) {
             LINK.matcher(text).results().forEach(link -> found.addAll(anchors(page.resolveSibling(link.group(1)))));
         }
         assertTrue(found.containsAll(List.of(headings)), () -> name + " does not lead to " + List.of(headings));
@@ -111,10 +111,10 @@ class DocumentationRulesTest {
     void everyReferencedFileExists() {
         List<String> violations = new ArrayList<>();
         for (Path page : pages()) {
-            Matcher named = NAMED.matcher(SourceTree.textOf(page));
-            while (named.find()) {
-                if (!Files.exists(ROOT.resolve(named.group(1)))) {
-                    violations.add(ROOT.relativize(page) + " names " + named.group(1));
+            Matcher quotedPath = QUOTED_PATH.matcher(SourceTree.textOf(page));
+            while (quotedPath.find()) {
+                if (!Files.exists(ROOT.resolve(quotedPath.group(1)))) {
+                    violations.add(ROOT.relativize(page) + " names " + quotedPath.group(1));
                 }
             }
         }
@@ -146,7 +146,7 @@ class DocumentationRulesTest {
         String index = SourceTree.textOf(docs.resolve("README.md"));
         for (Path page : TrackedFiles.below(docs, ".md")) {
             String name = docs.relativize(page).toString().replace('\\', '/');
-            if (!SourceTree.textOf(page).startsWith(POINTER)
+            if (!SourceTree.textOf(page).startsWith(REDIRECT_PREFIX)
                     && !name.equals("README.md")
                     && !index.contains("](" + name + ")")) {
                 violations.add("docs/README.md does not link to " + name);

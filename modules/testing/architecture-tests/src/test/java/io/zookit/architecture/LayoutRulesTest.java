@@ -288,12 +288,12 @@ class LayoutRulesTest {
     /** Reason: a plugin that uses more than the contracts cannot be replaced by another plugin. */
     @Test
     void pluginsSeeOnlyTheContractsAndTheirOwnLibraries() {
-        Set<String> ours = SourceTree.moduleNames(SOURCE_TREE.all());
+        Set<String> projectModules = SourceTree.moduleNames(SOURCE_TREE.all());
         Set<String> shared = Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j");
         // The libraries that each plugin bundles. The ensemble member and the consensus core are separate modules so
         // that they can be simulated. Code that two storages share is a library in the directory of each, and so is the
         // HTTP port.
-        Map<String, Set<String>> carried = Map.of(
+        Map<String, Set<String>> bundled = Map.of(
                 "consensus-zab",
                         Set.of(
                                 "io.zookit.ensemble",
@@ -315,8 +315,9 @@ class LayoutRulesTest {
         for (SourceModule plugin : SOURCE_TREE.plugins()) {
             requiresOf(plugin).stream()
                     .filter(name ->
-                            !carried.getOrDefault(plugin.name(), Set.of()).contains(name))
-                    .filter(name -> !shared.contains(name) && (ours.contains(name) || serverOnly.contains(name)))
+                            !bundled.getOrDefault(plugin.name(), Set.of()).contains(name))
+                    .filter(name ->
+                            !shared.contains(name) && (projectModules.contains(name) || serverOnly.contains(name)))
                     .forEach(name -> violations.add(plugin + " requires " + name));
         }
         assertNone(violations);
@@ -349,16 +350,16 @@ class LayoutRulesTest {
         List<String> violations = new ArrayList<>();
         for (SourceModule part : SOURCE_TREE.all()) {
             int exports = part.descriptor().exports().size();
-            long doors = part.descriptor().exports().stream()
+            long publicPackages = part.descriptor().exports().stream()
                     .filter(each -> !each.isQualified() && !each.source().endsWith(".internal"))
                     .count();
-            boolean closed = part.plugin() || part.name().equals("launchers");
-            boolean right = closed
+            boolean mustExportNothing = part.plugin() || part.name().equals("launchers");
+            boolean valid = mustExportNothing
                     ? exports == 0
                     : Set.of("spi", "zab", "monitoring", "pipeline", "member").contains(part.name())
                             || exports == 1
-                            || doors == 1;
-            if (!right) {
+                            || publicPackages == 1;
+            if (!valid) {
                 violations.add(part + " exports " + part.descriptor().exports());
             }
         }
@@ -395,16 +396,16 @@ class LayoutRulesTest {
             for (ModuleDescriptor.Provides provides : plugin.descriptor().provides()) {
                 provides.providers().forEach(provider -> declared.add(provides.service() + "=" + provider));
             }
-            Set<String> written = new TreeSet<>();
+            Set<String> inServiceFiles = new TreeSet<>();
             for (Path file : SourceTree.filesBelow(plugin.classes().resolve("META-INF/services"), "")) {
                 SourceTree.textOf(file)
                         .lines()
                         .map(line -> line.replaceFirst("#.*", "").strip())
                         .filter(line -> !line.isEmpty())
-                        .forEach(line -> written.add(file.getFileName() + "=" + line));
+                        .forEach(line -> inServiceFiles.add(file.getFileName() + "=" + line));
             }
-            if (declared.isEmpty() || !declared.equals(written)) {
-                violations.add(plugin + " provides " + declared + ", META-INF/services has " + written);
+            if (declared.isEmpty() || !declared.equals(inServiceFiles)) {
+                violations.add(plugin + " provides " + declared + ", META-INF/services has " + inServiceFiles);
             }
         }
         assertNone(violations);
@@ -444,12 +445,12 @@ class LayoutRulesTest {
                             .flatMap(test -> test.getAllRawSuperclasses().stream())
                             .map(JavaClass::getName)
                             .collect(Collectors.toSet());
-            List<String> wanted = new ArrayList<>(List.of("PluginPackagingContract"));
+            List<String> requiredContracts = new ArrayList<>(List.of("PluginPackagingContract"));
             for (ModuleDescriptor.Provides provides : plugin.descriptor().provides()) {
                 String service = provides.service();
-                wanted.addAll(contracts.get(service.substring(service.lastIndexOf('.') + 1)));
+                requiredContracts.addAll(contracts.get(service.substring(service.lastIndexOf('.') + 1)));
             }
-            wanted.stream()
+            requiredContracts.stream()
                     .filter(contract -> !extended.contains("io.zookit.tck." + contract))
                     .forEach(contract -> violations.add(plugin + " has no test that extends " + contract));
         }
@@ -478,13 +479,14 @@ class LayoutRulesTest {
     @Test
     @Tag("slow")
     void sourcesHaveNoTodoMarkersOrGenericNames() {
-        Predicate<String> leftover = Pattern.compile("\\b(TODO|FIXME|XXX)\\b").asPredicate();
-        Predicate<String> emptyName =
+        Predicate<String> hasTodoMarker =
+                Pattern.compile("\\b(TODO|FIXME|XXX)\\b").asPredicate();
+        Predicate<String> hasGenericName =
                 Pattern.compile("(Manager|Helper|Utils?|Impl|Common)\\.java$").asPredicate();
         List<String> violations = new ArrayList<>();
         for (SourceModule part : SOURCE_TREE.all()) {
             for (Path source : part.sources()) {
-                if (leftover.test(SourceTree.textOf(source)) || emptyName.test(source.toString())) {
+                if (hasTodoMarker.test(SourceTree.textOf(source)) || hasGenericName.test(source.toString())) {
                     violations.add(source.toString());
                 }
             }

@@ -18,10 +18,10 @@ import org.w3c.dom.Node;
 
 /** Rules about the modules of the Maven reactor, as declared in their POMs. */
 class ReactorRulesTest {
-    private static final List<String> SKIPS = List.of("maven.install.skip", "maven.deploy.skip");
+    private static final List<String> SKIP_PROPERTIES = List.of("maven.install.skip", "maven.deploy.skip");
 
     /** The project's programs and tests, which are not libraries. */
-    private static final Set<String> NO_LIBRARIES =
+    private static final Set<String> UNPUBLISHED =
             Set.of("zookit-simulator", "zookit-benchmarks", "zookit-fuzz", "zookit-launchers");
 
     /**
@@ -33,7 +33,7 @@ class ReactorRulesTest {
         List<String> violations = new ArrayList<>();
         for (Path folder : reactor()) {
             Element pom = pom(folder);
-            for (String skip : SKIPS) {
+            for (String skip : SKIP_PROPERTIES) {
                 boolean skips = text(pom, "properties", skip).equals("true");
                 if (!skips && !makesArtifact(folder, pom)) {
                     violations.add(folder
@@ -65,7 +65,7 @@ class ReactorRulesTest {
         for (SourceModule part : SourceTree.here().all()) {
             published.add(text(pom(part.folder()), "artifactId"));
         }
-        published.removeAll(NO_LIBRARIES);
+        published.removeAll(UNPUBLISHED);
         published.add("zookit-embedded");
         assertEquals(published, listed);
         String version = text(pom(SourceTree.root()), "version");
@@ -84,20 +84,20 @@ class ReactorRulesTest {
             Element pom = pom(folder);
             poms.put(text(pom, "artifactId"), pom);
         }
-        List<String> reached = new ArrayList<>(List.of("zookit-repository"));
-        for (int i = 0; i < reached.size(); i++) {
-            children(poms.get(reached.get(i)), "dependencies").stream()
+        List<String> transitiveDependencies = new ArrayList<>(List.of("zookit-repository"));
+        for (int i = 0; i < transitiveDependencies.size(); i++) {
+            children(poms.get(transitiveDependencies.get(i)), "dependencies").stream()
                     .flatMap(dependencies -> children(dependencies, "dependency").stream())
                     .map(dependency -> text(dependency, "artifactId"))
-                    .filter(name -> poms.containsKey(name) && !reached.contains(name))
-                    .forEach(reached::add);
+                    .filter(name -> poms.containsKey(name) && !transitiveDependencies.contains(name))
+                    .forEach(transitiveDependencies::add);
         }
         Set<String> missing = new TreeSet<>();
         for (SourceModule part : SourceTree.here().all()) {
             missing.add(text(pom(part.folder()), "artifactId"));
         }
-        missing.removeAll(NO_LIBRARIES);
-        reached.forEach(missing::remove);
+        missing.removeAll(UNPUBLISHED);
+        transitiveDependencies.forEach(missing::remove);
         assertEquals(Set.of(), missing, "Add these to the dependencies in assembly/repository/pom.xml");
     }
 
@@ -108,8 +108,8 @@ class ReactorRulesTest {
         for (SourceModule part : SourceTree.here().all()) {
             missing.add(text(pom(part.folder()), "artifactId"));
         }
-        Element own = pom(SourceTree.root().resolve("modules/testing/architecture-tests"));
-        children(children(own, "dependencies").get(0), "dependency")
+        Element rulesPom = pom(SourceTree.root().resolve("modules/testing/architecture-tests"));
+        children(children(rulesPom, "dependencies").get(0), "dependency")
                 .forEach(each -> missing.remove(text(each, "artifactId")));
         assertEquals(Set.of(), missing, "Add these to the dependencies of architecture-tests");
     }
@@ -175,11 +175,11 @@ class ReactorRulesTest {
     @Test
     void theScanFindsBothKindsOfModule() throws Exception {
         List<Path> reactor = reactor();
-        int without = 0;
+        int withoutArtifact = 0;
         for (Path folder : reactor) {
-            without += makesArtifact(folder, pom(folder)) ? 0 : 1;
+            withoutArtifact += makesArtifact(folder, pom(folder)) ? 0 : 1;
         }
-        assertTrue(reactor.size() > 35 && without >= 4, reactor + ", without an artifact: " + without);
+        assertTrue(reactor.size() > 35 && withoutArtifact >= 4, reactor + ", without an artifact: " + withoutArtifact);
     }
 
     /** A POM is an artifact itself. A jar needs sources, or dependencies to merge. */
@@ -222,15 +222,15 @@ class ReactorRulesTest {
 
     /** Returns the text of a nested element, or an empty string if it is missing. */
     private static String text(Element from, String... names) {
-        Element at = from;
+        Element element = from;
         for (String name : names) {
-            List<Element> found = children(at, name);
+            List<Element> found = children(element, name);
             if (found.isEmpty()) {
                 return "";
             }
-            at = found.get(0);
+            element = found.get(0);
         }
-        return at.getTextContent().strip();
+        return element.getTextContent().strip();
     }
 
     private static List<Element> children(Element parent, String name) {

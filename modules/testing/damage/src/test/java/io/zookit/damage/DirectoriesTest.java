@@ -49,11 +49,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which storage a server selects, and how it handles the data of another storage. After each step, the check must
- * agree with the startup.
+ * agree with the startup. A null value removes a key. "The record" is the {@link StorageOwnership} file.
  */
 @Tag("slow")
 class DirectoriesTest {
-    private static final String KEY = "plugin.storage";
+    private static final String STORAGE_KEY = "plugin.storage";
 
     @TempDir
     Path directory;
@@ -61,16 +61,17 @@ class DirectoriesTest {
     private final Znodes znodes = new Znodes();
 
     /** With {@code RECORDS}, the folder is beside {@code version-2}, as release 1.2.0 has created it. */
-    private Server written(Layout layout) throws IOException {
+    private Server serverWithData(Layout layout) throws IOException {
         Server server = new Server(directory, layout);
         if (layout == Layout.RECORDS) {
             Files.createDirectory(server.dataDir.resolve(MapdbLayout.FOLDER));
         }
-        write(server);
+        verifyAndWrite(server);
         return server;
     }
 
-    private void write(Server server) {
+    /** Asserts that the server starts with all acknowledged znodes, then adds three and stops it. */
+    private void verifyAndWrite(Server server) {
         server.tool("check-config").expect(0, "would start");
         try (server) {
             znodes.assertComplete(server.start());
@@ -78,7 +79,7 @@ class DirectoriesTest {
         }
     }
 
-    private static void assertRefused(Server server, String reason) throws IOException {
+    private static void assertStartupRefused(Server server, String reason) throws IOException {
         DirectoryImage before = server.image();
         server.tool("check-config").expect(2, reason);
         try (server) {
@@ -89,15 +90,20 @@ class DirectoriesTest {
         assertEquals(before.files().keySet(), server.image().files().keySet());
     }
 
-    private static int readByZooKeeper(Server server) throws IOException {
+    private static int znodesReadByApache(Server server) throws IOException {
         ZKDatabase database =
                 new ZKDatabase(new FileTxnSnapLog(server.config().dataLogDir().toFile(), server.dataDir.toFile()));
         try {
             database.loadDataBase();
-            return database.getNode("/").getChildren().size() - 1;
+            return database.getNode("/").getChildren().size() - 1; // Without /zookeeper.
+
         } finally {
             database.close();
         }
+    }
+
+    private static void assertApacheRefusesTheData(Server server) {
+        assertThrows(IOException.class, () -> znodesReadByApache(server));
     }
 
     private static void rename(Server server, String from, String to) throws IOException {
@@ -108,13 +114,13 @@ class DirectoriesTest {
 
     @Test
     void theDataSelectsTheStorageAndTheRecordKeepsIt() throws IOException {
-        Server server = written(Layout.FILES);
+        Server server = serverWithData(Layout.FILES);
         Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
         for (String other : List.of("mapdb", "encrypted+mapdb", FileEngine.ID)) {
-            assertRefused(server.set(KEY, other), "plugin.storage=files");
+            assertStartupRefused(server.set(STORAGE_KEY, other), "plugin.storage=files");
         }
-        write(server.set(KEY, null));
-        assertEquals(znodes.count(), readByZooKeeper(server));
+        verifyAndWrite(server.set(STORAGE_KEY, null));
+        assertEquals(znodes.count(), znodesReadByApache(server));
 
         rename(server, "version-2", "backup-1");
         server.start().stop();
@@ -123,9 +129,10 @@ class DirectoriesTest {
 
     @Test
     void theFilesOfARunningZooKeeperStayUnchanged() throws IOException {
-        Server server = written(Layout.FILES).set(KEY, null);
+        Server server = serverWithData(Layout.FILES).set(STORAGE_KEY, null);
         Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
         DirectoryImage before = server.image();
+        // An occupied client port stands for the running ZooKeeper.
         try (ServerSocket zookeeper = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             assertThrows(TransportException.class, server.set("clientPort", zookeeper.getLocalPort())::start);
             server.convertFrom("files").expect(3, "is in use");
@@ -141,32 +148,34 @@ class DirectoriesTest {
     @ParameterizedTest
     @EnumSource(names = {"BLOCKS", "ENCRYPTED", "ENGINE"})
     void zooKeeperFailsUntilTheDataIsConverted(Layout layout) throws IOException {
-        Server server = written(layout);
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
-        server.set(KEY, "files").convertFrom(layout.storage).expect(0, "the old data is kept in");
-        assertEquals(znodes.count(), readByZooKeeper(server));
-        write(server.set(KEY, null));
-        server.set(KEY, layout.storage).convertFrom("files", "--set-aside").expect(0, "the old data is kept in");
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
-        write(server);
+        Server server = serverWithData(layout);
+        assertApacheRefusesTheData(server);
+        server.set(STORAGE_KEY, "files").convertFrom(layout.storage).expect(0, "the old data is kept in");
+        assertEquals(znodes.count(), znodesReadByApache(server));
+        verifyAndWrite(server.set(STORAGE_KEY, null));
+        server.set(STORAGE_KEY, layout.storage)
+                .convertFrom("files", "--set-aside")
+                .expect(0, "the old data is kept in");
+        assertApacheRefusesTheData(server);
+        verifyAndWrite(server);
     }
 
     @Test
     void aStorageThatIsNotSelectedGetsItsSettingsFromTheFile() throws IOException {
-        Server server = written(Layout.ENCRYPTED).set(KEY, "files");
+        Server server = serverWithData(Layout.ENCRYPTED).set(STORAGE_KEY, "files");
         Path file = server.configFile();
         ToolRun.with(StoragePlugins.on(server.disk), "convert", Layout.ENCRYPTED.storage + ":" + file, file)
                 .expect(0, "the old data is kept in");
-        assertEquals(znodes.count(), readByZooKeeper(server));
+        assertEquals(znodes.count(), znodesReadByApache(server));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"mapdb-1", "version-2/mapdb-1"})
     void restoredFilesStopTheStartupWhateverTheirZxids(String folder) throws IOException {
-        Server server = written(Layout.FILES);
+        Server server = serverWithData(Layout.FILES);
         rename(server, "version-2", "backup-1");
         try (server) {
-            new Znodes().write(server.set(KEY, "mapdb").start(), 10);
+            new Znodes().write(server.set(STORAGE_KEY, "mapdb").start(), 10);
         }
         rename(server, "version-2", "current");
         rename(server, "backup-1", "version-2");
@@ -174,18 +183,18 @@ class DirectoriesTest {
         RollbackMarker.writeGuards(server.config());
 
         for (String storage : Arrays.asList("files", "mapdb", null)) {
-            assertRefused(server.set(KEY, storage), "several storage engines have data");
+            assertStartupRefused(server.set(STORAGE_KEY, storage), "several storage engines have data");
         }
         server.convertFrom("files", "--set-aside").expect(3, "has newer data");
         rename(server, folder, "unwanted-1");
-        write(server);
-        assertEquals(znodes.count(), readByZooKeeper(server));
+        verifyAndWrite(server);
+        assertEquals(znodes.count(), znodesReadByApache(server));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"BLOCKS", "FILES"})
     void theSourceOfAnEarlierConversionNeedsTheKey(Layout layout) throws IOException {
-        Server server = written(layout);
+        Server server = serverWithData(layout);
         Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
         try (Storage storage = server.storage()) {
             storage.open();
@@ -194,42 +203,42 @@ class DirectoriesTest {
                             StoredExtent.GIVEN_TO,
                             (layout == Layout.FILES ? "mapdb" : "files").getBytes(StandardCharsets.UTF_8));
         }
-        assertRefused(server.set(KEY, null), "has been converted");
-        write(server.set(KEY, layout.storage));
-        write(server.set(KEY, null));
+        assertStartupRefused(server.set(STORAGE_KEY, null), "has been converted");
+        verifyAndWrite(server.set(STORAGE_KEY, layout.storage));
+        verifyAndWrite(server.set(STORAGE_KEY, null));
     }
 
     @Test
     void theRecordAndTheMarkerAreNotMistakenForData() throws IOException {
-        Server server = written(Layout.RECORDS);
+        Server server = serverWithData(Layout.RECORDS);
         Directories.delete(server.dataDir.resolve("mapdb-1"));
-        assertRefused(server.set("datadir.autocreate", false), "may not be mounted");
+        assertStartupRefused(server.set("datadir.autocreate", false), "may not be mounted");
     }
 
     /** A directory in the place of the marker's temporary file makes the last step fail. */
     @Test
     void anInterruptedConversionStopsTheStartupUntilItIsRepeated() throws IOException {
-        Server server = written(Layout.RECORDS);
+        Server server = serverWithData(Layout.RECORDS);
         Path marker = RollbackMarker.in(server.dataDir);
         Files.delete(marker);
         Path obstacle = Files.createDirectories(Path.of(marker + ".tmp", "obstacle"));
-        server.set(KEY, FileEngine.ID).convertFrom("mapdb").expect(3, "repeat the command");
-        assertRefused(server, "was interrupted");
+        server.set(STORAGE_KEY, FileEngine.ID).convertFrom("mapdb").expect(3, "repeat the command");
+        assertStartupRefused(server, "was interrupted");
         server.tool("salvage", "--yes").expect(3, "convert was interrupted");
         Files.delete(obstacle);
         server.convertFrom("mapdb").expect(0, "Completed");
-        write(server);
+        verifyAndWrite(server);
     }
 
     @Test
     void aDirectoryThatCannotBeRenamedIsConvertedInBothDirections() throws IOException {
-        Server server = written(Layout.FILES);
+        Server server = serverWithData(Layout.FILES);
         Clutter.LINKS.addTo(server, server.image());
-        server.set(KEY, null).convertFrom("files").expect(0, "version-2/data.until-");
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
-        write(server);
-        server.set(KEY, "files").convertFrom("mapdb").expect(0, "compared");
-        assertEquals(znodes.count(), readByZooKeeper(server));
+        server.set(STORAGE_KEY, null).convertFrom("files").expect(0, "version-2/data.until-");
+        assertApacheRefusesTheData(server);
+        verifyAndWrite(server);
+        server.set(STORAGE_KEY, "files").convertFrom("mapdb").expect(0, "compared");
+        assertEquals(znodes.count(), znodesReadByApache(server));
         assertTrue(Files.isSymbolicLink(server.dataDir.resolve("version-2")));
     }
 
@@ -248,13 +257,13 @@ class DirectoriesTest {
         server.tool("salvage", "--restored", "--dry-run").expect(0, "The copy has");
         assertThrows(StorageException.class, server::start);
         server.tool("salvage", "--restored", "--yes").expect(0, "Start the server");
-        write(server);
+        verifyAndWrite(server);
     }
 
     @Test
     void aRepairKeepsTheStorageAndItsLinks() throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, Layout.FILES, 3)) {
-            ensemble.server(3).set(KEY, null);
+            ensemble.server(3).set(STORAGE_KEY, null);
             ensemble.start(1, 2, 3);
             Server member = ensemble.server(1);
             String status = ToolRun.of("status", ensemble.addresses()).output();
@@ -268,7 +277,7 @@ class DirectoriesTest {
                 Files.delete(member.dataDir.resolve(log));
             }
             Files.delete(member.dataDir.resolve(StorageOwnership.FILE));
-            znodes.assertComplete(member.set(KEY, null).start());
+            znodes.assertComplete(member.set(STORAGE_KEY, null).start());
             member.stop();
             assertTrue(Files.isSymbolicLink(member.dataDir.resolve("version-2")));
             assertEquals(
@@ -306,8 +315,8 @@ class DirectoriesTest {
     @ParameterizedTest
     @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
     void aDamagedLastWriteStaysUnchangedBehindAWrapper(Layout layout) throws IOException {
-        Server server = written(layout).set("plugin.storageWrappers", "forwarding");
-        write(server);
+        Server server = serverWithData(layout).set("plugin.storageWrappers", "forwarding");
+        verifyAndWrite(server);
         Path log = server.dataDir.resolve(server.image().newest("log"));
         byte[] bytes = Files.readAllBytes(log);
         Arrays.fill(
@@ -322,42 +331,42 @@ class DirectoriesTest {
 
     @Test
     void theSourceOfAConversionIsNeverHidden() throws IOException {
-        Server server = written(Layout.FILES).set(KEY, null);
+        Server server = serverWithData(Layout.FILES).set(STORAGE_KEY, null);
         server.convertFrom("files").expect(0, "compared");
         rename(server, "version-2/mapdb-1", "trial");
-        assertRefused(server, "is missing");
+        assertStartupRefused(server, "is missing");
 
         rename(server, "trial", "version-2/mapdb-1");
         rename(server, server.setAside().get(0).getFileName().toString(), "data.until-20200101-000000");
-        assertRefused(server, "has writes from after its conversion");
+        assertStartupRefused(server, "has writes from after its conversion");
     }
 
     @Test
     void aDamagedRecordOrMarkerIsRewritten() throws IOException {
-        Server server = written(Layout.RECORDS).set(KEY, null);
+        Server server = serverWithData(Layout.RECORDS).set(STORAGE_KEY, null);
         for (String damaged : List.of("", "exclusive=mapdb\nowner=map")) {
             Files.writeString(server.dataDir.resolve(StorageOwnership.FILE), damaged);
             Files.writeString(RollbackMarker.in(server.dataDir), damaged);
-            write(server);
+            verifyAndWrite(server);
             assertEquals(
                     Optional.of("mapdb"), StorageOwnership.read(server.config()).exclusiveOwner());
-            assertThrows(IOException.class, () -> readByZooKeeper(server));
+            assertApacheRefusesTheData(server);
         }
     }
 
     @Test
     void anEmptyServerUsesTheVolumeThatWasPreparedForZooKeeper() throws IOException {
-        Server server = new Server(directory, Layout.FILES).set(KEY, null);
+        Server server = new Server(directory, Layout.FILES).set(STORAGE_KEY, null);
         Path volume = Files.createDirectory(directory.resolve("volume"));
         Files.createSymbolicLink(Files.createDirectories(server.dataDir).resolve("version-2"), volume);
-        write(server);
+        verifyAndWrite(server);
         assertTrue(Files.notExists(MapdbLayout.inside(server.dataDir)));
-        assertEquals(znodes.count(), readByZooKeeper(server));
+        assertEquals(znodes.count(), znodesReadByApache(server));
         server.convertFrom("files").expect(0, "compared");
-        write(server);
+        verifyAndWrite(server);
         assertTrue(MapdbLayout.isIn(volume));
-        server.set(KEY, FileEngine.ID).convertFrom("mapdb").expect(0, "the converted data is outside it");
-        write(server);
+        server.set(STORAGE_KEY, FileEngine.ID).convertFrom("mapdb").expect(0, "the converted data is outside it");
+        verifyAndWrite(server);
     }
 
     @Test
@@ -368,15 +377,15 @@ class DirectoriesTest {
             znodes.write(server.start(), 3);
             server.takeSnapshot();
         }
-        keepOnly(server, "(snapshot|log)\\..*");
+        deleteFilesExcept(server, "(snapshot|log)\\..*");
         assertFalse(server.tool("check-config").output().contains(warning));
-        keepOnly(server, "snapshot\\..*");
+        deleteFilesExcept(server, "snapshot\\..*");
         server.tool("check-config").expect(0, warning);
-        write(server);
+        verifyAndWrite(server);
         assertFalse(server.tool("check-config").output().contains(warning));
     }
 
-    private static void keepOnly(Server server, String names) throws IOException {
+    private static void deleteFilesExcept(Server server, String names) throws IOException {
         for (Path root : Directories.of(server.config())) {
             for (Path file : Directories.list(root.resolve("version-2"))) {
                 if (!file.getFileName().toString().matches(names)) {
@@ -394,9 +403,9 @@ class DirectoriesTest {
             znodes.write(member, 3);
             member.awaitStored(member.zxid());
             member.stop();
-            member.set(KEY, null).convertFrom("files").expect(0, "compared");
+            member.set(STORAGE_KEY, null).convertFrom("files").expect(0, "compared");
             rename(member, "version-2/mapdb-1", "lost");
-            assertRefused(member, "To copy the data from the other members");
+            assertStartupRefused(member, "To copy the data from the other members");
             Directories.delete(member.dataDir.resolve("version-2/log.00"));
             znodes.assertComplete(member.start());
         }
@@ -404,31 +413,31 @@ class DirectoriesTest {
 
     @Test
     void theLayoutCanBeChangedInBothDirections() throws IOException {
-        Server server = written(Layout.BLOCKS).set(KEY, null);
+        Server server = serverWithData(Layout.BLOCKS).set(STORAGE_KEY, null);
         Path logs = server.config().dataLogDir();
         Files.move(MapdbLayout.inside(logs), logs.resolve("mapdb-1"));
-        assertRefused(server, "both inside and beside");
+        assertStartupRefused(server, "both inside and beside");
         server.tool("salvage", "--yes").expect(3, "both inside and beside");
         Files.move(MapdbLayout.inside(server.dataDir), server.dataDir.resolve("mapdb-1"));
-        write(server);
+        verifyAndWrite(server);
         server.tool("check-config").expect(0, "saves nothing");
         assertEquals(List.of(RollbackMarker.in(server.dataDir)), Directories.list(server.dataDir.resolve("version-2")));
 
         rename(server, "mapdb-1", "version-2/mapdb-1");
-        write(server);
+        verifyAndWrite(server);
         assertTrue(Files.notExists(RollbackMarker.in(server.dataDir)));
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        assertApacheRefusesTheData(server);
     }
 
     @ParameterizedTest
     @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
     void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
-        Server server = written(layout);
+        Server server = serverWithData(layout);
         Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
         new DirectoryStorageLocation(server.config(), ServerClock.system(), server::storage)
                 .setAside(Map.of("unsynced", new byte[1]));
         assertTrue(Files.notExists(server.dataDir.resolve(folder)));
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        assertApacheRefusesTheData(server);
         assertTrue(server.storage()
                 .location()
                 .contains(server.dataDir.resolve(folder).toString()));
@@ -437,7 +446,7 @@ class DirectoriesTest {
     @ParameterizedTest
     @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
     void aSalvageKeepsTheLayout(Layout layout, String folder) throws IOException {
-        Server server = written(layout);
+        Server server = serverWithData(layout);
         try (server) {
             server.start().awaitServing().takeSnapshot();
             znodes.copy().write(server, 1);
@@ -448,35 +457,35 @@ class DirectoriesTest {
         server.tool("salvage", "--yes").expect(0, "The old data is kept");
         assertTrue(Files.isDirectory(server.setAside().get(0).resolve(folder)));
         assertTrue(server.image().newest("snapshot").startsWith(folder));
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
-        write(server);
+        assertApacheRefusesTheData(server);
+        verifyAndWrite(server);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"RECORDS", "BLOCKS"})
     void aCleanStopRestoresADeletedMarker(Layout layout) throws IOException {
-        Server server = written(layout);
+        Server server = serverWithData(layout);
         try (server) {
             server.start();
             for (Path root : Directories.of(server.config())) {
                 RollbackMarker.deleteIn(root.resolve("version-2"));
             }
         }
-        assertThrows(IOException.class, () -> readByZooKeeper(server));
+        assertApacheRefusesTheData(server);
     }
 
     @Test
     void aPluginThatDelegatesToMapdbNeedsTheFolderBesideVersion2() throws IOException {
-        Server server = written(Layout.BLOCKS);
+        Server server = serverWithData(Layout.BLOCKS);
         PluginSource plugins = PluginSource.several(
                 StoragePlugins.on(server.disk), new PluginSource.Instances(List.of(new Delegating())));
-        Config config = server.set(KEY, "delegating")
+        Config config = server.set(STORAGE_KEY, "delegating")
                 .set("storage.mapdb.snapshotFormat", null)
                 .config();
         String refusal = assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins))
                 .getMessage();
         assertTrue(refusal.contains("Set plugin.storage=mapdb"), refusal);
-        write(server.set(KEY, "mapdb"));
+        verifyAndWrite(server.set(STORAGE_KEY, "mapdb"));
         rename(server, "version-2/mapdb-1", "mapdb-1");
         try (ZookitServer running = ZookitServer.start(config, plugins)) {
             assertFalse(running.isStopped());
@@ -508,14 +517,14 @@ class DirectoriesTest {
 
     @Test
     void aMigratedServerReportsWhatANewDiskChanges() throws IOException {
-        Server server = written(Layout.FILES);
+        Server server = serverWithData(Layout.FILES);
         assertFalse(server.tool("check-config").output().contains("a server that starts empty"));
-        server.set(KEY, null).tool("check-config").expect(0, "a server that starts empty");
+        server.set(STORAGE_KEY, null).tool("check-config").expect(0, "a server that starts empty");
     }
 
     @Test
     void dataThatIsSetAsideStaysPrivate() throws IOException {
-        Server server = written(Layout.FILES).set(KEY, null);
+        Server server = serverWithData(Layout.FILES).set(STORAGE_KEY, null);
         var mode = PosixFilePermissions.fromString("rwx------");
         Files.setPosixFilePermissions(server.dataDir.resolve("version-2"), mode);
         server.convertFrom("files").expect(0, "compared");

@@ -96,7 +96,7 @@ class ReclaimTest {
             assertReclaims(server, "left: snapshots");
             assertReclaims(server, "left: snapshots");
 
-            assertEquals(List.of(0L, 1L, 1L, 1L), olderSnapshots);
+            assertEquals(List.of(0L, 1L, 1L, 1L), olderSnapshots, "snapshots on disk as each new one is renamed");
             znodes.assertComplete(server);
         }
     }
@@ -133,7 +133,7 @@ class ReclaimTest {
     @ParameterizedTest
     @EnumSource(names = {"RECORDS", "FILES", "ENCRYPTED"})
     void aNearlyFullDiskFreesTheCurrentLogFileWithoutAWrite(Layout layout) throws IOException {
-        ModelDisk disk = new ModelDisk(directory);
+        SingleDirectoryVolume disk = new SingleDirectoryVolume(directory);
         try (Server server = new Server(directory, layout).on(disk)) {
             server.set("autopurge.purgeInterval", 1)
                     .set("limits.freeSpaceFloorBytes", 4 << 20)
@@ -193,7 +193,7 @@ class ReclaimTest {
             znodes.write(server, 5);
             assertReclaims(server, "log from nowhere");
 
-            // One block has room for about 20 sessions.
+            // One block holds about 20 sessions.
             for (int session = 0; session < 50; session++) {
                 disk.fill();
                 znodes.assertComplete(server);
@@ -202,11 +202,11 @@ class ReclaimTest {
     }
 
     /** Reports the free space of a volume that holds only one directory. */
-    private static final class ModelDisk extends FailingDisk {
+    private static final class SingleDirectoryVolume extends FailingDisk {
         private final Path root;
         private volatile long capacityBytes = 1L << 40;
 
-        ModelDisk(Path root) {
+        SingleDirectoryVolume(Path root) {
             this.root = root;
         }
 
@@ -223,7 +223,7 @@ class ReclaimTest {
             File[] children = file.listFiles();
             return children == null
                     ? file.length()
-                    : Stream.of(children).mapToLong(ModelDisk::size).sum();
+                    : Stream.of(children).mapToLong(SingleDirectoryVolume::size).sum();
         }
     }
 

@@ -88,7 +88,7 @@ class RestoreSweepTest {
         return List.copyOf(sample.values());
     }
 
-    private FileCopy.Moments run(Server server, Runnable start, Runnable stop) throws IOException {
+    private FileCopy.Moments recordMoments(Server server, Runnable start, Runnable stop) throws IOException {
         start.run();
         znodes.write(server, 10);
         server.takeSnapshot();
@@ -109,14 +109,14 @@ class RestoreSweepTest {
     }
 
     /** Returns how many znodes the copy must yield. */
-    private int expected(Layout layout, FileCopy copy, DirectoryImage image) throws IOException {
-        int known =
+    private int minimumZnodes(Layout layout, FileCopy copy, DirectoryImage image) throws IOException {
+        int acknowledged =
                 switch (copy) {
                     case OF_STOPPED_SERVER, ACROSS_RESTART_VALUES_FIRST -> znodes.count();
                     case OF_FROZEN_SERVER, SLOW_VALUES_FIRST -> copiedZnodes + 6;
                     default -> copiedZnodes;
                 };
-        return layout == Layout.FILES ? Math.max(known, readByApache(image)) : known;
+        return layout == Layout.FILES ? Math.max(acknowledged, readByApache(image)) : acknowledged;
     }
 
     private int readByApache(DirectoryImage image) throws IOException {
@@ -136,27 +136,27 @@ class RestoreSweepTest {
     @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
     void standaloneServerServesTheCopy(Layout layout) throws IOException {
         try (Server server = new Server(directory, layout)) {
-            FileCopy.Moments moments = run(server, server::start, server::stop);
+            FileCopy.Moments moments = recordMoments(server, server::start, server::stop);
             for (FileCopy copy : FileCopy.values()) {
-                int expected = expected(layout, copy, copy.of(moments));
+                int expected = minimumZnodes(layout, copy, copy.of(moments));
                 for (Clutter clutter : Clutter.values()) {
                     copy.of(moments).restore(server.dataDir);
-                    Map<Path, byte[]> added = clutter.addTo(server, moments.stopped());
+                    Map<Path, byte[]> clutterFiles = clutter.addTo(server, moments.stopped());
                     try {
                         server.start();
                     } catch (CorruptStorageException refusal) {
                         assertTrue(refusal.getMessage().contains(COMMAND), refusal::getMessage);
-                        accept(server).start();
+                        acceptRestoredData(server).start();
                     }
                     assertTrue(Znodes.countOn(server) >= expected, copy + " with " + clutter);
                     server.stop();
-                    assertUnchanged(added);
+                    assertUnchanged(clutterFiles);
                 }
             }
         }
     }
 
-    private static Server accept(Server server) {
+    private static Server acceptRestoredData(Server server) {
         server.stop();
         server.tool("salvage", "--restored", "--yes").expect(0, "Start the server");
         return server;
@@ -172,12 +172,12 @@ class RestoreSweepTest {
     @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
     void ensembleServesTheCopy(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
-            FileCopy.Moments moments = run(ensemble.server(1), () -> ensemble.start(1, 2, 3), ensemble::stop);
+            FileCopy.Moments moments = recordMoments(ensemble.server(1), () -> ensemble.start(1, 2, 3), ensemble::stop);
             List<DirectoryImage> intact =
                     List.of(ensemble.server(2).image(), ensemble.server(3).image());
             for (Procedure procedure : procedures(layout)) {
                 DirectoryImage copy = procedure.copy().of(moments);
-                Map<Path, byte[]> added = new TreeMap<>();
+                Map<Path, byte[]> clutterFiles = new TreeMap<>();
                 for (int id = 1; id <= 3; id++) {
                     Server server = ensemble.server(id);
                     if (id <= procedure.target().restored) {
@@ -188,17 +188,17 @@ class RestoreSweepTest {
                         new DirectoryImage(new TreeMap<>()).restore(server.dataDir);
                     }
                     Files.writeString(Files.createDirectories(server.dataDir).resolve("myid"), Integer.toString(id));
-                    added.putAll(procedure.clutter().addTo(server, moments.stopped()));
+                    clutterFiles.putAll(procedure.clutter().addTo(server, moments.stopped()));
                 }
-                int expected = expected(layout, procedure.copy(), copy);
-                assertDoesNotThrow(() -> check(ensemble, procedure, expected), procedure::toString);
+                int expected = minimumZnodes(layout, procedure.copy(), copy);
+                assertDoesNotThrow(() -> startAndVerify(ensemble, procedure, expected), procedure::toString);
                 ensemble.stop();
-                assertUnchanged(added);
+                assertUnchanged(clutterFiles);
             }
         }
     }
 
-    private void check(Ensemble ensemble, Procedure procedure, int expected) throws IOException {
+    private void startAndVerify(Ensemble ensemble, Procedure procedure, int expected) throws IOException {
         Target target = procedure.target();
         List<Server> members =
                 IntStream.rangeClosed(1, 3).mapToObj(ensemble::server).toList();
@@ -214,13 +214,10 @@ class RestoreSweepTest {
         if (!procedure.othersStartFirst()) {
             others.forEach(Server::start);
         }
-        if (target == Target.ONE_BESIDE_INTACT
-                && (procedure.clutter() != Clutter.LINKS
-                        || !members.get(0)
-                                .config()
-                                .text("plugin.storage")
-                                .orElseThrow()
-                                .equals(FileEngine.ID))) {
+        String storage = members.get(0).config().text("plugin.storage").orElseThrow();
+        boolean linkedEngine = procedure.clutter() == Clutter.LINKS && storage.equals(FileEngine.ID);
+        // The intact majority repairs the restored member without an operator.
+        if (target == Target.ONE_BESIDE_INTACT && !linkedEngine) {
             members.forEach(znodes::assertComplete);
             return;
         }
@@ -234,15 +231,14 @@ class RestoreSweepTest {
             assertTrue(ToolRun.of("status", server.connectString()).output().contains(COMMAND));
             assertEquals(List.of(), server.setAside());
         }
-        waiting.forEach(RestoreSweepTest::accept);
+        waiting.forEach(RestoreSweepTest::acceptRestoredData);
         waiting.forEach(Server::start);
         // If two restored members elect a leader first, the intact one keeps its newer data and waits for a decision.
-        for (Server server : target == Target.TWO_BESIDE_INTACT ? restored : members) {
+        List<Server> serving = target == Target.TWO_BESIDE_INTACT ? restored : members;
+        for (Server server : serving) {
             Server.await("the data on " + server.connectString(), () -> server.servesZnodes(expected));
         }
-        for (Server server : target == Target.TWO_BESIDE_INTACT ? restored : members) {
-            assertTrue(Znodes.countOn(server) >= expected);
-        }
+        serving.forEach(server -> assertTrue(Znodes.countOn(server) >= expected));
         assertFalse(members.stream().anyMatch(Server::hasFailed));
     }
 }

@@ -47,7 +47,7 @@ class ContinuityTest {
     private static final RestoreOptions OVERWRITE =
             new RestoreOptions(null, null, true, true, 1_000, null, VERSION_MARGIN);
     private static final List<Acl> WITHOUT_ADMIN = List.of(new Acl(Permissions.ALL & ~Permissions.ADMIN, Id.ANYONE));
-    private static final String USAGE = "/zookeeper/quota/app/zookeeper_stats";
+    private static final String QUOTA_STATS = "/zookeeper/quota/app/zookeeper_stats";
 
     @TempDir
     Path directory = Path.of("");
@@ -76,7 +76,7 @@ class ContinuityTest {
         return new SavedZnode(path, bytes("data"), Acl.OPEN_UNSAFE, EphemeralOwner.PERSISTENT, counter, version);
     }
 
-    private void write(long zxid, SavedZnode... saved) throws IOException {
+    private void writeBackup(long zxid, SavedZnode... saved) throws IOException {
         try (BackupWriter writer = new BackupWriter(file, new Header(zxid, 0, "old:2181", "/", AncestorAcls.NONE))) {
             writer.write(znode("/", 0, 0));
             for (SavedZnode each : saved) {
@@ -100,22 +100,22 @@ class ContinuityTest {
         return restore(server.connectString(), options);
     }
 
-    private int counter(String path) {
+    private int sequenceCounter(String path) {
         return SequenceNumbers.counter(znodes.get(path).stat());
     }
 
-    private long epoch() {
+    private long currentEpoch() {
         return Zxid.epoch(znodes.set("/", null, Client.ANY_VERSION).mzxid());
     }
 
-    private ErrorCode refusal(Change... changes) {
+    private ErrorCode errorOfMulti(Change... changes) {
         return assertThrows(ClientException.class, () -> Client.await(client.multi(List.of(changes))))
                 .code();
     }
 
     @Test
     void countersEndAboveEveryChildEvenIfTheBackupStoredALowerOne() throws IOException {
-        write(
+        writeBackup(
                 1,
                 znode("/low", 1, 0),
                 znode("/low/item-0000000041", 0, 0),
@@ -126,66 +126,66 @@ class ContinuityTest {
         assertEquals(List.of(), restore(DEFAULTS).notes());
 
         assertEquals("/low/item-0000000042", znodes.create("/low/item-", null, CreateMode.PERSISTENT_SEQUENTIAL));
-        assertEquals(900_000_000, counter("/drained"));
+        assertEquals(900_000_000, sequenceCounter("/drained"));
         assertEquals(List.of(), znodes.children("/drained"));
-        assertEquals(1, counter("/timestamps"));
-        assertEquals(71, counter("/"));
+        assertEquals(1, sequenceCounter("/timestamps"), "a timestamp is not a sequence number");
+        assertEquals(71, sequenceCounter("/"));
     }
 
     @Test
     void restoringOneChildRaisesTheCounterOfItsExistingParent() throws IOException {
         znodes.create("/queue", null, CreateMode.PERSISTENT);
-        write(1, znode("/queue", 9, 0), znode("/queue/item-0000000008", 0, 0));
+        writeBackup(1, znode("/queue", 9, 0), znode("/queue/item-0000000008", 0, 0));
         restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0, null, VERSION_MARGIN));
-        assertEquals(9, counter("/queue"));
+        assertEquals(9, sequenceCounter("/queue"));
     }
 
     @Test
     void withoutAdminPermissionCountersAreCountedUpWithinTheBudget() throws IOException {
-        write(
+        writeBackup(
                 1,
                 new SavedZnode("/near", null, WITHOUT_ADMIN, EphemeralOwner.PERSISTENT, 50, 3),
                 new SavedZnode("/far", null, WITHOUT_ADMIN, EphemeralOwner.PERSISTENT, 5_000, 0),
                 znode("/far/item-0000000020", 0, 0));
         RestoreSummary summary = restore(DEFAULTS);
 
-        assertEquals(50, counter("/near"));
-        assertEquals(21, counter("/far"));
-        assertOne("/far (21 instead of 5000)", summary.notes());
-        assertOne("data version: /near", summary.warnings());
+        assertEquals(50, sequenceCounter("/near"));
+        assertEquals(21, sequenceCounter("/far"));
+        assertOnlyMessageContains("/far (21 instead of 5000)", summary.notes());
+        assertOnlyMessageContains("data version: /near", summary.warnings());
     }
 
     @Test
     void aNewEnsembleContinuesAboveTheEpochAndVersionsOfTheBackup() throws IOException {
-        write(Zxid.of(7, 99), znode("/numbers", 0, 100), znode("/untouched", 0, 0));
+        writeBackup(Zxid.of(7, 99), znode("/numbers", 0, 100), znode("/untouched", 0, 0));
         assertEquals(List.of(), restore(DEFAULTS).warnings());
 
-        assertEquals(1_007, epoch());
-        assertEquals(1_000_100, znodes.get("/numbers").stat().version());
+        assertEquals(7 + RestoreOptions.EPOCH_MARGIN, currentEpoch());
+        assertEquals(100 + VERSION_MARGIN, znodes.get("/numbers").stat().version());
         assertArrayEquals(bytes("data"), znodes.get("/numbers").bytes());
         assertEquals(0, znodes.get("/untouched").stat().version());
     }
 
     @Test
     void marginsAreConfigurableAndApplyBelowAChroot() throws IOException {
-        write(Zxid.of(7, 99), znode("/numbers", 2_000_000, 100), znode("/nearly-full", 0, Integer.MAX_VALUE - 2));
+        writeBackup(Zxid.of(7, 99), znode("/numbers", 2_000_000, 100), znode("/nearly-full", 0, Integer.MAX_VALUE - 2));
         RestoreSummary summary =
                 restore(server.connectString() + "/sub", new RestoreOptions("/", null, true, false, 0, 3, 5));
 
-        assertEquals(10, epoch());
-        assertEquals(105, znodes.get("/sub/numbers").stat().version());
-        assertEquals(2_000_000, counter("/sub/numbers"));
+        assertEquals(7 + 3, currentEpoch());
+        assertEquals(100 + 5, znodes.get("/sub/numbers").stat().version());
+        assertEquals(2_000_000, sequenceCounter("/sub/numbers"));
         assertEquals(
                 Integer.MAX_VALUE - 2, znodes.get("/sub/nearly-full").stat().version());
-        assertOne("too high to add the margin: /sub/nearly-full", summary.warnings());
+        assertOnlyMessageContains("too high to add the margin: /sub/nearly-full", summary.warnings());
     }
 
     @Test
     void anEnsembleInUseKeepsItsEpochWithoutTheSuperuser() throws IOException {
         znodes.create("/in-use", null, CreateMode.PERSISTENT);
-        write(Zxid.of(7, 99), znode("/app", 0, 0));
-        assertOne("requires the superuser", restore(DEFAULTS).warnings());
-        assertEquals(0, epoch());
+        writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
+        assertOnlyMessageContains("requires the superuser", restore(DEFAULTS).warnings());
+        assertEquals(0, currentEpoch());
     }
 
     @Test
@@ -199,11 +199,11 @@ class ContinuityTest {
         RestoreSummary summary = restore(new RestoreOptions(null, null, true, true, 0, null, 0));
 
         assertEquals(List.of(), summary.warnings());
-        assertEquals(0, epoch());
+        assertEquals(0, currentEpoch());
         assertEquals(6, znodes.get("/numbers").stat().version());
 
         restore(OVERWRITE);
-        assertEquals(1_000_001, znodes.get("/numbers").stat().version());
+        assertEquals(1 + VERSION_MARGIN, znodes.get("/numbers").stat().version());
     }
 
     @Test
@@ -211,11 +211,13 @@ class ContinuityTest {
         znodes.create("/in-use", null, CreateMode.PERSISTENT);
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, Acl.OPEN_UNSAFE, 0)), Map.of());
         assertEquals(List.of(), restore(DEFAULTS).notes());
-        write(0);
-        assertOne("/ did not get the backup's data", restore(DEFAULTS).notes());
+        writeBackup(0);
+        assertOnlyMessageContains(
+                "/ did not get the backup's data", restore(DEFAULTS).notes());
 
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
-        assertOne("/ did not get the backup's ACL", restore(DEFAULTS).notes());
+        assertOnlyMessageContains(
+                "/ did not get the backup's ACL", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
         assertEquals(List.of(), restore(DEFAULTS).notes());
     }
@@ -263,13 +265,14 @@ class ContinuityTest {
         List<Acl> withoutDelete = List.of(new Acl(Permissions.ALL & ~Permissions.DELETE, Id.ANYONE));
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, withoutDelete, 0)), Map.of());
         assertEquals(List.of(), restore(DEFAULTS).notes());
-        write(0);
+        writeBackup(0);
         assertEquals(List.of(), restore(DEFAULTS).notes());
         assertArrayEquals(bytes("data"), znodes.get("/").bytes());
 
         // An open root would get this ACL without a note.
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/", null, WITHOUT_ADMIN, 0)), Map.of());
-        assertOne("because it has a restricted one", restore(DEFAULTS).notes());
+        assertOnlyMessageContains(
+                "because it has a restricted one", restore(DEFAULTS).notes());
         assertEquals(List.of(), restore(OVERWRITE).notes());
         assertEquals(List.of(), restore(DEFAULTS).notes());
     }
@@ -278,7 +281,7 @@ class ContinuityTest {
     void ancestorsThatAreCreatedOpenAreReported() throws IOException {
         znodes.create("/app", null, CreateMode.PERSISTENT);
         BackupExport.write(file, 0, 0, List.of(znode("/app/a/b/config", 0, 0)), Map.of());
-        assertOne("[/app/a, /app/a/b]", restore(DEFAULTS).warnings());
+        assertOnlyMessageContains("[/app/a, /app/a/b]", restore(DEFAULTS).warnings());
         assertEquals(List.of(), restore(OVERWRITE).warnings());
     }
 
@@ -306,7 +309,7 @@ class ContinuityTest {
     void aProtectedSubtreeIsNotRestoredBelowAncestorsWithUnknownAcls() throws IOException {
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/a/config", null, WITHOUT_ADMIN, 0)), Map.of());
         BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
-        assertOne("[/a] do not exist", List.of(refused.getMessage()));
+        assertOnlyMessageContains("[/a] do not exist", List.of(refused.getMessage()));
         assertEquals(List.of("zookeeper"), znodes.children("/"));
         znodes.create("/a", null, CreateMode.PERSISTENT);
         assertEquals(1, restore(DEFAULTS).created());
@@ -321,18 +324,18 @@ class ContinuityTest {
                 List.of(znode("/a/config", 0, 0)),
                 Map.of("/a", List.of(new Acl(Permissions.READ, Id.ANYONE))));
         BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
-        assertOne("cannot create /a/config", List.of(refused.getMessage()));
+        assertOnlyMessageContains("cannot create /a/config", List.of(refused.getMessage()));
         assertEquals(List.of("zookeeper"), znodes.children("/"));
     }
 
     @Test
     void aSubtreeThatTheBackupLacksIsRefused() throws IOException {
-        write(Zxid.of(7, 99), znode("/app", 0, 0));
+        writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
         BackupException refused = assertThrows(
                 BackupException.class,
                 () -> restore(new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN)));
-        assertOne("/ap is not in the backup", List.of(refused.getMessage()));
-        assertEquals(0, epoch());
+        assertOnlyMessageContains("/ap is not in the backup", List.of(refused.getMessage()));
+        assertEquals(0, currentEpoch());
         assertEquals(
                 1,
                 restore(new RestoreOptions(null, "/app", true, true, 0, null, VERSION_MARGIN))
@@ -342,33 +345,36 @@ class ContinuityTest {
     @Test
     void theExtensionsRefuseUnauthorizedAndInvalidRequests() {
         assertEquals(
-                ErrorCode.BAD_ARGUMENTS, refusal(new Change.Check(RestorePaths.EPOCH, RestorePaths.EPOCH_MAX + 1)));
+                ErrorCode.BAD_ARGUMENTS,
+                errorOfMulti(new Change.Check(RestorePaths.EPOCH, RestorePaths.EPOCH_MAX + 1)));
         znodes.create("/app", null, CreateMode.PERSISTENT, WITHOUT_ADMIN, 0);
         znodes.create("/admin", null, CreateMode.PERSISTENT, List.of(new Acl(Permissions.ADMIN, Id.ANYONE)), 0);
         byte[] counter = ByteBuffer.allocate(Integer.BYTES).putInt(50).array();
 
-        assertEquals(ErrorCode.NO_AUTH, refusal(new Change.Check(RestorePaths.EPOCH, 5)));
+        assertEquals(ErrorCode.NO_AUTH, errorOfMulti(new Change.Check(RestorePaths.EPOCH, 5)));
         for (String path : List.of("/app", "/admin")) {
-            assertEquals(ErrorCode.NO_AUTH, refusal(new Change.SetData(RestorePaths.VERSION + path, null, 50)));
-            assertEquals(ErrorCode.NO_AUTH, refusal(new Change.Create(RestorePaths.COUNTER + path + "/x", counter)));
+            assertEquals(ErrorCode.NO_AUTH, errorOfMulti(new Change.SetData(RestorePaths.VERSION + path, null, 50)));
+            assertEquals(
+                    ErrorCode.NO_AUTH, errorOfMulti(new Change.Create(RestorePaths.COUNTER + path + "/x", counter)));
         }
-        assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(new Change.Create(RestorePaths.COUNTER + "/x", new byte[3])));
+        assertEquals(
+                ErrorCode.BAD_ARGUMENTS, errorOfMulti(new Change.Create(RestorePaths.COUNTER + "/x", new byte[3])));
         assertEquals(
                 ErrorCode.NO_AUTH,
                 Client.await(client.getTogether(List.of(RestorePaths.RAW + "/admin")))
                         .parts()
                         .get(0)
                         .error());
-        assertEquals(0, epoch());
-        assertEquals(0, counter("/app"));
+        assertEquals(0, currentEpoch());
+        assertEquals(0, sequenceCounter("/app"));
     }
 
     @Test
     void aBackupCannotInvokeTheExtensions() throws IOException {
         znodes.set("/", bytes("data"), Client.ANY_VERSION);
         znodes.create("/victim", null, CreateMode.PERSISTENT);
-        write(1, znode(RestorePaths.COUNTER + "/victim/planted", 0, 0));
-        assertOne("are reserved", restore(DEFAULTS).notes());
+        writeBackup(1, znode(RestorePaths.COUNTER + "/victim/planted", 0, 0));
+        assertOnlyMessageContains("are reserved", restore(DEFAULTS).notes());
         assertEquals(List.of(), znodes.children("/victim"));
     }
 
@@ -380,7 +386,7 @@ class ContinuityTest {
                 "/zookeeper/quota/app/zookeeper_limits",
                 bytes("count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=3"),
                 CreateMode.PERSISTENT);
-        znodes.create(USAGE, bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
+        znodes.create(QUOTA_STATS, bytes("count=0,bytes=0"), CreateMode.PERSISTENT);
         backUp(server.connectString());
         znodes.create("/app/a", bytes("12345"), CreateMode.PERSISTENT);
         znodes.create("/app/b", bytes("12"), CreateMode.PERSISTENT);
@@ -388,8 +394,8 @@ class ContinuityTest {
         for (RestoreOptions options :
                 List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0, null, VERSION_MARGIN))) {
             restore(options);
-            assertArrayEquals(bytes("count=3,bytes=7"), znodes.get(USAGE).bytes());
-            assertEquals(ErrorCode.QUOTA_EXCEEDED, refusal(new Change.Create("/app/c", null)));
+            assertArrayEquals(bytes("count=3,bytes=7"), znodes.get(QUOTA_STATS).bytes());
+            assertEquals(ErrorCode.QUOTA_EXCEEDED, errorOfMulti(new Change.Create("/app/c", null)));
         }
     }
 
@@ -404,22 +410,22 @@ class ContinuityTest {
                 "/container", EphemeralOwner.CONTAINER,
                 "/ttl", EphemeralOwner.ofTtl(86_400_000));
         backUp(server.connectString() + "/from");
-        assertEquals(expected, owners());
+        assertEquals(expected, ownersInBackup());
 
         assertEquals(
                 List.of(), restore(server.connectString() + "/to", DEFAULTS).notes());
         backUp(server.connectString() + "/to");
-        assertEquals(expected, owners());
+        assertEquals(expected, ownersInBackup());
         assertEquals(0, znodes.get("/to/container").stat().ephemeralOwner(), "standard reads hide the type");
 
         try (LocalServer withoutTtl = new LocalServer(directory.resolve("other"), Map.of("enforceQuota", "true"))) {
-            assertOne(
+            assertOnlyMessageContains(
                     "restored as a persistent znode: /ttl",
                     restore(withoutTtl.connectString(), DEFAULTS).notes());
         }
     }
 
-    private Map<String, Long> owners() throws IOException {
+    private Map<String, Long> ownersInBackup() throws IOException {
         Map<String, Long> owners = new HashMap<>();
         try (BackupReader reader = BackupReader.open(file)) {
             for (SavedZnode each = reader.next(); each != null; each = reader.next()) {
@@ -439,16 +445,16 @@ class ContinuityTest {
 
         assertEquals(9, summary.backup().znodes());
         assertEquals(List.of(), summary.notes());
-        assertOne("has no data versions", summary.warnings());
+        assertOnlyMessageContains("has no data versions", summary.warnings());
         assertTrue(summary.marginsApplied());
         assertArrayEquals(bytes("hello"), znodes.get("/app").bytes());
         assertNull(znodes.get("/app/queue").bytes());
         assertEquals(
                 new Id("digest", "DOMAIN\\user:aGFzaA=="),
                 Client.await(client.accessList("/app/secured")).entries().get(1).id());
-        assertEquals(2, counter("/app/queue"));
-        assertEquals(8, counter("/app/copied"));
-        assertEquals(1_000, epoch());
+        assertEquals(2, sequenceCounter("/app/queue"));
+        assertEquals(8, sequenceCounter("/app/copied"));
+        assertEquals(RestoreOptions.EPOCH_MARGIN, currentEpoch());
     }
 
     /** Together, these paths exceed the size limit of one request. */
@@ -464,7 +470,7 @@ class ContinuityTest {
         assertEquals(150, znodes.children("/copy" + parent).size());
     }
 
-    private static void assertOne(String part, List<String> messages) {
+    private static void assertOnlyMessageContains(String part, List<String> messages) {
         assertTrue(messages.size() == 1 && messages.get(0).contains(part), messages::toString);
     }
 

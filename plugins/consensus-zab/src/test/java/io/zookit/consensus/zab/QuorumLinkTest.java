@@ -28,7 +28,7 @@ class QuorumLinkTest {
     private static final int PACKETS = 400;
 
     /** 8 MB in kilobytes, with one extra kilobyte charged for each packet. */
-    private static final int KEPT_MAX = (8 << 10) / 101;
+    private static final int QUEUED_PACKETS_MAX = (8 << 10) / 101;
 
     private final PeerThreads threads = new PeerThreads(role -> work -> new Thread(work, role));
 
@@ -41,30 +41,30 @@ class QuorumLinkTest {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket leader = new Socket(port.getInetAddress(), port.getLocalPort())) {
             QuorumLink link = new QuorumLink(1, PeerStream.plain(port.accept()), 0, 0, 8 << 20);
-            AtomicInteger kept = new AtomicInteger();
+            AtomicInteger queued = new AtomicInteger();
             LinkedBlockingQueue<PacketBatch> arrived = new LinkedBlockingQueue<>();
             threads.start("leader", () -> send(leader));
             threads.start(
                     "reader",
                     () -> link.read(
                             packets -> {
-                                kept.addAndGet(packets.messages().size());
+                                queued.addAndGet(packets.messages().size());
                                 arrived.add(packets);
                             },
                             () -> {},
                             () -> {}));
 
-            int most = 0;
+            int mostQueued = 0;
             for (int received = 0; received < PACKETS; ) {
-                for (int i = 0; i < KEPT_MAX && received < PACKETS; i++) {
+                for (int i = 0; i < QUEUED_PACKETS_MAX && received < PACKETS; i++) {
                     PacketBatch packets = arrived.take();
-                    link.handled(packets, true);
+                    link.handled(packets, /* kept= */ true);
                     received += packets.messages().size();
                 }
-                most = Math.max(most, kept.getAndSet(0));
+                mostQueued = Math.max(mostQueued, queued.getAndSet(0));
                 link.keptAreHandled();
             }
-            assertTrue(most <= KEPT_MAX, "kept " + most + " packets of " + TXN_BYTES + " bytes");
+            assertTrue(mostQueued <= QUEUED_PACKETS_MAX, "kept " + mostQueued + " packets of " + TXN_BYTES + " bytes");
             link.close();
             threads.join();
             assertEquals(0, arrived.size());
@@ -132,11 +132,11 @@ class QuorumLinkTest {
             LinkedBlockingQueue<PacketBatch> arrived = new LinkedBlockingQueue<>();
             threads.start("reader", () -> link.read(arrived::add, () -> {}, () -> {}));
             PacketOutput out = new PacketOutput(leader.getOutputStream());
-            for (int i = 1; i <= KEPT_MAX + 1; i++) {
+            for (int i = 1; i <= QUEUED_PACKETS_MAX + 1; i++) {
                 out.write(new QuorumMessage.Proposal(i, new byte[TXN_BYTES]));
             }
             out.flush();
-            for (int i = 0; i < KEPT_MAX; i++) {
+            for (int i = 0; i < QUEUED_PACKETS_MAX; i++) {
                 arrived.take();
             }
             link.close();
@@ -152,7 +152,7 @@ class QuorumLinkTest {
             PeerStream stream = PeerStream.plain(port.accept());
             QuorumLink link = new QuorumLink(1, stream, 0, 0, 64 << 10);
             LinkedBlockingQueue<QuorumMessage> arrived = new LinkedBlockingQueue<>();
-            AtomicInteger reports = new AtomicInteger();
+            AtomicInteger progressReports = new AtomicInteger();
             threads.start(
                     "reader",
                     () -> link.read(
@@ -160,7 +160,7 @@ class QuorumLinkTest {
                                 link.handled(packets, false);
                                 arrived.addAll(packets.messages());
                             },
-                            reports::incrementAndGet,
+                            progressReports::incrementAndGet,
                             () -> {}));
             byte[] payload = new byte[5_000_001];
             new Random(1).nextBytes(payload);
@@ -180,7 +180,7 @@ class QuorumLinkTest {
             assertEquals(new QuorumMessage.Commit(2), arrived.take());
             link.close();
             threads.join();
-            assertTrue(reports.get() > 0);
+            assertTrue(progressReports.get() > 0);
             assertTrue(stream.intake().unread().capacity() < 1 << 20, "the large buffer is released");
         }
     }

@@ -98,16 +98,16 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
         List<ByteBuffer> blocks = Collections.nCopies(4, ByteBuffer.allocate(1 << 20));
         int before = disk.forces();
         write(blocks);
-        assertEquals(before + 1, disk.forces());
+        assertEquals(before + 1, disk.forces(), "only the final force");
         loggedZxid = 5;
         write(blocks);
-        assertEquals(before + 6, disk.forces());
+        assertEquals(before + 6, disk.forces(), "four more for the megabytes, and the final one");
     }
 
     @Test
     void aFailedBackgroundSyncFailsTheSnapshot() {
         List<ByteBuffer> blocks = Collections.nCopies(17, ByteBuffer.allocate(1 << 20));
-        for (int failing : new int[] {1, 2}) {
+        for (int failingSync : new int[] {1, 2}) {
             AtomicInteger syncs = new AtomicInteger();
             SnapshotStore flaky = new SnapshotFiles(
                     disk,
@@ -117,7 +117,7 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
                     sync -> new Thread(() -> {
                         // Only this call fails, as on Linux, where the next fsync succeeds without the lost data.
                         synchronized (disk) {
-                            if (syncs.incrementAndGet() == failing) {
+                            if (syncs.incrementAndGet() == failingSync) {
                                 disk.failFrom(0);
                             }
                             sync.run();
@@ -182,14 +182,15 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
         // The sessions and the tree block follow the header.
         for (int number = 1; number <= 2; number++) {
             start += Long.BYTES + file.getInt(start);
-            for (int at = Integer.BYTES; at < file.getInt(start); at++) {
+            for (int offset = Integer.BYTES; offset < file.getInt(start); offset++) {
                 for (int mask : new int[] {1, 2, 3, 4, 5, 7, 0x7f, 0xff}) {
                     byte[] changed = file.array().clone();
                     ByteBuffer block = ByteBuffer.wrap(changed).slice(start + Long.BYTES, file.getInt(start));
-                    block.put(at, (byte) (block.get(at) ^ mask));
+                    block.put(offset, (byte) (block.get(offset) ^ mask));
                     block.putInt(0, SnapshotLayout.crc(new CRC32C(), 5, block));
                     disk.content(FILE, changed);
-                    assertThrows(CorruptStorageException.class, () -> read(false), number + " at " + at + " ^ " + mask);
+                    assertThrows(
+                            CorruptStorageException.class, () -> read(false), number + " at " + offset + " ^ " + mask);
                 }
             }
         }
@@ -197,16 +198,16 @@ final class BlockSnapshotTest extends SnapshotStoreContract {
 
     @Test
     void aDirectoryKeepsItsFormatUntilTheSettingChangesIt() {
-        List<Boolean> accepted = new ArrayList<>();
+        List<Boolean> usesBlocks = new ArrayList<>();
         for (SnapshotFormat setting : Arrays.asList(null, SnapshotFormat.BLOCKS, null, SnapshotFormat.RECORDS, null)) {
             try (Storage storage = Storages.with(disk, Storages.OPTIONS, setting)) {
                 storage.open();
-                try (SnapshotWriter writer = storage.snapshots().write(accepted.size())) {
-                    accepted.add(writer.acceptsBlocks());
+                try (SnapshotWriter writer = storage.snapshots().write(usesBlocks.size())) {
+                    usesBlocks.add(writer.acceptsBlocks());
                     writer.end(null);
                 }
             }
         }
-        assertEquals(List.of(false, true, true, false, false), accepted);
+        assertEquals(List.of(false, true, true, false, false), usesBlocks);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a segment grows, and when the next one starts. */
+/** When a segment grows, and when the next one starts. The reserve is its preallocated, unused space. */
 final class SegmentGrowthTest {
     private static final int FIRST_STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES - DiskBlocks.BYTES;
 
@@ -49,7 +49,7 @@ final class SegmentGrowthTest {
         return storage;
     }
 
-    private static void syncEach(Storage storage, int records, int bytes) {
+    private static void appendAndSync(Storage storage, int records, int bytes) {
         for (int i = 0; i < records; i++) {
             storage.log().append(storage.log().lastZxid() + 1, new byte[bytes]);
             storage.log().sync();
@@ -59,6 +59,10 @@ final class SegmentGrowthTest {
     private void preallocateAfterAPause(Storage storage) {
         clock.forward(Duration.ofSeconds(1));
         storage.log().preallocate();
+    }
+
+    private int segmentBytes(long firstZxid) {
+        return disk.content(Storages.logFile(firstZxid)).length;
     }
 
     private static int segments(Storage storage) {
@@ -83,10 +87,10 @@ final class SegmentGrowthTest {
         Path parent = root.resolve(name);
         try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), settings, parent, parent)) {
             storage.open();
-            syncEach(storage, 10, 3_000);
+            appendAndSync(storage, 10, 3_000);
             assertEquals(expected, segments(storage));
             storage.log().roll();
-            syncEach(storage, 1, 1);
+            appendAndSync(storage, 1, 1);
             assertEquals(expected + 1, segments(storage));
         }
     }
@@ -95,7 +99,7 @@ final class SegmentGrowthTest {
     void aRestartContinuesTheSegment() {
         for (int run = 1; run <= 3; run++) {
             try (Storage storage = open()) {
-                syncEach(storage, 3, 400_000);
+                appendAndSync(storage, 3, 400_000);
                 assertEquals(1, segments(storage));
                 assertRecords(3L * run, storage);
             }
@@ -105,35 +109,35 @@ final class SegmentGrowthTest {
     @Test
     void onlySmallFramesPreallocate() {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 5_000);
-            assertEquals(2 * DiskBlocks.BYTES, disk.content(Storages.logFile(1)).length);
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 5_000);
+            assertEquals(2 * DiskBlocks.BYTES, segmentBytes(1));
+            appendAndSync(storage, 1, 100);
             int calls = disk.calls();
-            syncEach(storage, 1_000, 100);
-            assertEquals(2_000, disk.calls() - calls);
-            assertEquals(FIRST_STEP_BYTES, disk.content(Storages.logFile(1)).length);
+            appendAndSync(storage, 1_000, 100);
+            assertEquals(2_000, disk.calls() - calls, "one write and one force for each record");
+            assertEquals(FIRST_STEP_BYTES, segmentBytes(1));
         }
     }
 
     @Test
     void onAFullDiskTheLogContinuesInItsReserve() {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             preallocateAfterAPause(storage);
             int reserved = FIRST_STEP_BYTES + Preallocator.RESERVE_BYTES;
-            assertEquals(reserved, disk.content(Storages.logFile(1)).length);
+            assertEquals(reserved, segmentBytes(1));
 
             disk.usableBytes(0);
             storage.log().roll();
-            syncEach(storage, 100, 40_000);
+            appendAndSync(storage, 100, 40_000);
             preallocateAfterAPause(storage);
             assertEquals(1, segments(storage));
-            assertEquals(reserved, disk.content(Storages.logFile(1)).length);
+            assertEquals(reserved, segmentBytes(1));
 
             disk.usableBytes(2L * Preallocator.RESERVE_BYTES);
             clock.forward(Duration.ofSeconds(1));
-            syncEach(storage, 100, 100);
-            assertTrue(disk.content(Storages.logFile(1)).length > 4_000_000 + Preallocator.RESERVE_BYTES);
+            appendAndSync(storage, 100, 100);
+            assertTrue(segmentBytes(1) > 4_000_000 + Preallocator.RESERVE_BYTES);
         }
     }
 
@@ -142,9 +146,9 @@ final class SegmentGrowthTest {
     void onANearlyFullDiskANewSegmentGetsOnlyItsFirstStep(long freeKilobytes, int expectedKilobytes) {
         try (Storage storage = open()) {
             disk.usableBytes(freeKilobytes << 10);
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             preallocateAfterAPause(storage);
-            assertEquals(expectedKilobytes << 10, disk.content(Storages.logFile(1)).length);
+            assertEquals(expectedKilobytes << 10, segmentBytes(1));
         }
     }
 
@@ -152,14 +156,14 @@ final class SegmentGrowthTest {
     @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "60000, 252, 4092"})
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             storage.log().roll();
             clock.forward(Duration.ofMillis(idleMillis));
-            syncEach(storage, 1, 100);
-            assertEquals(1024 * firstKilobytes, disk.content(Storages.logFile(2)).length);
+            appendAndSync(storage, 1, 100);
+            assertEquals(1024 * firstKilobytes, segmentBytes(2));
 
-            syncEach(storage, 20, 100);
-            assertEquals(1024 * laterKilobytes, disk.content(Storages.logFile(2)).length);
+            appendAndSync(storage, 20, 100);
+            assertEquals(1024 * laterKilobytes, segmentBytes(2));
         }
     }
 
@@ -171,10 +175,10 @@ final class SegmentGrowthTest {
             clock.forward(Duration.ofSeconds(1));
             for (int i = 0; i < frames; i++) {
                 disk.usableBytes((freeGigabytes << 30) + (1 << 20));
-                syncEach(storage, 1, 100_000);
+                appendAndSync(storage, 1, 100_000);
                 clock.forward(Duration.ofNanos(100_000_000 / megabytesPerSecond));
             }
-            long reserve = disk.content(Storages.logFile(1)).length - 100_000L * frames;
+            long reserve = segmentBytes(1) - 100_000L * frames;
             assertTrue(kept ? reserve > 3_500_000 : reserve < 1_000_000, reserve + " bytes are preallocated");
         }
     }
@@ -182,12 +186,12 @@ final class SegmentGrowthTest {
     @Test
     void anIdleLogRestoresItsReserveOnce() {
         try (Storage storage = open()) {
-            syncEach(storage, 6, 1_000_000);
+            appendAndSync(storage, 6, 1_000_000);
             clock.forward(Duration.ofMillis(999));
             storage.log().preallocate();
-            assertTrue(disk.content(Storages.logFile(1)).length < 6_010_000);
+            assertTrue(segmentBytes(1) < 6_010_000);
             preallocateAfterAPause(storage);
-            assertTrue(disk.content(Storages.logFile(1)).length > 6_000_000 + Preallocator.RESERVE_BYTES);
+            assertTrue(segmentBytes(1) > 6_000_000 + Preallocator.RESERVE_BYTES);
             assertTrue(disk.isForced());
 
             int calls = disk.calls();
@@ -200,7 +204,7 @@ final class SegmentGrowthTest {
     void aLogThatWasNotWrittenIsNotPreallocated() {
         try (Storage storage = open()) {
             preallocateAfterAPause(storage);
-            syncEach(storage, 1, 5_000);
+            appendAndSync(storage, 1, 5_000);
         }
         try (Storage storage = open()) {
             int calls = disk.calls();
@@ -213,14 +217,14 @@ final class SegmentGrowthTest {
     @CsvSource({"1", "2", "9", "17"})
     void aPowerCutWhileAnIdleLogIsPreallocatedLosesNothing(int call) {
         try (Storage storage = open()) {
-            syncEach(storage, 3, 5_000);
+            appendAndSync(storage, 3, 5_000);
             disk.cutPowerAt(call);
             assertThrows(StorageException.class, () -> preallocateAfterAPause(storage));
-            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
+            assertThrows(StorageException.class, () -> appendAndSync(storage, 1, 100));
             disk = disk.afterPowerLoss(new Random(call));
         }
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             assertRecords(4, storage);
         }
     }
@@ -228,17 +232,17 @@ final class SegmentGrowthTest {
     @ParameterizedTest
     @CsvSource({"258048, false", "300000, false", "2000000, false", "4000000, false", "2000000, true"})
     void anIdleLogAtItsQuotaStaysWritable(long quota, boolean losesCache) {
-        QuotaDisk limited = new QuotaDisk(disk, losesCache);
-        try (Storage storage = open(limited.calls())) {
-            syncEach(storage, 1, 100);
-            limited.fileBytesMax(quota);
+        QuotaDisk quotaDisk = new QuotaDisk(disk, losesCache);
+        try (Storage storage = open(quotaDisk.calls())) {
+            appendAndSync(storage, 1, 100);
+            quotaDisk.fileBytesMax(quota);
             preallocateAfterAPause(storage);
-            assertEquals(1, limited.refusals());
-            syncEach(storage, 10, 5_000);
+            assertEquals(1, quotaDisk.refusals());
+            appendAndSync(storage, 10, 5_000);
 
-            limited.fileBytesMax(Long.MAX_VALUE);
+            quotaDisk.fileBytesMax(Long.MAX_VALUE);
             preallocateAfterAPause(storage);
-            assertTrue(disk.content(Storages.logFile(1)).length > Preallocator.RESERVE_BYTES);
+            assertTrue(segmentBytes(1) > Preallocator.RESERVE_BYTES);
             disk = disk.afterPowerLoss(0, new Random(quota));
         }
         try (Storage storage = open()) {
@@ -249,16 +253,16 @@ final class SegmentGrowthTest {
     @ParameterizedTest
     @CsvSource({"false", "true"})
     void aBusyLogKeepsEveryRecordThatFitsIntoItsQuota(boolean losesCache) {
-        QuotaDisk limited = new QuotaDisk(disk, losesCache);
-        limited.fileBytesMax(1_050_000);
-        try (Storage storage = open(limited.calls())) {
+        QuotaDisk quotaDisk = new QuotaDisk(disk, losesCache);
+        quotaDisk.fileBytesMax(1_050_000);
+        try (Storage storage = open(quotaDisk.calls())) {
             for (int i = 0; i < 10; i++) {
                 clock.forward(Duration.ofSeconds(1));
-                syncEach(storage, 1, 100_000);
+                appendAndSync(storage, 1, 100_000);
             }
-            assertTrue(limited.refusals() > 0);
-            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100_000));
-            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
+            assertTrue(quotaDisk.refusals() > 0);
+            assertThrows(StorageException.class, () -> appendAndSync(storage, 1, 100_000));
+            assertThrows(StorageException.class, () -> appendAndSync(storage, 1, 100));
             disk = disk.afterKill();
         }
         try (Storage storage = open()) {
@@ -269,18 +273,18 @@ final class SegmentGrowthTest {
     @Test
     void aLiveCopyThatEndsWhereTheQuotaEndedIsNotDamaged() {
         int quota = 73 * DiskBlocks.BYTES;
-        QuotaDisk limited = new QuotaDisk(disk, false);
-        try (Storage storage = open(limited.calls())) {
-            syncEach(storage, 1, 100);
-            limited.fileBytesMax(quota);
+        QuotaDisk quotaDisk = new QuotaDisk(disk, false);
+        try (Storage storage = open(quotaDisk.calls())) {
+            appendAndSync(storage, 1, 100);
+            quotaDisk.fileBytesMax(quota);
             preallocateAfterAPause(storage);
             int forces = disk.forces();
             preallocateAfterAPause(storage);
             assertEquals(forces, disk.forces());
 
-            limited.fileBytesMax(Long.MAX_VALUE);
+            quotaDisk.fileBytesMax(Long.MAX_VALUE);
             preallocateAfterAPause(storage);
-            syncEach(storage, 4, 100_000);
+            appendAndSync(storage, 4, 100_000);
             disk = disk.afterKill();
         }
         disk.content(Storages.logFile(1), Arrays.copyOf(disk.content(Storages.logFile(1)), quota));
@@ -292,11 +296,11 @@ final class SegmentGrowthTest {
     @Test
     void aFaultyDiskFailsTheLogDuringPreallocation() {
         try (Storage storage = open()) {
-            syncEach(storage, 3, 5_000);
+            appendAndSync(storage, 3, 5_000);
             disk.failFrom(2);
             assertThrows(StorageException.class, () -> preallocateAfterAPause(storage));
             disk.stopFailing();
-            assertThrows(StorageException.class, () -> syncEach(storage, 1, 100));
+            assertThrows(StorageException.class, () -> appendAndSync(storage, 1, 100));
         }
     }
 
@@ -305,34 +309,34 @@ final class SegmentGrowthTest {
         try (Storage storage = open()) {
             clock.forward(Duration.ofSeconds(1));
             for (int i = 0; i < 6; i++) {
-                syncEach(storage, 1, 1_000_000);
+                appendAndSync(storage, 1, 1_000_000);
                 clock.forward(Duration.ofMillis(300));
             }
-            assertTrue(disk.content(Storages.logFile(1)).length > 6_000_000 + Preallocator.RESERVE_BYTES);
+            assertTrue(segmentBytes(1) > 6_000_000 + Preallocator.RESERVE_BYTES);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"8192", "65536", "262144", "300000"})
     void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
-        killAndCut(length);
+        killAndTruncateTo(length);
         String refusal = assertThrows(CorruptStorageException.class, this::open).getMessage();
         assertTrue(refusal.contains("truncated to " + length + " bytes"), refusal);
     }
 
     @Test
     void aCopyWithAnEarlierLengthOfTheFileOpens() {
-        killAndCut(FIRST_STEP_BYTES);
+        killAndTruncateTo(FIRST_STEP_BYTES);
         try (Storage storage = open()) {
             assertRecords(84, storage);
         }
     }
 
-    private void killAndCut(int length) {
+    private void killAndTruncateTo(int length) {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 3_000);
+            appendAndSync(storage, 1, 3_000);
             preallocateAfterAPause(storage);
-            syncEach(storage, 100, 3_000);
+            appendAndSync(storage, 100, 3_000);
             disk = disk.afterKill();
         }
         disk.content(Storages.logFile(1), Arrays.copyOf(disk.content(Storages.logFile(1)), length));
@@ -342,12 +346,12 @@ final class SegmentGrowthTest {
     @CsvSource({"3, 100000000, 1", "3, 1100000, 2", "10, 100000000, 2"})
     void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int kept, long free, int expected) {
         try (Storage storage = open()) {
-            syncEach(storage, kept + 1, 1_000_000);
+            appendAndSync(storage, kept + 1, 1_000_000);
             disk.usableBytes(free);
             storage.log().truncateAfter(kept);
             assertEquals(expected, segments(storage));
             assertRecords(kept, storage);
-            syncEach(storage, 2, 100);
+            appendAndSync(storage, 2, 100);
         }
         try (Storage storage = open()) {
             assertRecords(kept + 2, storage);
@@ -359,7 +363,7 @@ final class SegmentGrowthTest {
     @CsvSource({"5000", "50000"})
     void aReaderThatASplitOvertakesIsToldToRetry(int recordBytes) {
         try (Storage storage = open()) {
-            syncEach(storage, 10, recordBytes);
+            appendAndSync(storage, 10, recordBytes);
             try (LogReader reader = storage.log().read(0)) {
                 assertTrue(reader.next());
                 disk.usableBytes(2L * recordBytes);
@@ -377,11 +381,11 @@ final class SegmentGrowthTest {
     @Test
     void aSegmentAboveTheLimitOpensAndEndsWithTheNextRecord() {
         try (Storage storage = open()) {
-            syncEach(storage, 10, 100_000);
+            appendAndSync(storage, 10, 100_000);
         }
         segmentBytesMax = 200_000;
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             assertEquals(2, segments(storage));
             assertRecords(11, storage);
         }
@@ -392,10 +396,10 @@ final class SegmentGrowthTest {
     void theEndOfASegmentIsUsedOnlyOnAFullDisk(long free, int expected) {
         segmentBytesMax = 1 << 20;
         try (Storage storage = open()) {
-            syncEach(storage, 1, 990_000);
+            appendAndSync(storage, 1, 990_000);
             preallocateAfterAPause(storage);
             disk.usableBytes(free);
-            syncEach(storage, 100, 100);
+            appendAndSync(storage, 100, 100);
             assertEquals(expected, segments(storage));
             assertRecords(101, storage);
         }
@@ -404,9 +408,9 @@ final class SegmentGrowthTest {
     @Test
     void aFailedWriteNamesTheSegment() {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
             disk.failFrom(1);
-            String failure = assertThrows(StorageException.class, () -> syncEach(storage, 1, 100))
+            String failure = assertThrows(StorageException.class, () -> appendAndSync(storage, 1, 100))
                     .getMessage();
             assertTrue(failure.contains(Storages.logFile(1).toString()), failure);
         }
@@ -415,11 +419,11 @@ final class SegmentGrowthTest {
     @Test
     void aTruncationCopiesSmallFramesInLargeWrites() {
         try (Storage storage = open()) {
-            syncEach(storage, 2_000, 300);
+            appendAndSync(storage, 2_000, 300);
             int calls = disk.calls();
             storage.log().truncateAfter(1_999);
             assertTrue(disk.calls() - calls < 100, disk.calls() - calls + " calls");
-            syncEach(storage, 2, 300);
+            appendAndSync(storage, 2, 300);
         }
         try (Storage storage = open()) {
             assertRecords(2_001, storage);
@@ -430,14 +434,14 @@ final class SegmentGrowthTest {
     @CsvSource({"8192, 1", "4096, 2"})
     void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expected) throws IOException {
         try (Storage storage = open()) {
-            syncEach(storage, 1, 100);
+            appendAndSync(storage, 1, 100);
         }
         Path file = Storages.logFile(1);
         Storages.preallocate(disk, file, 8_192);
         disk.content(file, Arrays.copyOf(disk.content(file), length));
         disk.open(file.resolveSibling("spare"), DiskCalls.Access.CREATE).close();
         try (Storage storage = open()) {
-            syncEach(storage, 5, 5_000);
+            appendAndSync(storage, 5, 5_000);
             assertEquals(expected, segments(storage));
             assertRecords(6, storage);
             assertFalse(disk.files().contains(file.resolveSibling("spare")));

@@ -56,36 +56,39 @@ import org.junit.jupiter.api.io.TempDir;
 /** TLS connections with the JDK's client. */
 @Tag("slow")
 class SecureConnectionTest {
-    private static final int PATIENCE_MILLIS = 30_000;
-    private static final InetSocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final InetSocketAddress ANY_PORT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     @TempDir
     Path directory = Path.of("");
 
-    private final X509Bundle authority;
-    private final X509Bundle own;
+    private final X509Bundle ca;
+    private final X509Bundle clientCertificate;
     private final SSLContext context;
     private final List<Transport> transports = new ArrayList<>();
     private final List<Socket> clients = new ArrayList<>();
 
     SecureConnectionTest() throws Exception {
         CertificateBuilder builder = new CertificateBuilder().ecp256();
-        authority = builder.copy()
+        ca = builder.copy()
                 .subject("CN=authority")
                 .setIsCertificateAuthority(true)
                 .buildSelfSigned();
-        own = builder.copy().subject("CN=client").buildIssuedBy(authority);
+        clientCertificate = builder.copy().subject("CN=client").buildIssuedBy(ca);
         context = SSLContext.getInstance("TLS");
-        context.init(own.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {authority.toTrustManager()}, null);
+        context.init(
+                clientCertificate.toKeyManagerFactory().getKeyManagers(),
+                new TrustManager[] {ca.toTrustManager()},
+                null);
     }
 
     @BeforeEach
     void writeKeys() throws Exception {
         X509Bundle server =
-                new CertificateBuilder().ecp256().subject("CN=server").buildIssuedBy(authority);
+                new CertificateBuilder().ecp256().subject("CN=server").buildIssuedBy(ca);
         Files.writeString(directory.resolve("tls.crt"), server.getCertificatePathPEM());
         Files.writeString(directory.resolve("tls.key"), server.getPrivateKeyPEM());
-        Files.writeString(directory.resolve("ca.crt"), authority.getCertificatePEM());
+        Files.writeString(directory.resolve("ca.crt"), ca.getCertificatePEM());
     }
 
     @AfterEach
@@ -101,7 +104,7 @@ class SecureConnectionTest {
     }
 
     private Transport transport(String... settings) {
-        Map<String, String> given = new HashMap<>(Map.of(
+        Map<String, String> allSettings = new HashMap<>(Map.of(
                 "closeTimeoutMillis",
                 "500",
                 "ssl.sslProvider",
@@ -111,20 +114,20 @@ class SecureConnectionTest {
                 "ssl.trustStore.location",
                 directory.toString()));
         for (int i = 0; i < settings.length; i += 2) {
-            given.put(settings[i], settings[i + 1]);
+            allSettings.put(settings[i], settings[i + 1]);
         }
-        Transport made = PluginUnderTest.create(new NettyTransportProvider(), given);
-        transports.add(made);
-        return made;
+        Transport transport = PluginUnderTest.create(new NettyTransportProvider(), allSettings);
+        transports.add(transport);
+        return transport;
     }
 
     private SSLSocket connect(InetSocketAddress address) throws IOException {
-        return over(new Socket(), address);
+        return connectOver(new Socket(), address);
     }
 
-    private SSLSocket over(Socket plain, InetSocketAddress address) throws IOException {
+    private SSLSocket connectOver(Socket plain, InetSocketAddress address) throws IOException {
         plain.connect(address);
-        plain.setSoTimeout(PATIENCE_MILLIS);
+        plain.setSoTimeout(TIMEOUT_MILLIS);
         clients.add(plain);
         SSLSocket client =
                 (SSLSocket) context.getSocketFactory().createSocket(plain, "localhost", address.getPort(), true);
@@ -142,7 +145,7 @@ class SecureConnectionTest {
 
     @Test
     void theClientIsIdentifiedAtItsFirstBytesAlsoInAResumedSession() throws Exception {
-        RespondingPipeline names =
+        RespondingPipeline echoesSubject =
                 new RespondingPipeline((connection, bytes) -> connection.send(ByteBuffer.wrap(connection
                         .peer()
                         .certificates()
@@ -150,25 +153,25 @@ class SecureConnectionTest {
                         .getSubjectX500Principal()
                         .getName()
                         .getBytes(StandardCharsets.US_ASCII))));
-        InetSocketAddress address = transport().startSecure(ANY, -1, names);
+        InetSocketAddress address = transport().startSecure(ANY_PORT, -1, echoesSubject);
         for (int i = 0; i < 3; i++) {
             SSLSocket client = connect(address);
             sendText(client, "who am I?");
             assertEquals("CN=client", readText(client, 9));
         }
-        assertEquals(List.of(0, 0, 0), List.copyOf(names.knownAtFirst()));
+        assertEquals(List.of(0, 0, 0), List.copyOf(echoesSubject.knownAtFirst()), "certificates before the handshake");
     }
 
     @Test
     void aHandshakeAboveTheLimitIsRejectedUntilAnotherEnds() throws Exception {
         InetSocketAddress address = transport("outstandingHandshakeLimit", "1", "threads", "1")
-                .startSecure(ANY, -1, RespondingPipeline.echo());
+                .startSecure(ANY_PORT, -1, RespondingPipeline.echo());
         SSLEngine stalled = context.createSSLEngine();
         stalled.setUseClientMode(true);
         ByteBuffer hello = ByteBuffer.allocate(stalled.getSession().getPacketBufferSize());
         stalled.wrap(ByteBuffer.allocate(0), hello);
         try (Socket first = new Socket(address.getAddress(), address.getPort())) {
-            first.setSoTimeout(PATIENCE_MILLIS);
+            first.setSoTimeout(TIMEOUT_MILLIS);
             first.getOutputStream().write(hello.array(), 0, hello.position());
             assertEquals(22, first.getInputStream().read(), "the server's first handshake record");
 
@@ -190,10 +193,12 @@ class SecureConnectionTest {
         int length = 2 << 20;
         Transport transport = transport("threads", "1");
         InetSocketAddress address = transport.startSecure(
-                ANY, -1, new RespondingPipeline((connection, bytes) -> connection.send(ByteBuffer.allocate(length))));
+                ANY_PORT,
+                -1,
+                new RespondingPipeline((connection, bytes) -> connection.send(ByteBuffer.allocate(length))));
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(true);
-        CompletableFuture<Integer> largest = new CompletableFuture<>();
+        CompletableFuture<Integer> largestReadResult = new CompletableFuture<>();
 
         transport.connect(
                 address,
@@ -202,34 +207,34 @@ class SecureConnectionTest {
                     connection.send(ByteBuffer.allocate(1));
                     return new ByteReceiver() {
                         private int total;
-                        private int keptMax;
+                        private int largestRead;
 
                         @Override
                         public boolean received(ByteBuffer bytes) {
-                            keptMax = Math.max(keptMax, bytes.remaining());
+                            largestRead = Math.max(largestRead, bytes.remaining());
                             total += bytes.remaining();
                             bytes.position(bytes.limit());
                             if (total == length) {
-                                largest.complete(keptMax);
+                                largestReadResult.complete(largestRead);
                             }
                             connection.resumeReading();
-                            return false;
+                            return false; // Pauses reading.
                         }
 
                         @Override
                         public void closed() {}
                     };
                 },
-                largest::completeExceptionally);
+                largestReadResult::completeExceptionally);
 
-        int kept = largest.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        int kept = largestReadResult.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         assertTrue(kept <= 3 * TlsState.PART_BYTES, kept + " bytes");
     }
 
     /** kazoo waits for its socket before each frame, even if its TLS layer holds decrypted bytes. */
     @Test
     void theLastFrameOfABatchEndsInARecordOfItsOwn() throws Exception {
-        SSLSocket client = connect(transport().startSecure(ANY, -1, RespondingPipeline.echo()));
+        SSLSocket client = connect(transport().startSecure(ANY_PORT, -1, RespondingPipeline.echo()));
         String frame = "\0\0\0\2ok";
         byte[] record = new byte[100];
 
@@ -244,7 +249,7 @@ class SecureConnectionTest {
     /** Probes read the response to a four-letter command with one call. */
     @Test
     void aTextResponseHasOneRecord() throws Exception {
-        SSLSocket client = connect(transport().startSecure(ANY, -1, RespondingPipeline.echo()));
+        SSLSocket client = connect(transport().startSecure(ANY_PORT, -1, RespondingPipeline.echo()));
         sendText(client, "imok");
         assertEquals(4, client.getInputStream().read(new byte[100]));
     }
@@ -252,14 +257,14 @@ class SecureConnectionTest {
     /** Records arrive in pieces of any length, also the first. */
     @Test
     void bytesMayArriveOneAtATime() throws Exception {
-        for (String polling : new String[] {"auto", "off"}) {
+        for (String nativeTransport : new String[] {"auto", "off"}) {
             InetSocketAddress address =
-                    transport("nativeTransport", polling).startSecure(ANY, -1, RespondingPipeline.echo());
-            SSLSocket client = over(
+                    transport("nativeTransport", nativeTransport).startSecure(ANY_PORT, -1, RespondingPipeline.echo());
+            SSLSocket client = connectOver(
                     new Socket() {
                         @Override
                         public OutputStream getOutputStream() throws IOException {
-                            return new FilterOutputStream(super.getOutputStream());
+                            return new FilterOutputStream(super.getOutputStream()); // Writes byte by byte.
                         }
                     },
                     address);
@@ -270,23 +275,23 @@ class SecureConnectionTest {
 
     @Test
     void largeResponsesAreSentIntactAndInOrder() throws Exception {
-        byte[] answer = new byte[5_000_000];
-        RandomGenerator.of("L64X128MixRandom").nextBytes(answer);
-        RespondingPipeline dialogue = new RespondingPipeline((connection, bytes) -> {
+        byte[] response = new byte[5_000_000];
+        RandomGenerator.of("L64X128MixRandom").nextBytes(response);
+        RespondingPipeline pipeline = new RespondingPipeline((connection, bytes) -> {
             connection.send(ByteBuffer.wrap(bytes));
-            connection.sendUnchanging(ByteBuffer.wrap(answer));
-            connection.send(ByteBuffer.wrap(answer, 0, 300_000));
-            connection.sendUnchanging(ByteBuffer.wrap(answer, 7, 7));
+            connection.sendUnchanging(ByteBuffer.wrap(response));
+            connection.send(ByteBuffer.wrap(response, 0, 300_000));
+            connection.sendUnchanging(ByteBuffer.wrap(response, 7, 7));
             connection.send(ByteBuffer.wrap(bytes));
         });
-        InetSocketAddress address = transport().startSecure(ANY, -1, dialogue);
-        List<SSLSocket> several = List.of(connect(address), connect(address), connect(address));
-        for (SSLSocket client : several) {
+        InetSocketAddress address = transport().startSecure(ANY_PORT, -1, pipeline);
+        List<SSLSocket> concurrentClients = List.of(connect(address), connect(address), connect(address));
+        for (SSLSocket client : concurrentClients) {
             sendText(client, "?");
         }
-        for (SSLSocket client : several) {
+        for (SSLSocket client : concurrentClients) {
             assertEquals("?", readText(client, 1));
-            assertArrayEquals(answer, client.getInputStream().readNBytes(answer.length));
+            assertArrayEquals(response, client.getInputStream().readNBytes(response.length));
             assertEquals(300_007, client.getInputStream().readNBytes(300_007).length);
             assertEquals("?", readText(client, 1));
         }
@@ -295,16 +300,16 @@ class SecureConnectionTest {
     /** The JDK's engine copies what it encrypts, so shared responses must not be encrypted until a client reads. */
     @Test
     void clientsThatDoNotReadCostLittle() throws Exception {
-        byte[] answer = new byte[64 << 20];
+        byte[] response = new byte[64 << 20];
         CompletableFuture<Void> lastRequestReceived = new CompletableFuture<>();
-        RespondingPipeline dialogue = new RespondingPipeline((connection, bytes) -> {
-            connection.sendUnchanging(ByteBuffer.wrap(answer));
+        RespondingPipeline pipeline = new RespondingPipeline((connection, bytes) -> {
+            connection.sendUnchanging(ByteBuffer.wrap(response));
             if (bytes[0] == 'l') {
                 lastRequestReceived.complete(null);
             }
         });
         Transport transport = transport("threads", "1");
-        InetSocketAddress address = transport.startSecure(ANY, -1, dialogue);
+        InetSocketAddress address = transport.startSecure(ANY_PORT, -1, pipeline);
         sendText(connect(address), "first");
         long before = PlatformDependent.usedDirectMemory();
         assertTrue(before > 0, "memory is counted");
@@ -312,67 +317,68 @@ class SecureConnectionTest {
             sendText(connect(address), "more");
         }
         sendText(connect(address), "last");
-        lastRequestReceived.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        lastRequestReceived.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         for (int round = 0; round < 100; round++) {
-            CompletableFuture<Void> turned = new CompletableFuture<>();
-            transport.execute(() -> turned.complete(null));
-            turned.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            CompletableFuture<Void> cycleEnded = new CompletableFuture<>();
+            transport.execute(() -> cycleEnded.complete(null));
+            cycleEnded.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
-        long taken = PlatformDependent.usedDirectMemory() - before;
-        assertTrue(taken < 24 << 20, () -> taken + " bytes for clients that do not read");
-        for (Connection connection : dialogue.connections()) {
-            assertTrue(connection.pendingBytes() > answer.length / 2, () -> "pending: " + connection.pendingBytes());
+        long addedBytes = PlatformDependent.usedDirectMemory() - before;
+        assertTrue(addedBytes < 24 << 20, () -> addedBytes + " bytes for clients that do not read");
+        for (Connection connection : pipeline.connections()) {
+            assertTrue(connection.pendingBytes() > response.length / 2, () -> "pending: " + connection.pendingBytes());
         }
     }
 
     /** Without close_notify, a client treats the end of the stream as a truncation attack. */
     @Test
     void theLastResponseAndTheCloseNotifyArrive() throws Exception {
-        RespondingPipeline word = new RespondingPipeline((connection, bytes) -> {
+        RespondingPipeline ruok = new RespondingPipeline((connection, bytes) -> {
             connection.send(ByteBuffer.wrap("imok".getBytes(StandardCharsets.US_ASCII)));
             connection.close();
         });
-        InetSocketAddress address = transport().startSecure(ANY, -1, word);
-        SSLSocket patient = connect(address);
-        sendText(patient, "ruok");
-        assertEquals("imok", new String(patient.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
-        SSLSocket brief = connect(address);
-        sendText(brief, "ruok");
-        brief.shutdownOutput();
-        assertEquals("imok", new String(brief.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+        InetSocketAddress address = transport().startSecure(ANY_PORT, -1, ruok);
+        SSLSocket keepsOutputOpen = connect(address);
+        sendText(keepsOutputOpen, "ruok");
+        assertEquals("imok", new String(keepsOutputOpen.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
+        SSLSocket closesOutput = connect(address);
+        sendText(closesOutput, "ruok");
+        closesOutput.shutdownOutput();
+        assertEquals("imok", new String(closesOutput.getInputStream().readAllBytes(), StandardCharsets.US_ASCII));
     }
 
     /** As with socat, the request and the close_notify arrive together. Two bytes of data have the length of that alert. */
     @Test
     void theResponsePrecedesTheReactionToACloseNotify() throws Exception {
         int padding = 2 << 20;
-        InetSocketAddress address = transport().startSecure(ANY, -1, new RespondingPipeline((connection, bytes) -> {
-            connection.send(ByteBuffer.wrap(bytes));
-            connection.sendUnchanging(ByteBuffer.allocate(bytes[bytes.length - 1] == 'k' ? padding : 0));
-        }));
-        AtomicBoolean collects = new AtomicBoolean();
-        ByteArrayOutputStream collected = new ByteArrayOutputStream();
+        InetSocketAddress address = transport()
+                .startSecure(ANY_PORT, -1, new RespondingPipeline((connection, bytes) -> {
+                    connection.send(ByteBuffer.wrap(bytes));
+                    connection.sendUnchanging(ByteBuffer.allocate(bytes[bytes.length - 1] == 'k' ? padding : 0));
+                }));
+        AtomicBoolean buffering = new AtomicBoolean();
+        ByteArrayOutputStream buffered = new ByteArrayOutputStream();
         Socket plain = new Socket() {
             @Override
             public OutputStream getOutputStream() throws IOException {
                 return new FilterOutputStream(super.getOutputStream()) {
                     @Override
                     public void write(byte[] bytes, int offset, int length) throws IOException {
-                        (collects.get() ? collected : out).write(bytes, offset, length);
+                        (buffering.get() ? buffered : out).write(bytes, offset, length);
                     }
                 };
             }
 
             @Override
             public void shutdownOutput() throws IOException {
-                collected.writeTo(super.getOutputStream());
+                buffered.writeTo(super.getOutputStream());
                 super.shutdownOutput();
             }
         };
-        SSLSocket client = over(plain, address);
+        SSLSocket client = connectOver(plain, address);
         sendText(client, "ru");
         assertEquals("ru", readText(client, 2));
-        collects.set(true);
+        buffering.set(true);
         sendText(client, "ok");
         client.shutdownOutput();
 
@@ -382,18 +388,19 @@ class SecureConnectionTest {
 
     @Test
     void aRevocationClosesTheOpenConnectionsOfThatCertificate() throws Exception {
-        InetSocketAddress address = transport("ssl.clientAuth", "want").startSecure(ANY, -1, RespondingPipeline.echo());
+        InetSocketAddress address =
+                transport("ssl.clientAuth", "want").startSecure(ANY_PORT, -1, RespondingPipeline.echo());
         SSLSocket revoked = connect(address);
         revoked.startHandshake();
         SSLContext anonymous = SSLContext.getInstance("TLS");
-        anonymous.init(null, new TrustManager[] {authority.toTrustManager()}, null);
+        anonymous.init(null, new TrustManager[] {ca.toTrustManager()}, null);
         Socket other = anonymous.getSocketFactory().createSocket(address.getAddress(), address.getPort());
         clients.add(other);
         sendText(other, "a");
-        RevocationServer lists = RevocationServer.getInstance();
-        lists.register(authority);
-        lists.revoke(own, Instant.now());
-        try (InputStream list = lists.getCrlUri(authority).toURL().openStream()) {
+        RevocationServer crlServer = RevocationServer.getInstance();
+        crlServer.register(ca);
+        crlServer.revoke(clientCertificate, Instant.now());
+        try (InputStream list = crlServer.getCrlUri(ca).toURL().openStream()) {
             Files.copy(list, directory.resolve("ca.crl"));
         }
 
@@ -404,8 +411,8 @@ class SecureConnectionTest {
 
     @Test
     void tls12IsServedWithoutRenegotiation() throws Exception {
-        InetSocketAddress address =
-                transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2").startSecure(ANY, -1, RespondingPipeline.echo());
+        InetSocketAddress address = transport("ssl.enabledProtocols", "TLSv1.3,TLSv1.2")
+                .startSecure(ANY_PORT, -1, RespondingPipeline.echo());
         SSLSocket client = connect(address);
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
         sendText(client, "older");
@@ -420,27 +427,25 @@ class SecureConnectionTest {
     /** What arrives while a certificate is being checked has to wait in the sockets. */
     @Test
     void aClientThatSendsMuchBeforeItIsTrustedIsNotRead() throws Exception {
-        int much = 8 << 20;
+        int totalBytes = 8 << 20;
         AtomicLong arrived = new AtomicLong();
-        CompletableFuture<Void> all = new CompletableFuture<>();
+        CompletableFuture<Void> allArrived = new CompletableFuture<>();
         RespondingPipeline counting = new RespondingPipeline((connection, bytes) -> {
-            if (arrived.addAndGet(bytes.length) == much) {
-                all.complete(null);
+            if (arrived.addAndGet(bytes.length) == totalBytes) {
+                allArrived.complete(null);
             }
         });
-        try (SlowCrlServer lists = new SlowCrlServer(authority)) {
+        try (SlowCrlServer crlServer = new SlowCrlServer(ca)) {
             X509Bundle checked = new CertificateBuilder()
                     .ecp256()
                     .subject("CN=checked")
-                    .addCrlDistributionPoint(lists.uri())
-                    .buildIssuedBy(authority);
-            SSLContext eager = SSLContext.getInstance("TLS");
-            eager.init(
-                    checked.toKeyManagerFactory().getKeyManagers(),
-                    new TrustManager[] {authority.toTrustManager()},
-                    null);
-            InetSocketAddress address = transport("ssl.crl", "true").startSecure(ANY, -1, counting);
-            Socket client = eager.getSocketFactory().createSocket(address.getAddress(), address.getPort());
+                    .addCrlDistributionPoint(crlServer.uri())
+                    .buildIssuedBy(ca);
+            SSLContext checkedContext = SSLContext.getInstance("TLS");
+            checkedContext.init(
+                    checked.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {ca.toTrustManager()}, null);
+            InetSocketAddress address = transport("ssl.crl", "true").startSecure(ANY_PORT, -1, counting);
+            Socket client = checkedContext.getSocketFactory().createSocket(address.getAddress(), address.getPort());
             clients.add(client);
             // An automatically sized buffer could take most of the data.
             client.setSendBufferSize(64 * 1024);
@@ -448,36 +453,37 @@ class SecureConnectionTest {
             CompletableFuture<Void> sending = CompletableFuture.runAsync(() -> {
                 byte[] block = new byte[64 * 1024];
                 try {
-                    while (sent.get() < much) {
+                    while (sent.get() < totalBytes) {
                         client.getOutputStream().write(block);
                         sent.addAndGet(block.length);
                     }
-                } catch (IOException cut) {
-                    throw new UncheckedIOException(cut);
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
                 }
             });
-            lists.awaitRequest();
+            crlServer.awaitRequest();
+            // Waits until the sender stalls, because the socket buffers are full.
             long before = -1;
             while (before != sent.get()) {
                 before = sent.get();
                 assertThrows(TimeoutException.class, () -> sending.get(300, TimeUnit.MILLISECONDS));
             }
             assertEquals(0, arrived.get());
-            lists.answer();
-            all.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-            sending.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            crlServer.answer();
+            allArrived.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            sending.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     @Test
     void onePortMayAcceptPlaintextAndTls() throws Exception {
-        InetSocketAddress address = transport("portUnification", "true").start(ANY, -1, RespondingPipeline.echo());
+        InetSocketAddress address = transport("portUnification", "true").start(ANY_PORT, -1, RespondingPipeline.echo());
         SSLSocket secure = connect(address);
         sendText(secure, "by TLS");
         assertEquals("by TLS", readText(secure, 6));
         try (Socket plain = new Socket()) {
             plain.connect(address);
-            plain.setSoTimeout(PATIENCE_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
             sendText(plain, "without");
             assertEquals("without", readText(plain, 7));
         }
@@ -485,16 +491,16 @@ class SecureConnectionTest {
 
     @Test
     void plaintextClientIsNotServedOnATlsPort() throws Exception {
-        RespondingPipeline dialogue = RespondingPipeline.echo();
+        RespondingPipeline pipeline = RespondingPipeline.echo();
         InetSocketAddress address =
-                transport("ssl.handshakeDetectionTimeoutMillis", "50").startSecure(ANY, -1, dialogue);
+                transport("ssl.handshakeDetectionTimeoutMillis", "50").startSecure(ANY_PORT, -1, pipeline);
         for (String first : List.of("ruok", "\u0016ruokruokruok", "")) {
             try (Socket plain = new Socket()) {
                 plain.connect(address);
-                plain.setSoTimeout(PATIENCE_MILLIS);
+                plain.setSoTimeout(TIMEOUT_MILLIS);
                 sendText(plain, first);
-                String answer = new String(plain.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-                assertTrue(!answer.contains("ruok"), answer);
+                String response = new String(plain.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+                assertTrue(!response.contains("ruok"), response);
             }
         }
         SSLSocket client = connect(address);
@@ -506,18 +512,18 @@ class SecureConnectionTest {
     void bothPortsAreServedSideBySide() throws Exception {
         Transport transport = transport();
         transport.prepareSecure();
-        RespondingPipeline dialogue = RespondingPipeline.echo();
-        InetSocketAddress plain = transport.start(ANY, -1, dialogue);
-        SSLSocket secure = connect(transport.startSecure(ANY, -1, dialogue));
+        RespondingPipeline pipeline = RespondingPipeline.echo();
+        InetSocketAddress plain = transport.start(ANY_PORT, -1, pipeline);
+        SSLSocket secure = connect(transport.startSecure(ANY_PORT, -1, pipeline));
         sendText(secure, "one");
         assertEquals("one", readText(secure, 3));
         try (Socket other = new Socket()) {
             other.connect(plain);
-            other.setSoTimeout(PATIENCE_MILLIS);
+            other.setSoTimeout(TIMEOUT_MILLIS);
             sendText(other, "two");
             assertEquals("two", readText(other, 3));
         }
-        assertThrows(IllegalStateException.class, () -> transport.startSecure(ANY, -1, dialogue));
+        assertThrows(IllegalStateException.class, () -> transport.startSecure(ANY_PORT, -1, pipeline));
     }
 
     @Test
@@ -531,7 +537,7 @@ class SecureConnectionTest {
     void aBlockedOutboundHandshakeDelaysNoOtherConnectionEvenIfItIsAborted() throws Exception {
         Transport transport = transport("threads", "1");
         RespondingPipeline echo = RespondingPipeline.echo();
-        InetSocketAddress address = transport.startSecure(ANY, -1, echo);
+        InetSocketAddress address = transport.startSecure(ANY_PORT, -1, echo);
         BlockingTrust trust = new BlockingTrust();
         SSLContext blocking = SSLContext.getInstance("TLS");
         blocking.init(null, new TrustManager[] {trust}, null);
@@ -562,12 +568,12 @@ class SecureConnectionTest {
     void theKeysOfAClientHelloAreNotGeneratedOnTheEventLoop() throws Exception {
         Transport transport = transport("threads", "1");
         RespondingPipeline echo = RespondingPipeline.echo();
-        InetSocketAddress address = transport.startSecure(ANY, -1, echo);
+        InetSocketAddress address = transport.startSecure(ANY_PORT, -1, echo);
         CompletableFuture<Thread> loop = CompletableFuture.supplyAsync(Thread::currentThread, transport);
         CompletableFuture<Thread> generator = new CompletableFuture<>();
         Thread test = Thread.currentThread();
         SSLContext observed = SSLContext.getInstance("TLS");
-        observed.init(null, new TrustManager[] {authority.toTrustManager()}, new SecureRandom() {
+        observed.init(null, new TrustManager[] {ca.toTrustManager()}, new SecureRandom() {
             private static final long serialVersionUID = 1;
 
             @Override
@@ -583,7 +589,7 @@ class SecureConnectionTest {
 
         transport.connect(address, engine, echo::opened, generator::completeExceptionally);
 
-        assertNotEquals(loop.get(), generator.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
+        assertNotEquals(loop.get(), generator.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     private static final class BlockingTrust implements X509TrustManager {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** The state of connections and requests after a role ends. */
 class RoleTransitionsTest {
 
-    private static final int HELD_BYTES = 1 << 15;
+    private static final int DATA_BYTES = 1 << 15;
     private static final int BRIEF_WAIT_MILLIS = 20;
 
     private final MemberFixture fixture = new MemberFixture();
@@ -84,13 +84,13 @@ class RoleTransitionsTest {
     }
 
     /** Starts a role with session fencing, in the epoch directly after the previous one. */
-    private void begin(Role role, long epoch, long committedZxid) {
+    private void startRole(Role role, long epoch, long committedZxid) {
         transitions.begin(role, epoch, committedZxid, OptionalLong.of(epoch - 1));
     }
 
     @BeforeEach
     void lead() {
-        begin(Role.LEADING, 1, 0);
+        startRole(Role.LEADING, 1, 0);
     }
 
     private Client open() {
@@ -108,6 +108,10 @@ class RoleTransitionsTest {
         fixture.write(client, OpCode.CREATE, body);
     }
 
+    private void endRoleCommittedAt(long zxid) {
+        transitions.end(zxid, zxid, () -> {});
+    }
+
     /** Ends the role while the logged transactions may still be committed or truncated. */
     private void endRole() {
         transitions.end(0, fixture.proposals.lastZxid(), () -> {});
@@ -115,18 +119,18 @@ class RoleTransitionsTest {
 
     @Test
     void capacityOfAlreadyDisconnectedClientsIsReleased() {
-        Client gone = open();
-        Client there = open();
-        write(gone, HELD_BYTES);
-        write(there, HELD_BYTES);
-        assertTrue(gone.connection.memory().requestBytes() > HELD_BYTES);
-        fixture.lose(gone);
-        connections.remove(gone.connection);
+        Client disconnected = open();
+        Client connected = open();
+        write(disconnected, DATA_BYTES);
+        write(connected, DATA_BYTES);
+        assertTrue(disconnected.connection.memory().requestBytes() > DATA_BYTES);
+        fixture.lose(disconnected);
+        connections.remove(disconnected.connection);
         endRole();
         fixture.clock.forward(EnsembleOptions.DEFAULT.leaderWaitMillis());
         retention.run(fixture.clock.monotonicMillis());
-        assertEquals(0, gone.connection.memory().requestBytes());
-        assertEquals(0, there.connection.memory().requestBytes());
+        assertEquals(0, disconnected.connection.memory().requestBytes());
+        assertEquals(0, connected.connection.memory().requestBytes());
     }
 
     @Test
@@ -135,7 +139,7 @@ class RoleTransitionsTest {
         endRole();
         assertTrue(retention.waitsForLeader(fixture.newClient().connection));
         assertFalse(fixture.owns(client.connection));
-        begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
+        startRole(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
         assertFalse(retention.waitsForLeader(fixture.newClient().connection));
         assertFalse(client.transport.isClosed());
         assertTrue(fixture.owns(client.connection));
@@ -147,7 +151,7 @@ class RoleTransitionsTest {
         write(client, 0);
         endRole();
         assertEquals(1, client.connection.waitingCount());
-        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+        startRole(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
         assertEquals(0, client.connection.waitingCount());
         assertTrue(client.connection.queue().isEmpty());
     }
@@ -158,8 +162,8 @@ class RoleTransitionsTest {
         Client client = open();
         long logged = fixture.proposals.lastZxid();
         write(client, 0);
-        transitions.end(logged, logged, () -> {});
-        begin(Role.FOLLOWING, 2, logged);
+        endRoleCommittedAt(logged);
+        startRole(Role.FOLLOWING, 2, logged);
         assertRetried(client, OpCode.CREATE);
         assertEquals(0, client.connection.waitingCount());
     }
@@ -169,16 +173,16 @@ class RoleTransitionsTest {
     void writeCommittedByTheNextLeaderIsNotResubmitted() {
         Client client = open();
         long zxid = fixture.proposals.lastZxid();
-        transitions.end(zxid, zxid, () -> {});
-        begin(Role.FOLLOWING, 2, zxid);
+        endRoleCommittedAt(zxid);
+        startRole(Role.FOLLOWING, 2, zxid);
         fixture.forwarder.forward(client.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
-        transitions.end(zxid, zxid, () -> {});
-        long decided = Zxid.of(2, 1);
+        endRoleCommittedAt(zxid);
+        long committedZxid = Zxid.of(2, 1);
         JuteWriter record = new JuteWriter(64);
-        TxnHeader header = new TxnHeader(client.sessionId(), 1, decided, 1);
+        TxnHeader header = new TxnHeader(client.sessionId(), 1, committedZxid, 1);
         TxnCodec.write(record, header, new Txn.Rejected(-1), null);
-        fixture.forwarder.logged(decided, record.toByteArray());
-        begin(Role.FOLLOWING, 3, decided);
+        fixture.forwarder.logged(committedZxid, record.toByteArray());
+        startRole(Role.FOLLOWING, 3, committedZxid);
         assertEquals(0, client.connection.waitingCount());
         assertTrue(client.connection.queue().isEmpty());
         assertTrue(fixture.owns(client.connection));
@@ -193,11 +197,11 @@ class RoleTransitionsTest {
         Client writing = open();
         Client idle = open();
         long zxid = fixture.proposals.lastZxid();
-        transitions.end(zxid, zxid, () -> {});
-        begin(Role.FOLLOWING, 2, zxid);
+        endRoleCommittedAt(zxid);
+        startRole(Role.FOLLOWING, 2, zxid);
         fixture.forwarder.forward(writing.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
-        transitions.end(zxid, zxid, () -> {});
-        begin(Role.FOLLOWING, 2, zxid);
+        endRoleCommittedAt(zxid);
+        startRole(Role.FOLLOWING, 2, zxid);
         assertTrue(writing.connection.isAbandoned());
         assertTrue(idle.connection.isAbandoned());
     }
@@ -207,16 +211,16 @@ class RoleTransitionsTest {
     void aWriteOfAReconnectedClientIsReleasedOnce() {
         Client first = open();
         long zxid = fixture.proposals.lastZxid();
-        transitions.end(zxid, zxid, () -> {});
-        begin(Role.FOLLOWING, 2, zxid);
+        endRoleCommittedAt(zxid);
+        startRole(Role.FOLLOWING, 2, zxid);
         fixture.forwarder.forward(first.connection, Requests.request(OpCode.CREATE, 1, Requests.create("/a", false)));
         Client second = fixture.resume(first.sessionId());
         connections.add(second.connection);
         fixture.commitFromLeader(first.sessionId(), 1, new Txn.Rejected(-1));
         fixture.commitMove();
         zxid = fixture.proposals.lastZxid();
-        transitions.end(zxid, zxid, () -> {});
-        begin(Role.FOLLOWING, 3, zxid);
+        endRoleCommittedAt(zxid);
+        startRole(Role.FOLLOWING, 3, zxid);
         assertTrue(first.connection.isAbandoned());
         assertEquals(0, first.connection.waitingCount());
         assertTrue(fixture.owns(second.connection));
@@ -233,14 +237,14 @@ class RoleTransitionsTest {
         assertEquals(
                 OpCode.CREATE,
                 client.connection.forwardedWrites().element().request().code());
-        begin(Role.FOLLOWING, 2, kept);
-        List<OpCode> again = new ArrayList<>();
+        startRole(Role.FOLLOWING, 2, kept);
+        List<OpCode> resubmitted = new ArrayList<>();
         RequestQueue queue = client.connection.queue();
         for (Request first = queue.first(); first != null; first = queue.first()) {
-            again.add(first.code());
+            resubmitted.add(first.code());
             queue.removeFirst();
         }
-        assertEquals(List.of(OpCode.CREATE, OpCode.CREATE2), again);
+        assertEquals(List.of(OpCode.CREATE, OpCode.CREATE2), resubmitted);
     }
 
     @Test
@@ -248,11 +252,11 @@ class RoleTransitionsTest {
         Client client = open();
         long zxid = fixture.proposals.lastZxid();
         write(client, 0);
-        transitions.end(zxid, zxid, () -> {});
+        endRoleCommittedAt(zxid);
         fixture.logFromLeader(
                 client.sessionId(), MoveRecords.token(2, 1), new Txn.Rejected(ErrorCode.SESSION_MOVED.code()));
 
-        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+        startRole(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
 
         assertTrue(client.connection.isAbandoned());
         assertTrue(client.connection.queue().isEmpty(), "its write must not be retried");
@@ -297,7 +301,7 @@ class RoleTransitionsTest {
         fixture.forwarder.sync(client.connection, Requests.request(OpCode.SYNC, 1, new byte[] {0, 0, 0, 1, '/'}));
         endRole();
 
-        begin(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
+        startRole(Role.FOLLOWING, 2, fixture.proposals.lastZxid());
 
         assertRetried(client, OpCode.SYNC);
     }
@@ -312,7 +316,7 @@ class RoleTransitionsTest {
         fixture.clock.forward(1);
         retention.run(fixture.clock.monotonicMillis());
         assertTrue(idle.connection.isAbandoned());
-        assertFalse(retention.waitsForLeader(fixture.newClient().connection), "its requests are taken up, and dropped");
+        assertFalse(retention.waitsForLeader(fixture.newClient().connection), "new clients no longer wait");
     }
 
     /** A snapshot from the leader replaces the state, so no events report the changes in between. */
@@ -330,7 +334,7 @@ class RoleTransitionsTest {
         Client idle = open();
         endRole();
         fixture.state.sessions().remove(idle.sessionId());
-        begin(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
+        startRole(Role.FOLLOWING, 2, fixture.state.tree().lastZxid());
         assertTrue(idle.connection.isAbandoned());
     }
 
@@ -349,7 +353,7 @@ class RoleTransitionsTest {
     /** Ends the role of a server that waits only briefly by default, during an outage of all members. */
     private ConnectionRetention sharedOutage() {
         endRole();
-        ConnectionRetention brief = retention(
+        ConnectionRetention outageRetention = retention(
                 fixture,
                 connections,
                 new EnsembleOptions(
@@ -360,37 +364,37 @@ class RoleTransitionsTest {
                         true,
                         1,
                         Map.of()));
-        brief.startWait(fixture.clock.monotonicMillis());
-        brief.outageShared(true);
-        return brief;
+        outageRetention.startWait(fixture.clock.monotonicMillis());
+        outageRetention.outageShared(true);
+        return outageRetention;
     }
 
-    private void forward(ConnectionRetention brief, long millis) {
+    private void advanceClock(ConnectionRetention outageRetention, long millis) {
         fixture.clock.forward(millis);
-        brief.run(fixture.clock.monotonicMillis());
+        outageRetention.run(fixture.clock.monotonicMillis());
     }
 
     @Test
     void aSharedOutageKeepsAClientForHalfOfItsTimeout() {
         Client client = open();
         write(client, 0);
-        ConnectionRetention brief = sharedOutage();
-        forward(brief, TIMEOUT_MILLIS / 2 - 1);
-        assertTrue(brief.waitsForLeader(client.connection));
+        ConnectionRetention outageRetention = sharedOutage();
+        advanceClock(outageRetention, TIMEOUT_MILLIS / 2 - 1);
+        assertTrue(outageRetention.waitsForLeader(client.connection));
         assertEquals(1, client.connection.waitingCount());
-        assertFalse(brief.waitsForLeader(fixture.newClient().connection));
-        forward(brief, BRIEF_WAIT_MILLIS);
+        assertFalse(outageRetention.waitsForLeader(fixture.newClient().connection));
+        advanceClock(outageRetention, BRIEF_WAIT_MILLIS);
         assertTrue(client.connection.isAbandoned());
     }
 
     @Test
     void clientIsDisconnectedOnceAnotherMemberMayServe() {
         Client client = open();
-        ConnectionRetention brief = sharedOutage();
-        forward(brief, BRIEF_WAIT_MILLIS);
+        ConnectionRetention outageRetention = sharedOutage();
+        advanceClock(outageRetention, BRIEF_WAIT_MILLIS);
         assertFalse(client.connection.isAbandoned());
-        brief.outageShared(false);
-        forward(brief, BRIEF_WAIT_MILLIS);
+        outageRetention.outageShared(false);
+        advanceClock(outageRetention, BRIEF_WAIT_MILLIS);
         assertTrue(client.connection.isAbandoned());
     }
 
@@ -414,27 +418,27 @@ class RoleTransitionsTest {
 
     @Test
     void readOnlyModeIsSuspendedDuringASynchronization() {
-        transitions.end(0, 0, () -> {});
+        endRoleCommittedAt(0);
         ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
         RoleTransitions learner = transitions(fixture, retention, readOnly);
-        long later = Long.MAX_VALUE - 1;
-        readOnly.run(later);
+        long afterDeadline = Long.MAX_VALUE - 1;
+        readOnly.run(afterDeadline);
         assertTrue(fixture.role.readsOnly());
 
         learner.synchronizationStarted();
         assertFalse(fixture.role.readsOnly());
         learner.prepareForReload();
-        readOnly.run(later);
+        readOnly.run(afterDeadline);
         assertFalse(fixture.role.readsOnly());
 
         learner.electionStarted();
-        readOnly.run(later);
+        readOnly.run(afterDeadline);
         assertTrue(fixture.role.readsOnly());
     }
 
     @Test
     void theWaitForReadOnlyModeStartsWithTheFirstElection() {
-        transitions.end(0, 0, () -> {});
+        endRoleCommittedAt(0);
         ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
         RoleTransitions starting = transitions(fixture, retention, readOnly);
         fixture.clock.forward(1_500);
@@ -451,22 +455,22 @@ class RoleTransitionsTest {
 
     @Test
     void incompleteDataSuspendsReadOnlyModeUntilTheNextRole() {
-        transitions.end(0, 0, () -> {});
+        endRoleCommittedAt(0);
         ReadOnlyMode readOnly = new ReadOnlyMode(fixture.role, 2_000);
         RoleTransitions learner = transitions(fixture, retention, readOnly);
-        long later = Long.MAX_VALUE - 1;
-        readOnly.run(later);
+        long afterDeadline = Long.MAX_VALUE - 1;
+        readOnly.run(afterDeadline);
 
         learner.dataIncomplete();
         assertFalse(fixture.role.readsOnly());
         learner.synchronizationStarted();
         learner.electionStarted();
-        readOnly.run(later);
+        readOnly.run(afterDeadline);
         assertFalse(fixture.role.readsOnly());
 
         learner.begin(Role.FOLLOWING, 9, 0, OptionalLong.empty());
         learner.end(0, 0, () -> {});
-        readOnly.run(later);
+        readOnly.run(afterDeadline);
         assertTrue(fixture.role.readsOnly());
     }
 }

@@ -72,8 +72,8 @@ class SnapshotsTest {
     private RetentionPolicy retention = RetentionPolicy.KEEP_ALL;
     private boolean storageFails;
     private long nowNanos;
-    private int completed;
-    private int rolls;
+    private int completedSnapshots;
+    private int logRolls;
     private long snapshotZxid;
 
     /** The most transactions that a crash would have had to replay. */
@@ -81,37 +81,37 @@ class SnapshotsTest {
 
     @Test
     void replayStaysWithinTheBudget() {
-        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), SET, RECORD_BYTES, 500, 7_000);
+        runCycles(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), SET, RECORD_BYTES, 500, 7_000);
 
         assertWithinBudget(1, RECORD_BYTES);
-        assertTrue(completed >= 2 && completed <= 3, completed + " snapshots");
+        assertTrue(completedSnapshots >= 2 && completedSnapshots <= 3, completedSnapshots + " snapshots");
     }
 
     @Test
     void aSnapshotRollsTheLogOnce() {
         Snapshots snapshots = scheduler(SnapshotPolicy.ofZooKeeper(1_000, true), 1);
         snapshots.restart(1, RECORD_BYTES);
-        write(snapshots, SET, RECORD_BYTES, 1, 30);
-        write(snapshots, SET, RECORD_BYTES, 0, 1_000);
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 30);
+        idle(snapshots, 1_000);
 
-        assertEquals(List.of(1, 1), List.of(rolls, completed));
+        assertEquals(List.of(1, 1), List.of(logRolls, completedSnapshots));
     }
 
     @Test
     void aSnapshotIsDueEarlierAfterBlocks() {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
-        write(snapshots, SET, RECORD_BYTES, 500, 1_600);
-        assertTrue(snapshots.isIdle() && completed == 0);
+        runCycles(snapshots, SET, RECORD_BYTES, 500, 1_600);
+        assertTrue(snapshots.isIdle() && completedSnapshots == 0);
 
         snapshots.recoveredBlocks(true);
-        write(snapshots, SET, RECORD_BYTES, 0, 5_000);
-        assertEquals(1, completed);
+        idle(snapshots, 5_000);
+        assertEquals(1, completedSnapshots);
     }
 
     @Test
     void everyOperationOfAMultiCountsTowardTheBudget() {
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
-        write(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 8_000, 20, 2_000);
+        runCycles(scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES), multi, 8_000, 20, 2_000);
 
         assertWithinBudget(100, 8_000);
     }
@@ -121,16 +121,16 @@ class SnapshotsTest {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
         // The replay takes the whole budget, but the log has only 10 MB, and the tree 56 MB.
-        write(snapshots, multi, 400, 20, 1_250);
-        assertTrue(snapshots.isIdle() && completed == 0);
+        runCycles(snapshots, multi, 400, 20, 1_250);
+        assertTrue(snapshots.isIdle() && completedSnapshots == 0);
 
         // The log before a restart counts too.
         snapshots.restart(25_000, 10_000_000);
-        write(snapshots, multi, 400, 0, 10);
-        assertTrue(snapshots.isIdle() && completed == 0);
+        idle(snapshots, 10);
+        assertTrue(snapshots.isIdle() && completedSnapshots == 0);
         snapshots.restart(25_000, 110_000_000);
-        write(snapshots, multi, 400, 0, 5_000);
-        assertEquals(1, completed);
+        idle(snapshots, 5_000);
+        assertEquals(1, completedSnapshots);
     }
 
     @Test
@@ -138,33 +138,33 @@ class SnapshotsTest {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), ZNODES);
         Txn multi = new Txn.Multi(Collections.nCopies(100, SET));
         for (int number = 1; number <= 100; number++) {
-            write(snapshots, new Txn.SetData(OpCode.SET_DATA, "/" + number, new byte[700_000], 1), 700_000, 1, 1);
+            runCycles(snapshots, new Txn.SetData(OpCode.SET_DATA, "/" + number, new byte[700_000], 1), 700_000, 1, 1);
         }
         // The log has 110 MB. The tree has grown from 56 to 126 MB.
-        write(snapshots, multi, 2_000, 20, 1_000);
+        runCycles(snapshots, multi, 2_000, 20, 1_000);
 
-        assertTrue(snapshots.isIdle() && completed == 0);
+        assertTrue(snapshots.isIdle() && completedSnapshots == 0);
     }
 
     @Test
     void snapshotsFollowEachOtherIfSnapCountIsSmall() {
         // Three simulated seconds with 20,000 writes each.
-        write(scheduler(SnapshotPolicy.byTransactions(5_000), ZNODES), SET, RECORD_BYTES, 20, 3_000);
+        runCycles(scheduler(SnapshotPolicy.byTransactions(5_000), ZNODES), SET, RECORD_BYTES, 20, 3_000);
 
-        assertTrue(completed >= 5, completed + " snapshots");
+        assertTrue(completedSnapshots >= 5, completedSnapshots + " snapshots");
     }
 
     @Test
     void smallTreeIsNotWrittenBeforeTheLogHasGrownBy256Megabytes() {
-        write(scheduler(SnapshotPolicy.byGrowth(100_000), 1_000), SET, RECORD_BYTES, 500, 3_100);
+        runCycles(scheduler(SnapshotPolicy.byGrowth(100_000), 1_000), SET, RECORD_BYTES, 500, 3_100);
 
-        assertEquals(0, completed);
+        assertEquals(0, completedSnapshots);
     }
 
     @Test
     void logSizeLimitAppliesToFewLargeTransactions() {
         SnapshotPolicy policy = SnapshotPolicy.byTransactions(100_000).withLogLimit(100_000_000);
-        write(scheduler(policy, 10), SET, 1_000_000, 1, 1_000);
+        runCycles(scheduler(policy, 10), SET, 1_000_000, 1, 1_000);
 
         assertTrue(longestReplay <= 102, longestReplay + " transactions");
     }
@@ -174,15 +174,15 @@ class SnapshotsTest {
     void aRequestDuringASnapshotCausesAnotherOnlyIfItNeedsALaterZxid(long requestedZxid, int expectedSnapshots) {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), 10_000);
         snapshots.request(1);
-        write(snapshots, SET, RECORD_BYTES, 1, 2);
-        assertEquals(0, completed);
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 2);
+        assertEquals(0, completedSnapshots);
 
         snapshots.request(requestedZxid);
         snapshots.request(0);
-        write(snapshots, SET, RECORD_BYTES, 0, 1_000);
+        idle(snapshots, 1_000);
 
         assertTrue(snapshots.isIdle());
-        assertEquals(expectedSnapshots, completed);
+        assertEquals(expectedSnapshots, completedSnapshots);
         assertEquals(requestedZxid, snapshotZxid);
     }
 
@@ -190,13 +190,13 @@ class SnapshotsTest {
     void aLearnerGetsAStoredSnapshotWhileThereIsFreeSpace() {
         requestForLearner(100);
 
-        assertEquals(1, completed);
+        assertEquals(1, completedSnapshots);
         assertEquals(List.of(), streams);
     }
 
     @Test
     void aLearnerGetsASnapshotFromMemoryIfTheDiskIsFull() throws Exception {
-        freeSpace(0);
+        setFreeSpace(0);
         Snapshots snapshots = requestForLearner(50_000);
         StreamedSnapshot stream = streams.get(0);
         assertEquals(5, stream.zxid());
@@ -207,17 +207,17 @@ class SnapshotsTest {
             return null;
         });
         new Thread(reader).start();
-        long frozenMillis = nowNanos / 1_000_000;
+        long fixedNowMillis = nowNanos / 1_000_000;
         while (!reader.isDone()) {
-            snapshots.endCycle(frozenMillis);
+            snapshots.endCycle(fixedNowMillis);
             Thread.yield();
         }
         reader.get();
-        assertEquals(1, completed);
+        assertEquals(1, completedSnapshots);
 
-        freeSpace(1L << 30);
-        write(snapshots, SET, RECORD_BYTES, 0, 1_000);
-        assertEquals(2, completed, "the request for a stored snapshot remains");
+        setFreeSpace(1L << 30);
+        idle(snapshots, 1_000);
+        assertEquals(2, completedSnapshots, "the request for a stored snapshot remains");
         assertEquals(1, streams.size());
     }
 
@@ -227,33 +227,33 @@ class SnapshotsTest {
         requestForLearner(100);
 
         streams.get(0).read(new CountingWriter(5));
-        assertEquals(1, completed);
+        assertEquals(1, completedSnapshots);
     }
 
     @Test
     void aLearnerThatDoesNotReadYieldsToTheNext() {
-        freeSpace(0);
+        setFreeSpace(0);
         Snapshots snapshots = requestForLearner(50_000);
         snapshots.request(5, streams::add);
-        write(snapshots, SET, RECORD_BYTES, 0, 10);
+        idle(snapshots, 10);
         assertEquals(1, streams.size());
 
-        write(snapshots, SET, RECORD_BYTES, 0, (int) LearnerSnapshot.STALL_MILLIS_MAX);
+        idle(snapshots, (int) LearnerSnapshot.STALL_MILLIS_MAX);
         assertEquals(2, streams.size());
         assertThrows(IOException.class, () -> streams.get(0).read(new CountingWriter(5)));
     }
 
     @Test
     void nothingIsSentFromMemoryAfterTheRoleHasEnded() {
-        freeSpace(0);
+        setFreeSpace(0);
         Snapshots snapshots = requestForLearner(100);
         snapshots.suspend();
         snapshots.request(5, streams::add);
-        write(snapshots, SET, RECORD_BYTES, 0, 10);
+        idle(snapshots, 10);
 
         assertEquals(1, streams.size());
         assertThrows(IOException.class, () -> streams.get(0).read(new CountingWriter(5)));
-        assertEquals(0, completed);
+        assertEquals(0, completedSnapshots);
     }
 
     @ParameterizedTest
@@ -261,14 +261,14 @@ class SnapshotsTest {
     void logGrowthCausesAnEarlySnapshotOnlyIfTheLogVolumeIsSmall(long dataMiB, long logMiB, boolean expected) {
         retention = RetentionPolicy.ofCount(3);
         disk.logBytes(logMiB << 20);
-        freeSpace(dataMiB << 20);
+        setFreeSpace(dataMiB << 20);
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), 50_000);
-        write(snapshots, SET, 1 << 20, 3, 1);
+        runCycles(snapshots, SET, 1 << 20, 3, 1);
 
         assertEquals(expected, !snapshots.isIdle());
     }
 
-    private void freeSpace(long bytes) {
+    private void setFreeSpace(long bytes) {
         disk.usableBytes(bytes);
         diskSpace.floor(FreeSpaceFloor.fixed(1 << 20));
         diskSpace.measure();
@@ -278,7 +278,7 @@ class SnapshotsTest {
     private Snapshots requestForLearner(int znodes) {
         Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), znodes);
         snapshots.request(5, streams::add);
-        write(snapshots, SET, RECORD_BYTES, 1, 20);
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 20);
         return snapshots;
     }
 
@@ -288,8 +288,12 @@ class SnapshotsTest {
         assertTrue(replayNanos <= 5_000_000_000L, longestReplay + " transactions to replay");
     }
 
-    /** Runs cycles that each apply some writes in one millisecond. */
-    private void write(Snapshots snapshots, Txn txn, int recordBytes, int writesPerCycle, int cycles) {
+    private void idle(Snapshots snapshots, int millis) {
+        runCycles(snapshots, SET, RECORD_BYTES, 0, millis);
+    }
+
+    /** Runs cycles of one millisecond. Each applies the writes, then lets the snapshot proceed. */
+    private void runCycles(Snapshots snapshots, Txn txn, int recordBytes, int writesPerCycle, int cycles) {
         for (int cycle = 0; cycle < cycles; cycle++) {
             for (int write = 0; write < writesPerCycle; write++) {
                 tree.apply(new TxnHeader(1, 1, tree.lastZxid() + 1, 1), txn, TreeListener.NONE);
@@ -310,13 +314,13 @@ class SnapshotsTest {
             loader.node("/" + number, ByteBuffer.allocate(100), Acl.OPEN_UNSAFE, stat);
         }
         loader.finish(0);
-        SnapshotStore store = answering(SnapshotStore.class, arguments -> {
+        SnapshotStore store = stub(SnapshotStore.class, arguments -> {
             if (storageFails) {
                 throw new StorageException("Disk quota exceeded", null);
             }
             return new CountingWriter((Long) arguments[0]);
         });
-        Storage storage = answering(Storage.class, arguments -> store);
+        Storage storage = stub(Storage.class, arguments -> store);
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
         ServerContext server = ServerContext.of(state, new ServerRole(), new SteppingClock());
         return new Snapshots(
@@ -324,7 +328,7 @@ class SnapshotsTest {
                 diskSpace,
                 storage,
                 log,
-                new Snapshots.Hooks(() -> rolls++, zxid -> false, () -> Long.MAX_VALUE, () -> {}, () -> {}),
+                new Snapshots.Hooks(() -> logRolls++, zxid -> false, () -> Long.MAX_VALUE, () -> {}, () -> {}),
                 new SnapshotStatistics(server, new SnapshotAt(0, -1)),
                 worker,
                 new Random(1),
@@ -332,7 +336,7 @@ class SnapshotsTest {
     }
 
     /** Implements an interface of which only one method is called. */
-    private static <T> T answering(Class<T> type, Function<Object[], Object> answer) {
+    private static <T> T stub(Class<T> type, Function<Object[], Object> answer) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer.apply(arguments)));
     }
@@ -374,7 +378,7 @@ class SnapshotsTest {
         @Override
         public void end(Long digest) {
             assertEquals(tree.nodeCount(), znodes);
-            completed++;
+            completedSnapshots++;
             snapshotZxid = zxid;
         }
 

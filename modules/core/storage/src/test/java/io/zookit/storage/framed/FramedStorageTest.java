@@ -33,13 +33,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The corruption that the server's formats detect, and the log across several segments. */
 class FramedStorageTest {
-    private final MemoryByteStorage bytes = new MemoryByteStorage();
+    private final MemoryByteStorage blobStore = new MemoryByteStorage();
     private final ExpectedLog records = new ExpectedLog();
 
     private Storage open() {
-        return bytes.openFramed();
+        return blobStore.openFramed();
     }
 
+    /** Writes the zxids 1 to 9 to log.1.0, log.4.3 and log.7.6. A name has the first zxid and the one before it. */
     private void writeThreeSegments(Storage storage) {
         for (int first = 1; first < 9; first += 3) {
             storage.log().roll();
@@ -54,9 +55,9 @@ class FramedStorageTest {
             storage.log().purgeBefore(8);
         }
         try (Storage storage = open()) {
-            assertEquals(List.of(), bytes.compacted());
+            assertEquals(List.of(), blobStore.compacted());
             storage.inventory().orElseThrow().reclaimSpace();
-            assertEquals(bytes.names(), bytes.compacted());
+            assertEquals(blobStore.names(), blobStore.compacted());
         }
     }
 
@@ -66,26 +67,26 @@ class FramedStorageTest {
             storage.inventory().orElseThrow().reclaimSpace();
             writeThreeSegments(storage);
             storage.inventory().orElseThrow().reclaimSpace();
-            int before = bytes.names().size();
+            int before = blobStore.names().size();
 
             storage.log().purgeBefore(8);
-            assertEquals(List.of(), bytes.compacted());
+            assertEquals(List.of(), blobStore.compacted());
             storage.inventory().orElseThrow().reclaimSpace();
 
-            assertEquals(before - 2, bytes.compacted().size());
-            assertEquals(bytes.names(), bytes.compacted());
+            assertEquals(before - 2, blobStore.compacted().size());
+            assertEquals(blobStore.names(), blobStore.compacted());
         }
     }
 
     @Test
     void onlyFailuresThatThePluginRecognizesAreDamage() {
         try (Storage storage = open()) {
-            bytes.failGets(new IOException("locked"));
+            blobStore.failGets(new IOException("locked"));
             assertFalse(
                     assertThrows(StorageException.class, () -> storage.values().get("epoch"))
                             .isDamage());
 
-            bytes.failGets(new IOException("wrapped", new ZipException("wrong checksum")));
+            blobStore.failGets(new IOException("wrapped", new ZipException("wrong checksum")));
             assertThrows(CorruptStorageException.class, () -> storage.values().get("epoch"));
         }
     }
@@ -111,16 +112,16 @@ class FramedStorageTest {
             }
         }
         int shutdownMarkBytes = 13;
-        for (String name : bytes.names().stream()
+        for (String name : blobStore.names().stream()
                 .filter(name -> !name.endsWith("unfinishedSnapshot") && !name.equals("values.custom"))
                 .toList()) {
-            long length = bytes.length(name) - (name.equals("log.7.6") ? shutdownMarkBytes : 0);
+            long length = blobStore.length(name) - (name.equals("log.7.6") ? shutdownMarkBytes : 0);
             for (int offset = 0; offset < length; offset++) {
-                bytes.flip(name, offset);
+                blobStore.flip(name, offset);
                 String message = assertThrows(CorruptStorageException.class, this::readEverything, name + " " + offset)
                         .getMessage();
                 assertTrue(message.contains(name.replace("value.", "value ")), message);
-                bytes.flip(name, offset);
+                blobStore.flip(name, offset);
             }
         }
         readEverything();
@@ -132,9 +133,9 @@ class FramedStorageTest {
             writeThreeSegments(storage);
             records.write(storage.log(), 10, 11, 100);
         }
-        bytes.damage(ExpectedLog.body(10, 100));
+        blobStore.damage(ExpectedLog.body(10, 100));
         List<Long> read = new ArrayList<>();
-        try (Storage storage = bytes.framed()) {
+        try (Storage storage = blobStore.framed()) {
             assertThrows(CorruptStorageException.class, storage::open);
             StorageArchive archive = storage.archive().orElseThrow();
             assertThrows(CorruptStorageException.class, () -> archive.segments().forEach(segment -> {
@@ -152,7 +153,7 @@ class FramedStorageTest {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
         }
-        bytes.delete("log.4.3");
+        blobStore.delete("log.4.3");
         try (Storage storage = open()) {
             records.assertReadableIn(storage.log(), 6);
             assertThrows(CorruptStorageException.class, () -> records.assertReadableIn(storage.log(), 3));
@@ -197,8 +198,8 @@ class FramedStorageTest {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
             SampleSnapshot.write(storage, 3);
-            for (String name : bytes.names()) {
-                List.of(".sha256", ".gz", "~").forEach(suffix -> bytes.append(name + suffix, 0, new byte[1]));
+            for (String name : blobStore.names()) {
+                List.of(".sha256", ".gz", "~").forEach(suffix -> blobStore.append(name + suffix, 0, new byte[1]));
             }
             SampleSnapshot.write(storage, 6);
         }
@@ -212,13 +213,13 @@ class FramedStorageTest {
     void filesOfAnotherFormatAreRefused() {
         open().close();
         for (String name : List.of("log.0000000000000001", "snapshot.0000000000000001", "log.1.dat")) {
-            bytes.append(name, 0, new byte[0]);
+            blobStore.append(name, 0, new byte[0]);
             String message = assertThrows(StorageException.class, this::open).getMessage();
             assertTrue(
                     message.startsWith(
                             name + " in " + MemoryByteStorage.DIRECTORY + " was not written by this storage"),
                     message);
-            bytes.delete(name);
+            blobStore.delete(name);
         }
     }
 
@@ -227,33 +228,33 @@ class FramedStorageTest {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
             SampleSnapshot.write(storage, 3);
-            bytes.failPurges(new ZipException("bad page"));
+            blobStore.failPurges(new ZipException("bad page"));
             storage.inventory().orElseThrow().deleteSnapshot(3);
             storage.log().purgeBefore(4);
             assertThrows(CorruptStorageException.class, storage.inventory().orElseThrow()::reclaimSpace);
-            bytes.failPurges(null);
+            blobStore.failPurges(null);
             storage.log().purgeBefore(7);
-            assertEquals(List.of("deleted.log.1.0", "log.1.0", "log.7.6"), blobs());
+            assertEquals(List.of("deleted.log.1.0", "log.1.0", "log.7.6"), logBlobs());
         }
         try (Storage storage = open()) {
             assertEquals(7, storage.log().firstZxid());
             assertEquals(List.of(), storage.snapshots().zxids());
             storage.inventory().orElseThrow().reclaimSpace();
-            assertEquals(List.of("log.7.6"), blobs());
+            assertEquals(List.of("log.7.6"), logBlobs());
         }
     }
 
-    private List<String> blobs() {
-        return bytes.names().stream().filter(name -> name.contains("log.")).toList();
+    private List<String> logBlobs() {
+        return blobStore.names().stream().filter(name -> name.contains("log.")).toList();
     }
 
     @Test
     void theNameOfAHiddenBlobCanBeUsedAgain() {
         try (Storage storage = open()) {
             writeThreeSegments(storage);
-            bytes.failPurges(new IOException("busy"));
+            blobStore.failPurges(new IOException("busy"));
             storage.log().purgeBefore(4);
-            bytes.failPurges(null);
+            blobStore.failPurges(null);
             records.truncateAfter(storage.log(), 0);
             records.write(storage.log(), 1, 2, 9);
             storage.inventory().orElseThrow().reclaimSpace();
@@ -271,11 +272,11 @@ class FramedStorageTest {
         public void close() {}
     }
 
-    private Storage framed(boolean overrides) {
-        return overrides
-                ? bytes.framed()
+    private Storage framed(boolean customValues) {
+        return customValues
+                ? blobStore.framed()
                 : new FramedStorage(
-                        new WithDefaultValues(bytes, bytes),
+                        new WithDefaultValues(blobStore, blobStore),
                         MemoryByteStorage.DIRECTORY,
                         MemoryByteStorage.DIRECTORY,
                         ServerClock.system());
@@ -283,18 +284,18 @@ class FramedStorageTest {
 
     @ParameterizedTest
     @CsvSource({"false, none", "true, value.epoch", "true, values.custom"})
-    void aPluginThatHasChangedGetAndPutIsRefused(boolean overrode, String unlisted) {
-        try (Storage storage = framed(overrode)) {
+    void aPluginThatHasChangedGetAndPutIsRefused(boolean hadCustomValues, String deletedBlob) {
+        try (Storage storage = framed(hadCustomValues)) {
             storage.open();
             storage.values().put("epoch", new byte[] {1});
         }
-        bytes.delete(unlisted);
-        try (Storage changed = framed(!overrode)) {
+        blobStore.delete(deletedBlob);
+        try (Storage changed = framed(!hadCustomValues)) {
             StorageException refusal = assertThrows(StorageException.class, changed::open);
             assertFalse(refusal.isDamage());
             assertTrue(refusal.getMessage().contains("get and put"), refusal::getMessage);
         }
-        try (Storage original = framed(overrode)) {
+        try (Storage original = framed(hadCustomValues)) {
             assertDoesNotThrow(original::open);
         }
     }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthenticateStageTest {
     private static final int TIMEOUT_MILLIS = 5_000;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int WAIT_SECONDS = 60;
 
     private final ManualClock clock = new ManualClock(0);
     private final RingBuffer<RequestEvent> ring = RingBuffer.createMultiProducer(RequestEvent::new, 64);
@@ -56,21 +56,21 @@ class AuthenticateStageTest {
             new MemoryAccount(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 4_096, 1 << 20, true));
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
 
-    private final CountDownLatch slowHangs = new CountDownLatch(1);
+    private final CountDownLatch slowSchemeEntered = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
     private final BlockingQueue<String> interrupted = new LinkedBlockingQueue<>();
-    private final CountDownLatch allHang = new CountDownLatch(AuthExecutor.THREADS_MAX);
+    private final CountDownLatch allThreadsBlocked = new CountDownLatch(AuthExecutor.THREADS_MAX);
 
     private final AuthenticateStage stage = new AuthenticateStage(
             ring,
             executor,
             Map.of(
-                    "quick", new Steps("quick", () -> credentials -> new AuthStep.Identities(text(credentials))),
-                    "deaf", new Steps("deaf", () -> this::hangWhateverComes),
-                    "slow", new Steps("slow", () -> this::hangUntilInterrupted),
-                    "sum", new Steps("sum", Sum::new),
-                    "throws", new Steps("throws", () -> AuthenticateStageTest::fail),
-                    "silent", new Steps("silent", () -> null)),
+                    "quick", new StubScheme("quick", () -> credentials -> new AuthStep.Identities(text(credentials))),
+                    "uninterruptible", new StubScheme("uninterruptible", () -> this::hangIgnoringInterrupts),
+                    "slow", new StubScheme("slow", () -> this::hangUntilInterrupted),
+                    "sum", new StubScheme("sum", ConcatenatingExchange::new),
+                    "throws", new StubScheme("throws", () -> AuthenticateStageTest::fail),
+                    "silent", new StubScheme("silent", () -> null)),
             List.of(),
             clock,
             TIMEOUT_MILLIS,
@@ -121,14 +121,14 @@ class AuthenticateStageTest {
         stage.writeTo(measurements);
         assertEquals(15L, measurements.number("auth_failed_count"));
         send(client(), "quick", "ann");
-        assertEquals("ann", verdict().proved().get(0).id());
+        assertEquals("ann", nextVerdict().proved().get(0).id());
 
         stage.checkPending(clock.monotonicMillis() + TIMEOUT_MILLIS, replies);
         assertEquals(0, memory.accountedBytes());
     }
 
-    private AuthVerdict verdict() throws InterruptedException {
-        AuthVerdict verdict = verdicts.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    private AuthVerdict nextVerdict() throws InterruptedException {
+        AuthVerdict verdict = verdicts.poll(WAIT_SECONDS, TimeUnit.SECONDS);
         assertNotNull(verdict, "no verdict");
         return verdict;
     }
@@ -137,20 +137,20 @@ class AuthenticateStageTest {
         return new String(credentials, StandardCharsets.UTF_8);
     }
 
-    private AuthStep hangWhateverComes(byte[] credentials) {
-        allHang.countDown();
+    private AuthStep hangIgnoringInterrupts(byte[] credentials) {
+        allThreadsBlocked.countDown();
         while (released.getCount() > 0) {
             try {
                 released.await();
             } catch (InterruptedException ignored) {
-                interrupted.add("deaf");
+                interrupted.add("uninterruptible");
             }
         }
         return new AuthStep.Identities("late");
     }
 
     private AuthStep hangUntilInterrupted(byte[] credentials) {
-        slowHangs.countDown();
+        slowSchemeEntered.countDown();
         try {
             released.await();
         } catch (InterruptedException late) {
@@ -169,15 +169,15 @@ class AuthenticateStageTest {
     @Test
     void hangingSchemeDoesNotBlockOtherSchemes() throws InterruptedException {
         for (int i = 0; i < 20; i++) {
-            send(client(), "deaf", "x");
+            send(client(), "uninterruptible", "x");
         }
-        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
         send(client(), "quick", "alice");
-        assertEquals(List.of(new Id("quick", "alice")), verdict().proved());
+        assertEquals(List.of(new Id("quick", "alice")), nextVerdict().proved());
         assertEquals(
                 AuthExecutor.THREADS_MAX,
                 threads.stream()
-                        .filter(thread -> thread.getName().equals("auth-deaf"))
+                        .filter(thread -> thread.getName().equals("auth-uninterruptible"))
                         .count());
     }
 
@@ -185,38 +185,40 @@ class AuthenticateStageTest {
     void aTimeoutClosesTheConnectionAndInterruptsTheThread() throws InterruptedException {
         SilentConnection transport = new SilentConnection();
         send(new ClientConnection(1, transport, replies, List.of(), 0), "slow", "x");
-        assertTrue(slowHangs.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        assertTrue(slowSchemeEntered.await(WAIT_SECONDS, TimeUnit.SECONDS));
         stage.checkPending(TIMEOUT_MILLIS - 1, replies);
         assertFalse(transport.isClosed());
         assertEquals(TIMEOUT_MILLIS, stage.nextDeadlineMillis());
         for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
-            send(client(), "deaf", "x");
+            send(client(), "uninterruptible", "x");
         }
-        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
         stage.checkPending(TIMEOUT_MILLIS, replies);
         assertTrue(transport.isClosed());
         assertEquals(0, transport.pendingBytes(), "a response would end the session");
         assertEquals(Long.MAX_VALUE, stage.nextDeadlineMillis());
-        List<String> who = new ArrayList<>();
+        List<String> interruptedSchemes = new ArrayList<>();
         for (int i = 0; i < 1 + AuthExecutor.THREADS_MAX; i++) {
-            who.add(interrupted.poll(PATIENCE_SECONDS, TimeUnit.SECONDS));
+            interruptedSchemes.add(interrupted.poll(WAIT_SECONDS, TimeUnit.SECONDS));
         }
-        assertTrue(who.contains("slow") && who.contains("deaf"), who::toString);
+        assertTrue(
+                interruptedSchemes.contains("slow") && interruptedSchemes.contains("uninterruptible"),
+                interruptedSchemes::toString);
         released.countDown();
         send(client(), "quick", "alice");
         assertEquals(
-                List.of(new Id("quick", "alice")), verdict().proved(), "a verdict that comes too late does not count");
+                List.of(new Id("quick", "alice")), nextVerdict().proved(), "verdicts after the timeout are dropped");
     }
 
     /** A denial would end the session of a client whose credentials may be right. */
     @Test
     void aQueuedLoginThatTimesOutLosesOnlyItsConnection() throws InterruptedException {
         for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
-            send(client(), "deaf", "x");
+            send(client(), "uninterruptible", "x");
         }
-        assertTrue(allHang.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
+        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
         SilentConnection queued = new SilentConnection();
-        send(new ClientConnection(1, queued, replies, List.of(), 0), "deaf", "x");
+        send(new ClientConnection(1, queued, replies, List.of(), 0), "uninterruptible", "x");
         stage.checkPending(TIMEOUT_MILLIS, replies);
         assertTrue(queued.isClosed());
         assertEquals(0, queued.pendingBytes());
@@ -227,39 +229,40 @@ class AuthenticateStageTest {
         send(client(), "throws", "exception");
         assertEquals(
                 "the scheme failed: java.lang.IllegalStateException at ",
-                String.valueOf(verdict().reason()).replaceFirst("(?<= at ).*", ""));
+                String.valueOf(nextVerdict().reason()).replaceFirst("(?<= at ).*", ""));
         send(client(), "throws", "error");
-        String reason = String.valueOf(verdict().reason());
+        String reason = String.valueOf(nextVerdict().reason());
         assertTrue(reason.contains("StackOverflowError at ") && !reason.contains("secret"), reason);
         send(client(), "silent", "x");
-        assertEquals("the scheme failed: begin returned null", verdict().reason());
+        assertEquals("the scheme failed: begin returned null", nextVerdict().reason());
         send(client(), "gone", "x");
-        assertEquals("there is no such scheme", verdict().reason());
+        assertEquals("there is no such scheme", nextVerdict().reason());
     }
 
     @Test
     void anExchangeContinuesWithTheNextPacketOfItsScheme() throws InterruptedException {
         ClientConnection client = client();
         send(client, "sum", "a");
-        AuthVerdict first = verdict();
+        AuthVerdict first = nextVerdict();
         assertNull(first.reason());
         assertEquals(List.of(), first.proved());
         assertArrayEquals("a?".getBytes(StandardCharsets.UTF_8), first.token());
         send(client, "sum", "b");
-        AuthVerdict second = verdict();
+        AuthVerdict second = nextVerdict();
         assertEquals(List.of(new Id("sum", "ab")), second.proved());
         assertArrayEquals("!".getBytes(StandardCharsets.UTF_8), second.token());
 
         send(client, "sum", "c");
-        assertArrayEquals("c?".getBytes(StandardCharsets.UTF_8), verdict().token(), "a new exchange");
+        assertArrayEquals("c?".getBytes(StandardCharsets.UTF_8), nextVerdict().token(), "a new exchange");
         send(client, "quick", "alice");
-        verdict();
+        nextVerdict();
         send(client, "sum", "d");
-        assertArrayEquals("d?".getBytes(StandardCharsets.UTF_8), verdict().token(), "another scheme came between");
+        assertArrayEquals(
+                "d?".getBytes(StandardCharsets.UTF_8), nextVerdict().token(), "another scheme has ended the exchange");
     }
 
     /** Requires two packets. */
-    private static final class Sum implements AuthExchange {
+    private static final class ConcatenatingExchange implements AuthExchange {
         private String first = "";
 
         @Override
@@ -278,7 +281,7 @@ class AuthenticateStageTest {
     }
 
     /** A scheme that only creates exchanges. */
-    private record Steps(String scheme, Supplier<AuthExchange> exchanges) implements AuthScheme {
+    private record StubScheme(String scheme, Supplier<AuthExchange> exchanges) implements AuthScheme {
         @Override
         public AuthExchange begin(PeerFacts peer) {
             return exchanges.get();
@@ -306,7 +309,7 @@ class AuthenticateStageTest {
         String ticket = "x".repeat(12_000);
         for (int i = 0; i < 100; i++) {
             send(client(), "quick", ticket);
-            assertEquals(ticket, verdict().proved().get(0).id());
+            assertEquals(ticket, nextVerdict().proved().get(0).id());
         }
         assertEquals(64 << 20, memory.accountedBytes());
     }
