@@ -136,17 +136,18 @@ class AdminPagesTest {
     @Test
     void theCommandsTakePrecedenceOverOtherPages() {
         AdminPages same = new AdminPages(SERVER, COMMANDS, GUARD, "/shown", LOOPBACK_ONLY);
-        assertEquals(
-                200,
-                same.answer(request("GET", "/shown/ruok", Map.of(), Map.of())).status());
+        assertEquals(200, statusOf(same, "GET", "/shown/ruok", Map.of()));
     }
 
     /** This includes the pages of other plugins. */
     @Test
     void aPageOfAnotherSiteGetsNothing() {
         Map<String, String> other = Map.of("host", "console.example");
-        assertEquals(
-                403, pages.answer(request("GET", "/shown", Map.of(), other)).status());
+        assertEquals(403, statusOf(pages, "GET", "/shown", other));
+    }
+
+    private static int statusOf(AdminPages pages, String method, String path, Map<String, String> headers) {
+        return pages.answer(request(method, path, Map.of(), headers)).status();
     }
 
     private String get(String path, Map<String, String> parameters) {
@@ -191,10 +192,7 @@ class AdminPagesTest {
 
     @Test
     void postIsRejected() {
-        assertEquals(
-                405,
-                pages.answer(request("POST", BASE_PATH + "/ruok", Map.of(), Map.of()))
-                        .status());
+        assertEquals(405, statusOf(pages, "POST", BASE_PATH + "/ruok", Map.of()));
     }
 
     /** Browser headers show whether a request comes from another site. */
@@ -209,10 +207,7 @@ class AdminPagesTest {
     })
     void aPageOfAnotherSiteGetsNothing(String host, String site, String mode, int status) {
         Map<String, String> headers = Map.of("host", host, "sec-fetch-site", site, "sec-fetch-mode", mode);
-        assertEquals(
-                status,
-                pages.answer(request("GET", BASE_PATH + "/ruok", Map.of(), headers))
-                        .status());
+        assertEquals(status, statusOf(pages, "GET", BASE_PATH + "/ruok", headers));
     }
 
     /** The port is local, and remote users reach it through a local proxy with another name. */
@@ -229,10 +224,7 @@ class AdminPagesTest {
         AdminPages named = new AdminPages(
                 SERVER, COMMANDS, new CrossSiteGuard(Set.of("zoo.example.org")), "/commands", LOOPBACK_ONLY);
         Map<String, String> headers = Map.of("host", host, "sec-fetch-site", site, "sec-fetch-mode", "cors");
-        assertEquals(
-                status,
-                named.answer(request("GET", "/commands/ruok", Map.of(), headers))
-                        .status());
+        assertEquals(status, statusOf(named, "GET", "/commands/ruok", headers));
     }
 
     @ParameterizedTest
@@ -248,9 +240,7 @@ class AdminPagesTest {
     void aPublicPortAcceptsAnyHostName() {
         AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", PUBLIC);
         Map<String, String> headers = Map.of("host", "zoo.example.org:8080");
-        assertEquals(
-                200,
-                open.answer(request("GET", "/commands/ruok", Map.of(), headers)).status());
+        assertEquals(200, statusOf(open, "GET", "/commands/ruok", headers));
     }
 
     /** The headers that real clients send, for a port that other machines reach. */
@@ -282,15 +272,9 @@ class AdminPagesTest {
         headers.put("referer", referrer);
         AdminPages open = new AdminPages(SERVER, COMMANDS, GUARD, "/commands", PUBLIC);
         for (String command : List.of("stat_reset", "snapshot")) {
-            assertEquals(
-                    status,
-                    open.answer(request("GET", "/commands/" + command, Map.of(), headers))
-                            .status(),
-                    command);
+            assertEquals(status, statusOf(open, "GET", "/commands/" + command, headers), command);
         }
-        assertEquals(
-                200,
-                open.answer(request("GET", "/commands/ruok", Map.of(), headers)).status());
+        assertEquals(200, statusOf(open, "GET", "/commands/ruok", headers));
     }
 
     @ParameterizedTest

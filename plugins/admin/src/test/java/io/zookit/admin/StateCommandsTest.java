@@ -37,31 +37,31 @@ class StateCommandsTest {
     private static final int INTERVAL_MILLIS = 1_000;
 
     private final List<String> restored = new ArrayList<>();
-    private final List<Integer> shed = new ArrayList<>();
-    private final List<String> addresses = new ArrayList<>();
+    private final List<Integer> shedPercentages = new ArrayList<>();
+    private final List<String> clientAddresses = new ArrayList<>();
     private final TestClock clock = new TestClock(Instant.EPOCH);
-    private final RateLimit snapshots = new RateLimit(clock, INTERVAL_MILLIS);
+    private final RateLimit snapshotRateLimit = new RateLimit(clock, INTERVAL_MILLIS);
     private StateCommands commands = commands(true);
 
-    private StateCommands commands(boolean on) {
-        return new StateCommands(snapshots, new RateLimit(clock, INTERVAL_MILLIS), on, on, false);
+    private StateCommands commands(boolean enabled) {
+        return new StateCommands(snapshotRateLimit, new RateLimit(clock, INTERVAL_MILLIS), enabled, enabled, false);
     }
 
     /** A server with two znodes, whose administrator is called root. */
     private final class State implements StateAccess, StoredSnapshot {
         @Override
         public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
-            addresses.add(client.remoteAddress().getHostString());
-            String who = scheme + " " + new String(credentials, StandardCharsets.UTF_8);
-            if (who.equals("digest root:a b") || who.equals("ip ")) {
+            clientAddresses.add(client.remoteAddress().getHostString());
+            String identity = scheme + " " + new String(credentials, StandardCharsets.UTF_8);
+            if (identity.equals("digest root:a b") || identity.equals("ip ")) {
                 return Clearance.GRANTED;
             }
-            return who.startsWith("digest ") ? Clearance.DENIED : Clearance.UNPROVED;
+            return identity.startsWith("digest ") ? Clearance.DENIED : Clearance.UNPROVED;
         }
 
         @Override
         public int shedConnections(int percentage) {
-            shed.add(percentage);
+            shedPercentages.add(percentage);
             return percentage / 10;
         }
 
@@ -123,6 +123,10 @@ class StateCommandsTest {
         return out.toByteArray();
     }
 
+    private static String text(HttpAnswer answer) throws IOException {
+        return new String(body(answer), StandardCharsets.UTF_8);
+    }
+
     /** The responses are exactly those of Apache ZooKeeper. */
     @ParameterizedTest
     @CsvSource(
@@ -138,9 +142,7 @@ class StateCommandsTest {
             String method = name.equals("snapshot") ? "GET" : "POST";
             HttpAnswer answer = send(method, name, authorization, Map.of(), new byte[0]);
             assertEquals(status, answer.status());
-            assertEquals(
-                    "{\n  \"command\" : \"" + name + "\",\n  \"error\" : \"" + error + "\"\n}",
-                    new String(body(answer), StandardCharsets.UTF_8));
+            assertEquals("{\n  \"command\" : \"" + name + "\",\n  \"error\" : \"" + error + "\"\n}", text(answer));
         }
         assertEquals(List.of(), restored);
     }
@@ -161,8 +163,7 @@ class StateCommandsTest {
                 answer.headers());
         HttpAnswer restore = send("POST", "rest", "ip", Map.of(), stream);
         assertEquals(
-                "{\n  \"last_zxid\" : 4294967299,\n  \"command\" : \"restore\",\n  \"error\" : null\n}",
-                new String(body(restore), StandardCharsets.UTF_8));
+                "{\n  \"last_zxid\" : 4294967299,\n  \"command\" : \"restore\",\n  \"error\" : null\n}", text(restore));
         assertEquals(List.of("/", "/app", "end"), restored);
     }
 
@@ -170,16 +171,14 @@ class StateCommandsTest {
     void snapshotWithoutStreamingIsOnlyWritten() throws IOException {
         HttpAnswer answer = send("GET", "snapshot", "ip", Map.of("streaming", "false"), new byte[0]);
         assertTrue(answer.headers().containsKey("snapshot_size"), answer::toString);
-        assertEquals(
-                "{\n  \"command\" : \"snapshot\",\n  \"error\" : null\n}",
-                new String(body(answer), StandardCharsets.UTF_8));
+        assertEquals("{\n  \"command\" : \"snapshot\",\n  \"error\" : null\n}", text(answer));
     }
 
     @Test
     void commandsAreRateLimitedPerInterval() {
         assertEquals(200, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
         assertEquals(429, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
-        assertEquals(1, snapshots.refused());
+        assertEquals(1, snapshotRateLimit.refused());
         clock.forward(Duration.ofMillis(INTERVAL_MILLIS));
         assertEquals(200, send("GET", "snapshot", "ip", Map.of(), new byte[0]).status());
     }
@@ -188,7 +187,7 @@ class StateCommandsTest {
     void invalidSnapshotAndDisabledCommandsFail() throws IOException {
         HttpAnswer broken = send("POST", "restore", "ip", Map.of(), new byte[100]);
         assertEquals(500, broken.status());
-        assertTrue(new String(body(broken), StandardCharsets.UTF_8).contains("nothing has changed"));
+        assertTrue(text(broken).contains("nothing has changed"));
         assertEquals(405, send("GET", "restore", "ip", Map.of(), new byte[0]).status());
         assertEquals(405, send("POST", "snapshot", "ip", Map.of(), new byte[0]).status());
         commands = commands(false);
@@ -202,7 +201,7 @@ class StateCommandsTest {
         HttpAnswer answer = send(method, "snapshot", "ip", Map.of(), new byte[0]);
         assertEquals(405, answer.status());
         assertEquals("GET", answer.headers().get("Allow"));
-        assertEquals(0, snapshots.take(), "the rate limit is unused");
+        assertEquals(0, snapshotRateLimit.take(), "the rate limit is unused");
     }
 
     @Test
@@ -231,16 +230,16 @@ class StateCommandsTest {
                 half + " ".repeat(300) + "x")) {
             assertEquals(400, shed("ip", invalid).status(), invalid);
         }
-        assertEquals(List.of(), shed);
+        assertEquals(List.of(), shedPercentages);
 
         assertEquals(
                 "{ \"connections_shed\" : 5, \"percentage_requested\" : 50, \"command\" : \"shed_connections\", \"error\" : null }",
-                new String(body(shed("ip", half)), StandardCharsets.UTF_8).replaceAll("\\s+", " "));
+                text(shed("ip", half)).replaceAll("\\s+", " "));
         assertEquals(200, shed("ip", "{\"percentage\":\"100\"}\n").status(), "it has no rate limit");
-        assertEquals(List.of(50, 100), shed);
+        assertEquals(List.of(50, 100), shedPercentages);
     }
 
-    private int forwardedFor(String header) {
+    private int statusIfForwardedFor(String header) {
         InetSocketAddress proxy = new InetSocketAddress("127.0.0.1", 1);
         HttpRequest request = new HttpRequest(
                 "POST",
@@ -257,13 +256,13 @@ class StateCommandsTest {
 
     @Test
     void theForwardedAddressIsUsedOnlyIfEnabledAndValid() {
-        assertEquals(200, forwardedFor("127.0.0.9"));
-        commands = new StateCommands(snapshots, snapshots, true, true, true);
-        assertEquals(200, forwardedFor("127.0.0.9, 127.0.0.8"));
-        assertEquals(200, forwardedFor("::1"));
+        assertEquals(200, statusIfForwardedFor("127.0.0.9"));
+        commands = new StateCommands(snapshotRateLimit, snapshotRateLimit, true, true, true);
+        assertEquals(200, statusIfForwardedFor("127.0.0.9, 127.0.0.8"));
+        assertEquals(200, statusIfForwardedFor("::1"));
         for (String invalid : List.of("", "localhost", "127.0.0.256", "127.0.0.9:80", "unknown")) {
-            assertEquals(401, forwardedFor(invalid), invalid);
+            assertEquals(401, statusIfForwardedFor(invalid), invalid);
         }
-        assertEquals(List.of("127.0.0.1", "127.0.0.9", "0:0:0:0:0:0:0:1"), addresses);
+        assertEquals(List.of("127.0.0.1", "127.0.0.9", "0:0:0:0:0:0:0:1"), clientAddresses);
     }
 }

@@ -118,10 +118,7 @@ class ConsoleTest {
         create("/a", "");
         create("/a/child", "");
         assertPage(200, "child", guest.get(API + "children", "path", "/a", "from", "0"));
-        assertEquals(
-                200,
-                ann.post(API + "acl", "world:anyone:a", "path", "/a", "version", "0")
-                        .status());
+        assertPage(200, "", ann.post(API + "acl", "world:anyone:a", "path", "/a", "version", "0"));
         assertPage(403, "the ACL of /a", guest.get(API + "children", "path", "/a", "from", "1"));
     }
 
@@ -141,11 +138,11 @@ class ConsoleTest {
                 .get("Set-Cookie")
                 .matches("zookit-console-8080=[\\w-]{43}; Path=/console; HttpOnly; SameSite=Strict"));
         assertPage(200, "\"user\":\"ann\",\"reads\":true,\"writes\":true", other.get(API + "visitor"));
-        Browser thief = new Browser(server.pages(), "192.0.2.8");
-        thief.headers.putAll(other.headers);
-        assertPage(401, "log in", thief.get(API + "znode", "path", "/"));
+        Browser sameCookieElsewhere = new Browser(server.pages(), "192.0.2.8");
+        sameCookieElsewhere.headers.putAll(other.headers);
+        assertPage(401, "log in", sameCookieElsewhere.get(API + "znode", "path", "/"));
         Map<String, String> before = new LinkedHashMap<>(other.headers);
-        assertEquals(200, other.post(API + "logout", "").status());
+        assertPage(200, "", other.post(API + "logout", ""));
         other.headers.putAll(before);
         assertPage(401, "log in", other.get(API + "znode", "path", "/"));
     }
@@ -186,19 +183,16 @@ class ConsoleTest {
         assertPage(400, "rejected the request", ann.post(API + "delete", "", "path", "/zookeeper", "version", "0"));
         create("/a/below", "");
         assertPage(409, "has children", ann.post(API + "delete", "", "path", "/a", "version", "1"));
-        assertEquals(
-                200,
-                ann.post(API + "delete", "", "path", "/a/below", "version", "0").status());
+        assertPage(200, "", ann.post(API + "delete", "", "path", "/a/below", "version", "0"));
         assertPage(
                 413,
                 "exceeds the limit",
                 ann.post(API + "set", "x".repeat((1 << 20) + 1), "path", "/a", "version", "1"));
-        assertEquals(
-                200, ann.post(API + "delete", "", "path", "/a", "version", "1").status());
+        assertPage(200, "", ann.post(API + "delete", "", "path", "/a", "version", "1"));
         assertPage(404, "does not exist", ann.get(API + "znode", "path", "/a"));
     }
 
-    private static List<String> all(String field, String text) {
+    private static List<String> fieldValues(String field, String text) {
         List<String> found = new ArrayList<>();
         Matcher each = Pattern.compile("\"" + field + "\":\"([^\"]*)\"").matcher(text);
         while (each.find()) {
@@ -216,16 +210,16 @@ class ConsoleTest {
         create("/list/n4/below", "");
         Page first = guest.get(API + "children", "path", "/list", "count", "4");
         assertPage(200, "\"total\":10,\"from\":0", first);
-        assertEquals(List.of("n0", "n1", "n2", "n3"), all("name", first.text()));
+        assertEquals(List.of("n0", "n1", "n2", "n3"), fieldValues("name", first.text()));
         Page second = guest.get(API + "children", "path", "/list", "count", "4", "from", "4");
         assertPage(200, "{\"name\":\"n4\",\"children\":1,\"bytes\":0,\"ephemeral\":false}", second);
-        Page with = guest.get(API + "children", "path", "/list", "count", "4", "from", "1", "at", "n9");
-        assertPage(200, "\"from\":8", with);
-        assertEquals(List.of("n8", "n9"), all("name", with.text()));
+        Page pageWithN9 = guest.get(API + "children", "path", "/list", "count", "4", "from", "1", "at", "n9");
+        assertPage(200, "\"from\":8", pageWithN9);
+        assertEquals(List.of("n8", "n9"), fieldValues("name", pageWithN9.text()));
         assertPage(200, "\"children\":[]", guest.get(API + "children", "path", "/list", "from", "400"));
     }
 
-    private String listOf(String from) {
+    private String listIdAt(String from) {
         String text = guest.get(API + "children", "path", "/list", "count", "1", "from", from)
                 .text();
         return text.substring(text.indexOf("\"list\":"), text.indexOf(",\"total\":2,"));
@@ -237,15 +231,13 @@ class ConsoleTest {
         for (String path : List.of("/list", "/list/a", "/list/b")) {
             create(path, "");
         }
-        String list = listOf("0");
-        assertEquals(list, listOf("1"));
-        assertEquals(list, listOf("0"), "read again with the same names");
-        assertEquals(
-                200,
-                ann.post(API + "delete", "", "path", "/list/a", "version", "0").status());
+        String list = listIdAt("0");
+        assertEquals(list, listIdAt("1"));
+        assertEquals(list, listIdAt("0"), "read again with the same names");
+        assertPage(200, "", ann.post(API + "delete", "", "path", "/list/a", "version", "0"));
         create("/list/c", "");
-        assertEquals(list, listOf("1"), "the list that was read before");
-        assertNotEquals(list, listOf("0"));
+        assertEquals(list, listIdAt("1"), "later pages use the cached list");
+        assertNotEquals(list, listIdAt("0"));
     }
 
     @Test
@@ -261,6 +253,7 @@ class ConsoleTest {
         assertPage(200, "\"found\":[]", guest.get(API + "search", "path", "/", "text", "anna"));
         Page values = guest.get(API + "search", "path", "/shop", "text", "anna", "values", "true");
         assertPage(200, "[\"/shop/orders\",\"/shop/orders/Order.json\"],\"seen\":3", values);
+        // Searches are numbered. The fourth can be continued, and the first has been discarded.
         assertPage(200, "\"found\":[],\"seen\":3", guest.get(API + "search", "id", "4"));
         assertPage(404, "start it again", guest.get(API + "search", "id", "1"));
         assertPage(400, "text is empty", guest.get(API + "search", "path", "/", "text", " "));
@@ -274,7 +267,7 @@ class ConsoleTest {
         guest.get(API + "znode", "path", "/");
         Page sessions = guest.get(API + "sessions", "filter", "127.0.0.1");
         assertPage(200, "\"total\":1,", sessions);
-        assertTrue(all("session", sessions.text()).get(0).matches("0x[0-9a-f]+"), sessions::text);
+        assertTrue(fieldValues("session", sessions.text()).get(0).matches("0x[0-9a-f]+"), sessions::text);
         assertPage(200, "\"total\":0,", guest.get(API + "sessions", "filter", "none"));
     }
 
@@ -306,7 +299,7 @@ class ConsoleTest {
     void aCachedListWithoutChildrenIsChargedForItsPath() {
         String path = "/" + "p".repeat(10_000);
         create(path, "");
-        assertEquals(200, guest.get(API + "children", "path", path).status());
+        assertPage(200, "", guest.get(API + "children", "path", path));
         assertTrue(server.metrics().stream()
                 .anyMatch(metric -> metric.name().endsWith("plugin_memory_bytes")
                         && metric.samples().get(0).value() > path.length()));

@@ -22,17 +22,17 @@ class SubtreeOperationsTest {
     /** Starts an export. Each further line has a relative path, Base64 data, a sequence counter and ACL entries. */
     private static final String HEADER = "# znodes 2\n";
 
-    private static final String OPEN_ACL_COLUMN = "\tworld:anyone:cdrwa\n";
+    private static final String OPEN_ACL = "\tworld:anyone:cdrwa\n";
 
     private ConsoleServer server;
     private Browser guest;
-    private Browser loggedIn;
+    private Browser ann;
 
     @BeforeEach
     void start(@TempDir Path directory) {
         server = new ConsoleServer(directory, true);
         guest = server.guest();
-        loggedIn = server.ann();
+        ann = server.ann();
     }
 
     @AfterEach
@@ -55,20 +55,20 @@ class SubtreeOperationsTest {
 
     private void create(String... paths) {
         for (String path : paths) {
-            assertPage(200, "", loggedIn.post(API + "create", "", "path", path));
+            assertPage(200, "", ann.post(API + "create", "", "path", path));
         }
     }
 
     private Page setAcl(String path, String entries, int version) {
-        return loggedIn.post(API + "acl", entries, "path", path, "version", Integer.toString(version));
+        return ann.post(API + "acl", entries, "path", path, "version", Integer.toString(version));
     }
 
     private Page deleteAll(String path, int confirmed) {
-        return loggedIn.post(API + "delete", "", "path", path, "version", "0", "count", Integer.toString(confirmed));
+        return ann.post(API + "delete", "", "path", path, "version", "0", "count", Integer.toString(confirmed));
     }
 
     private Page importPart(String path, String step, String lines) {
-        return loggedIn.post(API + "import", HEADER + lines, "path", path, "step", step);
+        return ann.post(API + "import", HEADER + lines, "path", path, "step", step);
     }
 
     private void importAll(String path, String lines) {
@@ -85,10 +85,10 @@ class SubtreeOperationsTest {
     }
 
     private String export(String path) {
-        Page page = assertPage(200, "", loggedIn.get(API + "export", "path", path));
+        Page page = assertPage(200, "", ann.get(API + "export", "path", path));
         StringBuilder text = new StringBuilder(field("text", page));
         while (field("done", page).equals("false")) {
-            page = assertPage(200, "", loggedIn.get(API + "export", "id", field("id", page)));
+            page = assertPage(200, "", ann.get(API + "export", "id", field("id", page)));
             text.append(field("text", page));
         }
         // Decodes the JSON escapes.
@@ -109,7 +109,7 @@ class SubtreeOperationsTest {
         assertPage(
                 200,
                 "[\"digest:" + ConsoleServer.ANN + ":cdrwa\",\"world:anyone:r\"]",
-                loggedIn.get(API + "znode", "path", "/a"));
+                ann.get(API + "znode", "path", "/a"));
         assertPage(409, "modified by another client", setAcl("/a", "world:anyone:cdrwa", 0));
         assertPage(400, "at least one entry", setAcl("/a", "", 1));
         assertPage(400, "letters of cdrwa", setAcl("/a", "world:anyone:x", 1));
@@ -121,9 +121,9 @@ class SubtreeOperationsTest {
 
     @Test
     void aRecursiveDeleteIsOneTransaction() {
-        StringBuilder lines = new StringBuilder("\t\t0" + OPEN_ACL_COLUMN);
+        StringBuilder lines = new StringBuilder("\t\t0" + OPEN_ACL);
         for (int i = 0; i < 6_000; i++) {
-            lines.append(String.format("/n-%04d\t\t0", i)).append(OPEN_ACL_COLUMN);
+            lines.append(String.format("/n-%04d\t\t0", i)).append(OPEN_ACL);
         }
         importAll("/app", lines.toString());
         create("/before");
@@ -131,13 +131,13 @@ class SubtreeOperationsTest {
         Page step = assertPage(200, "\"done\":true", deleteAll("/app", 6_001));
         assertEquals("6001", field("deleted", step));
         create("/after");
-        assertEquals(404, loggedIn.get(API + "count", "path", "/app").status());
+        assertEquals(404, ann.get(API + "count", "path", "/app").status());
         // Each of the two requests first tries to delete only the top, which takes a zxid although it fails.
         assertEquals(3, creationZxid("/after") - creationZxid("/before") - 1);
     }
 
     private long creationZxid(String path) {
-        return Long.decode(field("czxid", loggedIn.get(API + "znode", "path", path)));
+        return Long.decode(field("czxid", ann.get(API + "znode", "path", path)));
     }
 
     @Test
@@ -153,14 +153,14 @@ class SubtreeOperationsTest {
         server.close();
         server = new ConsoleServer(directory, true, false);
         guest = server.guest();
-        loggedIn = server.ann();
-        StringBuilder lines = new StringBuilder("\tdG9w\t77" + OPEN_ACL_COLUMN);
+        ann = server.ann();
+        StringBuilder lines = new StringBuilder("\tdG9w\t77" + OPEN_ACL);
         for (String parent : List.of("/a", "/a b", "/b\\u005c")) {
             lines.append(parent).append("\t-\t9000\tworld:anyone:cdra\tip:10.0.0.0/8:r\n");
             for (int i = 0; i < 2_000; i++) {
                 String child = String.format("%s/n-%010d", parent, i);
-                lines.append(child).append("\t\t").append(i % 500 == 7 ? 1 : 0).append(OPEN_ACL_COLUMN);
-                lines.append(i % 500 == 7 ? child + "/below\tAP8=\t0" + OPEN_ACL_COLUMN : "");
+                lines.append(child).append("\t\t").append(i % 500 == 7 ? 1 : 0).append(OPEN_ACL);
+                lines.append(i % 500 == 7 ? child + "/below\tAP8=\t0" + OPEN_ACL : "");
             }
         }
         importAll("/app", lines.toString());
@@ -184,10 +184,10 @@ class SubtreeOperationsTest {
     @Test
     void aRecursiveDeleteChecksItsTopBeforeItDeletesAnything() {
         create("/kept", "/kept/a", "/kept/a/b");
-        assertPage(409, "modified", loggedIn.post(API + "delete", "", "path", "/kept", "version", "5", "count", "3"));
+        assertPage(409, "modified", ann.post(API + "delete", "", "path", "/kept", "version", "5", "count", "3"));
         setAcl("/kept", "world:anyone:ra", 0);
         assertPage(403, "the ACL of /kept ", deleteAll("/kept/a", 2));
-        assertEquals("3", field("count", loggedIn.get(API + "count", "path", "/kept")));
+        assertEquals("3", field("count", ann.get(API + "count", "path", "/kept")));
         assertPage(403, "an ACL prevents deleting /kept/a", deleteAll("/kept", 3));
         for (String path : List.of("/", "/zookeeper", "/zookeeper/quota")) {
             assertPage(400, "cannot be deleted recursively", deleteAll(path, 100));
@@ -197,41 +197,38 @@ class SubtreeOperationsTest {
     @Test
     void importOverwritesOnlyOnRequest() {
         create("/app", "/app/old", "/app/other");
-        String lines = "\t\t0" + OPEN_ACL_COLUMN + "/new\t\t0" + OPEN_ACL_COLUMN + "/old\tbmV3\t0\tworld:anyone:rwa\n";
+        String lines = "\t\t0" + OPEN_ACL + "/new\t\t0" + OPEN_ACL + "/old\tbmV3\t0\tworld:anyone:rwa\n";
         Page compared = importPart("/app", "compare", lines);
         for (String count : List.of("missing", "different", "identical")) {
             assertEquals("1", field(count, compared));
         }
-        assertPage(404, "does not exist", loggedIn.get(API + "znode", "path", "/app/new"));
+        assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app/new"));
         assertPage(200, "\"missing\":1", importPart("/app", "create", lines));
-        assertPage(200, "\"data\":\"\"", loggedIn.get(API + "znode", "path", "/app/old"));
+        assertPage(200, "\"data\":\"\"", ann.get(API + "znode", "path", "/app/old"));
         assertPage(200, "\"different\":1", importPart("/app", "replace", lines));
         assertPage(200, "\"identical\":3", importPart("/app", "compare", lines));
-        assertPage(200, "", loggedIn.get(API + "znode", "path", "/app/other"));
+        assertPage(200, "", ann.get(API + "znode", "path", "/app/other"));
     }
 
     @Test
     void format1GetsCountersAboveItsChildren() {
         String file = "# znodes 1\r\n\t-\tworld:anyone:r\r\n/job-0000000041\t-\tworld:anyone:r\r\n";
         for (String step : List.of("create", "counters")) {
-            assertPage(200, "", loggedIn.post(API + "import", file, "path", "/q", "step", step, "noAcl", "true"));
+            assertPage(200, "", ann.post(API + "import", file, "path", "/q", "step", step, "noAcl", "true"));
         }
-        assertEquals(HEADER + "\t-\t42" + OPEN_ACL_COLUMN + "/job-0000000041\t-\t0" + OPEN_ACL_COLUMN, export("/q"));
+        assertEquals(HEADER + "\t-\t42" + OPEN_ACL + "/job-0000000041\t-\t0" + OPEN_ACL, export("/q"));
     }
 
     @Test
     void anInvalidPartIsRejectedBeforeAnythingIsWritten() {
-        String top = "\t-\t0" + OPEN_ACL_COLUMN;
-        assertPage(400, "not an export", loggedIn.post(API + "import", "{}\n", "path", "/app", "step", "create"));
-        assertPage(400, "line 3 cannot be parsed", importPart("/app", "create", top + "/a\t!\t0" + OPEN_ACL_COLUMN));
-        assertPage(
-                400, "line 3 has an invalid path", importPart("/app", "create", top + "/../a\t-\t0" + OPEN_ACL_COLUMN));
+        String top = "\t-\t0" + OPEN_ACL;
+        assertPage(400, "not an export", ann.post(API + "import", "{}\n", "path", "/app", "step", "create"));
+        assertPage(400, "line 3 cannot be parsed", importPart("/app", "create", top + "/a\t!\t0" + OPEN_ACL));
+        assertPage(400, "line 3 has an invalid path", importPart("/app", "create", top + "/../a\t-\t0" + OPEN_ACL));
         assertPage(
                 400, "line 3 has an ACL with a hidden", importPart("/app", "create", top + "/a\t-\t0\tdigest:bob:x:r"));
         assertPage(
-                400,
-                "line 2 would write to /zookeeper",
-                importPart("/", "create", "/zookeeper/.ext\t-\t0" + OPEN_ACL_COLUMN));
+                400, "line 2 would write to /zookeeper", importPart("/", "create", "/zookeeper/.ext\t-\t0" + OPEN_ACL));
         assertPage(413, "at most", importPart("/app", "create", top.repeat(SubtreeImport.PART_LINES_MAX + 1)));
         assertPage(404, "/app does not exist", importPart("/app/below", "create", top));
     }
@@ -239,7 +236,7 @@ class SubtreeOperationsTest {
     @Test
     void theNewRoutesObeyAclsAndTheWriteSwitch(@TempDir Path other) {
         create("/app");
-        loggedIn.post(API + "create", "secret", "path", "/app/own", "own", "true");
+        ann.post(API + "create", "secret", "path", "/app/own", "own", "true");
         assertPage(403, "the ACL of /app/own", guest.get(API + "export", "path", "/app"));
         assertPage(403, "the ACL of /app/own", guest.get(API + "count", "path", "/app/own"));
         assertPage(200, "\"stats\":[null]", guest.post(API + "stats", "/app/own"));
@@ -263,28 +260,28 @@ class SubtreeOperationsTest {
     @Test
     void statsAreSentOnlyAfterAChange() {
         create("/a");
-        String zxid = field("zxid", assertPage(200, "\"children\":0", loggedIn.post(API + "stats", "/a\n/missing")));
-        assertFalse(loggedIn.post(API + "stats", "/a", "since", zxid).text().contains("stats"));
+        String zxid = field("zxid", assertPage(200, "\"children\":0", ann.post(API + "stats", "/a\n/missing")));
+        assertFalse(ann.post(API + "stats", "/a", "since", zxid).text().contains("stats"));
         create("/a/b");
-        assertPage(200, "\"children\":1", loggedIn.post(API + "stats", "/a", "since", zxid));
-        assertPage(400, "paths", loggedIn.post(API + "stats", "/a\n".repeat(LiveStats.PATHS_MAX + 1)));
+        assertPage(200, "\"children\":1", ann.post(API + "stats", "/a", "since", zxid));
+        assertPage(400, "paths", ann.post(API + "stats", "/a\n".repeat(LiveStats.PATHS_MAX + 1)));
     }
 
     @Test
     void anExportThatAnEditorHasSavedIsImported() {
-        String file = HEADER + "\t-\t1" + OPEN_ACL_COLUMN + "/space \t\t0" + OPEN_ACL_COLUMN;
+        String file = HEADER + "\t-\t1" + OPEN_ACL + "/space \t\t0" + OPEN_ACL;
         String edited = (char) 0xfeff + file.replace("\n", "  \r\n") + "\r\n";
 
-        assertPage(200, "\"missing\":2", loggedIn.post(API + "import", edited, "path", "/app", "step", "create"));
+        assertPage(200, "\"missing\":2", ann.post(API + "import", edited, "path", "/app", "step", "create"));
         assertEquals(file, export("/app"));
     }
 
     @Test
     void thePreviewOfAnImportCountsMissingPermissions() {
-        String lines = "\t-\t0\tworld:anyone:r\n/child\t-\t0" + OPEN_ACL_COLUMN;
+        String lines = "\t-\t0\tworld:anyone:r\n/child\t-\t0" + OPEN_ACL;
 
         assertEquals("1", field("unwritable", assertPage(200, "\"missing\":2", importPart("/app", "compare", lines))));
-        assertPage(404, "does not exist", loggedIn.get(API + "znode", "path", "/app"));
+        assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app"));
         assertPage(403, "the import is incomplete", importPart("/app", "create", lines));
     }
 

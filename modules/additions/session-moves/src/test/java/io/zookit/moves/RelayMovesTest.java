@@ -53,7 +53,7 @@ class RelayMovesTest {
 
     @Test
     void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
-        become(Role.LEADING, true);
+        become(Role.LEADING, /* fencing= */ true);
         int timeout = TIMEOUT_MILLIS;
         fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 1), 0);
         fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 2), 0);
@@ -68,7 +68,7 @@ class RelayMovesTest {
 
     @Test
     void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
-        become(Role.LEADING, true);
+        become(Role.LEADING, /* fencing= */ true);
         fixture.history.unloggedUpTo(5);
         fixture.member.owners.moveIfLatest(LEARNER, SESSION, TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
 
@@ -78,19 +78,19 @@ class RelayMovesTest {
 
     @Test
     void aRelayTriesOtherMembersOnlyIfTheLeaderSupportsMoves() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay first = fixture.move(SESSION);
         fixture.commitFromLeader(SESSION, fixture.consensus.lastForwarded().cxid(), MoveRecords.UNVERIFIED);
-        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+        assertEquals(RelayNotice.Kind.LEAVE, lastNoticeKind(first));
         Relay second = fixture.move(SESSION);
         fixture.commitFromLeader(
                 SESSION, fixture.consensus.lastForwarded().cxid(), new Txn.Rejected(ErrorCode.UNIMPLEMENTED.code()));
-        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+        assertEquals(RelayNotice.Kind.CLOSE, lastNoticeKind(second));
     }
 
     @Test
     void aRefusalForMissingHistoryIsPermanentAndProposesNothing() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         fixture.history.unloggedUpTo(5);
 
         Relay relay = fixture.move(SESSION);
@@ -101,22 +101,22 @@ class RelayMovesTest {
 
     @Test
     void aRelayMayMoveAgainOnlyAfterAConditionalMoveHasFencedIt() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay first = fixture.move(SESSION);
         fixture.commitMove();
         fixture.commitFromLeader(SESSION, MoveRecords.conditionalToken(2, 1), MOVED);
-        assertEquals(RelayNotice.Kind.LEAVE, notice(first));
+        assertEquals(RelayNotice.Kind.LEAVE, lastNoticeKind(first));
 
         fixture.core.server.state().sessions().add(SESSION + 1, TIMEOUT_MILLIS);
         Relay second = fixture.move(SESSION + 1);
         fixture.commitMove();
         fixture.commitFromLeader(SESSION + 1, MoveRecords.token(2, 1), MOVED);
-        assertEquals(RelayNotice.Kind.CLOSE, notice(second));
+        assertEquals(RelayNotice.Kind.CLOSE, lastNoticeKind(second));
     }
 
     @Test
     void theRequestsOfAnUnfinishedReplayAreNeverExecuted() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay relay = fixture.move(SESSION);
         fixture.commitMove();
         assertTrue(fixture.owns(relay.connection()));
@@ -128,27 +128,27 @@ class RelayMovesTest {
 
     @Test
     void underALeaderWithoutMovesARelayIsNotMovableAndProposesNothing() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         MemberAttributes leader = new MemberAttributes(published -> {});
         StatusAttributes.publishLeadership(leader, 1);
         StatusAttributes.publishRefusesMoves(leader);
-        Relay served = fixture.move(SESSION);
+        Relay relay = fixture.move(SESSION);
         fixture.commitMove();
         fixture.core.replies.flush();
-        assertTrue(lastNotice(served).has(RelayNotice.MOVABLE));
+        assertTrue(lastNotice(relay).has(RelayNotice.MOVABLE));
 
         fixture.member.attributes.reported(List.of(new MemberReport(2, true, true, leader.own())));
         fixture.consensus.drainCalls();
-        fixture.runTimers(1_000, served);
+        fixture.runTimers(1_000, relay);
         fixture.core.replies.flush();
-        assertFalse(lastNotice(served).has(RelayNotice.MOVABLE));
-        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+        assertFalse(lastNotice(relay).has(RelayNotice.MOVABLE));
+        assertEquals(RelayNotice.Kind.CLOSE, lastNoticeKind(fixture.move(SESSION)));
         assertEquals(List.of(), fixture.consensus.drainCalls());
     }
 
     @Test
     void aDrainingMemberRedirectsARelay() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         fixture.member.role.draining(true);
 
         RelayNotice notice = lastNotice(fixture.move(SESSION));
@@ -159,26 +159,26 @@ class RelayMovesTest {
 
     @Test
     void withoutFencingARelayGivesUpAtOnce() {
-        become(Role.FOLLOWING, false);
-        assertEquals(RelayNotice.Kind.CLOSE, notice(fixture.move(SESSION)));
+        become(Role.FOLLOWING, /* fencing= */ false);
+        assertEquals(RelayNotice.Kind.CLOSE, lastNoticeKind(fixture.move(SESSION)));
     }
 
     @Test
     void aRelayThatIsClosedToFreeMemoryIsToldNotToMove() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay relay = fixture.move(SESSION);
         fixture.commitMove();
         fixture.core.replies.flush();
 
         fixture.core.replies.unread().abort(relay.connection());
 
-        assertEquals(RelayNotice.Kind.CLOSE, notice(relay));
+        assertEquals(RelayNotice.Kind.CLOSE, lastNoticeKind(relay));
         assertTrue(relay.transport().isClosed());
     }
 
     @Test
     void noNoticeIsQueuedBehindUnreadOutputThatMustBeFreed() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay relay = fixture.move(SESSION);
         fixture.commitMove();
         ((RelayConnection) relay.connection().protocol()).notice(RelayNotice.Kind.HEARTBEAT, 0, new byte[100_000]);
@@ -186,14 +186,14 @@ class RelayMovesTest {
 
         fixture.core.replies.unread().abort(relay.connection());
 
-        assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
+        assertEquals(RelayNotice.Kind.HEARTBEAT, lastNoticeKind(relay));
         assertTrue(relay.transport().isClosed());
         assertEquals(0, fixture.core.memory.clientBytes());
     }
 
     @Test
     void aWaitingRelayGetsAHeartbeatOnlyAfterAQuorumHasConfirmedTheLeader() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay relay = fixture.move(SESSION);
         fixture.runTimers(0, relay);
         fixture.runTimers(5_000, relay);
@@ -204,12 +204,12 @@ class RelayMovesTest {
         fixture.core.tasks.drain();
         fixture.core.replies.flush();
 
-        assertEquals(RelayNotice.Kind.HEARTBEAT, notice(relay));
+        assertEquals(RelayNotice.Kind.HEARTBEAT, lastNoticeKind(relay));
     }
 
     @Test
     void aRecoveredWriteIsAudited() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         fixture.commitFromLeader(SESSION, RelayConnect.cxid(5), new Txn.Rejected(ErrorCode.NO_AUTH.code()));
         Relay relay = fixture.move(SESSION);
         fixture.commitMove();
@@ -227,7 +227,7 @@ class RelayMovesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aReplayMayTakeAThirdOfTheFreeMemoryAndReleasesIt(boolean finishes) {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         Relay relay = fixture.move(SESSION);
         fixture.commitMove();
         MemoryAccount memory = fixture.core.memory;
@@ -255,7 +255,7 @@ class RelayMovesTest {
                 relay.connection().protocol().intercept(Requests.request(OpCode.SET_WATCHES2, xid, body.toByteArray()));
     }
 
-    private static RelayNotice.Kind notice(Relay relay) {
+    private static RelayNotice.Kind lastNoticeKind(Relay relay) {
         return lastNotice(relay).kind();
     }
 
@@ -267,7 +267,7 @@ class RelayMovesTest {
     @ParameterizedTest
     @CsvSource({"900, 0, 0", "0, 100000, 0", "0, 0, 300000"})
     void aVoluntaryMoveBeyondAWatchLimitFencesNothing(int count, long connectionBytes, long totalBytes) {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         fixture.core.reads.limits(new RequestLimits(
                 count,
                 0,
@@ -287,7 +287,7 @@ class RelayMovesTest {
 
     @Test
     void movesTakeTurnsForTheMemoryOfTheirWatches() {
-        become(Role.FOLLOWING, true);
+        become(Role.FOLLOWING, /* fencing= */ true);
         fixture.core.server.state().sessions().add(SESSION + 1, TIMEOUT_MILLIS);
         fixture.core.memory.limits(new MemoryLimits(MemoryBudget.of(64 << 20), 1 << 20, 1, 1 << 20, true));
         Relay first = moveWatches(SESSION, 0, 100_000);

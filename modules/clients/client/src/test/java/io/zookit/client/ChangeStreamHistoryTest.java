@@ -19,63 +19,63 @@ class ChangeStreamHistoryTest {
     private static final List<String> PATHS =
             List.of("/a", "/a/b", "/a/b/c", "/a/b/c/d", "/a/b/e", "/a/f", "/a/f/g", "/a/h");
 
-    private interface Server {
-        void begins(FakeStreamServer server, Random random);
+    private interface ServerSetup {
+        void configure(FakeStreamServer server, Random random);
     }
 
     @Test
     void streamIsCorrectWhenServerRetainsAllMissedChanges() {
-        all((server, random) -> server.knownAfter = 0);
+        checkAllHistories((server, random) -> server.retainsAfterZxid = 0);
     }
 
     @Test
     void streamIsCorrectWhenServerDiscardsChanges() {
-        all((server, random) -> server.knownAfter = random.nextInt(40));
+        checkAllHistories((server, random) -> server.retainsAfterZxid = random.nextInt(40));
     }
 
     @Test
     void streamIsCorrectWhenServerRetainsNoChanges() {
-        all((server, random) -> server.knownAfter = Long.MAX_VALUE);
+        checkAllHistories((server, random) -> server.retainsAfterZxid = Long.MAX_VALUE);
     }
 
     @Test
     void streamIsCorrectWhenEventsHaveNoZxids() {
-        all((server, random) -> {
-            server.knownAfter = Long.MAX_VALUE;
+        checkAllHistories((server, random) -> {
+            server.retainsAfterZxid = Long.MAX_VALUE;
             server.eventsHaveZxids = false;
         });
     }
 
-    private static void all(Server kind) {
+    private static void checkAllHistories(ServerSetup setup) {
         for (long seed = 0; seed < HISTORIES; seed++) {
             Random random = new Random(seed);
             FakeStreamServer server = new FakeStreamServer();
-            kind.begins(server, random);
+            setup.configure(server, random);
             List<WatchEvent> delivered = new ArrayList<>();
             try {
-                history(server, random, delivered);
-                assertEquals(server.facts(), played(delivered));
-            } catch (AssertionError wrong) {
-                throw new AssertionError("seed " + seed + ", received " + delivered, wrong);
+                runHistory(server, random, delivered);
+                assertEquals(server.zxidsByPath(), replayZxids(delivered));
+            } catch (AssertionError failure) {
+                throw new AssertionError("seed " + seed + ", received " + delivered, failure);
             }
         }
     }
 
-    private static void history(FakeStreamServer server, Random random, List<WatchEvent> delivered) {
+    private static void runHistory(FakeStreamServer server, Random random, List<WatchEvent> delivered) {
         server.create("/a");
         ChangeStream stream =
                 new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, new RecordingListener(delivered), server);
         stream.served();
         for (int step = 0; step < 60; step++) {
-            int dice = random.nextInt(20);
-            if (dice == 0) {
-                long settled = server.cut();
+            int action = random.nextInt(20);
+            if (action == 0) {
+                long settled = server.disconnect();
                 stream.lost(settled);
                 for (int missed = random.nextInt(6); missed > 0; missed--) {
                     change(server, random);
                 }
                 stream.served();
-            } else if (dice < 10) {
+            } else if (action < 10) {
                 server.answerOne();
             } else {
                 change(server, random);
@@ -95,22 +95,23 @@ class ChangeStreamHistoryTest {
         }
     }
 
-    private static Map<String, List<Long>> played(List<WatchEvent> delivered) {
-        Map<String, List<Long>> known = new HashMap<>();
+    private static Map<String, List<Long>> replayZxids(List<WatchEvent> delivered) {
+        Map<String, List<Long>> zxidsByPath = new HashMap<>();
         for (WatchEvent change : delivered) {
             String path = change.path();
             switch (change.type()) {
-                case CREATED -> assertNull(known.put(path, List.of(change.zxid(), change.zxid())), change::toString);
-                case DELETED -> assertNotNull(known.remove(path), change::toString);
+                case CREATED ->
+                    assertNull(zxidsByPath.put(path, List.of(change.zxid(), change.zxid())), change::toString);
+                case DELETED -> assertNotNull(zxidsByPath.remove(path), change::toString);
                 case DATA_CHANGED -> {
-                    List<Long> before = known.get(path);
+                    List<Long> before = zxidsByPath.get(path);
                     assertNotNull(before, change::toString);
-                    known.put(path, List.of(before.get(0), change.zxid()));
+                    zxidsByPath.put(path, List.of(before.get(0), change.zxid()));
                 }
-                default -> throw new AssertionError("not asked for: " + change);
+                default -> throw new AssertionError("unexpected event:  " + change);
             }
         }
-        return known;
+        return zxidsByPath;
     }
 
     private record RecordingListener(List<WatchEvent> changes) implements ChangeListener {

@@ -44,12 +44,23 @@ class ChangeStreamTest {
 
     private ChangeStream open(long since) {
         ChangeStream stream = new ChangeStream("/a", since, listener, server);
-        stream.served();
-        server.answerAll();
+        connectAndCatchUp(stream);
         return stream;
     }
 
-    private void expect(String... lines) {
+    private ChangeStream openUpToDate() {
+        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
+        delivered.clear();
+        return stream;
+    }
+
+    private void connectAndCatchUp(ChangeStream stream) {
+        stream.served();
+        server.answerAll();
+    }
+
+    /** Asserts the deliveries since the last call. Each ends with its zxid, which is -1 if it is unknown. */
+    private void assertDelivered(String... lines) {
         assertEquals(List.of(lines), delivered);
         delivered.clear();
     }
@@ -57,65 +68,61 @@ class ChangeStreamTest {
     @Test
     void deliversInitialStateAndThenChanges() {
         ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        expect("CREATED /a 1", "CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
+        assertDelivered("CREATED /a 1", "CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
         server.create("/a/c");
         server.delete("/a/c");
-        expect("CREATED /a/c 4", "DELETED /a/c 5");
+        assertDelivered("CREATED /a/c 4", "DELETED /a/c 5");
         assertEquals(4, stream.zxid(), "there may be more of the last transaction");
     }
 
     @Test
     void resumesAfterTheLastDeliveredChange() {
-        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
+        ChangeStream stream = openUpToDate();
         server.create("/a/c");
-        server.cut();
+        server.disconnect();
         server.alsoCreate("/a/d");
         server.delete("/a/b");
         stream.lost(3);
-        expect("CREATED /a/c 4");
+        assertDelivered("CREATED /a/c 4");
         stream.served();
         server.answer();
         server.set("/a");
-        expect();
+        assertDelivered();
         server.answerAll();
-        expect("CREATED /a/d 4", "DELETED /a/b 5", "DATA_CHANGED /a 6", "up to date 6");
+        assertDelivered("CREATED /a/d 4", "DELETED /a/b 5", "DATA_CHANGED /a 6", "up to date 6");
         server.set("/a");
-        expect("DATA_CHANGED /a 7");
+        assertDelivered("DATA_CHANGED /a 7");
     }
 
     @Test
     void transactionInterruptedTwiceIsDeliveredOnce() {
-        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
+        ChangeStream stream = openUpToDate();
         server.create("/a/c");
         server.alsoCreate("/a/d");
         for (int loss = 0; loss < 2; loss++) {
-            server.cut();
+            server.disconnect();
             stream.lost(3);
             stream.served();
             server.answer();
         }
         server.answerAll();
-        expect("CREATED /a/c 4", "CREATED /a/d 4", "up to date 4");
+        assertDelivered("CREATED /a/c 4", "CREATED /a/d 4", "up to date 4");
     }
 
     @Test
     void changesNoLongerRetainedAreFoundByComparison() {
-        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
-        server.cut();
+        ChangeStream stream = openUpToDate();
+        server.disconnect();
         server.delete("/a/b");
         server.create("/a/c");
         server.set("/a/c");
         server.create("/a/d");
         server.delete("/a/d");
         server.set("/a");
-        server.knownAfter = 6;
+        server.retainsAfterZxid = 6;
         stream.lost(3);
-        stream.served();
-        server.answerAll();
-        expect(
+        connectAndCatchUp(stream);
+        assertDelivered(
                 "missed after 3",
                 "DATA_CHANGED /a 9",
                 "DELETED /a/b -1",
@@ -126,16 +133,14 @@ class ChangeStreamTest {
 
     @Test
     void recreatedZnodeIsReportedAsDeletedAndCreated() {
-        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
-        server.cut();
+        ChangeStream stream = openUpToDate();
+        server.disconnect();
         server.delete("/a/b");
         server.create("/a/b");
-        server.knownAfter = Long.MAX_VALUE;
+        server.retainsAfterZxid = Long.MAX_VALUE;
         stream.lost(3);
-        stream.served();
-        server.answerAll();
-        expect("missed after 3", "DELETED /a/b -1", "CREATED /a/b 5", "up to date 5");
+        connectAndCatchUp(stream);
+        assertDelivered("missed after 3", "DELETED /a/b -1", "CREATED /a/b 5", "up to date 5");
     }
 
     @Test
@@ -144,14 +149,14 @@ class ChangeStreamTest {
         stream.served();
         server.answer();
         server.set("/a");
-        expect();
+        assertDelivered();
         server.answer();
         server.set("/a");
         server.set("/a/b");
         server.create("/a/c");
-        expect("CREATED /a 1", "DATA_CHANGED /a 4", "DATA_CHANGED /a 5", "CREATED /a/c 7");
+        assertDelivered("CREATED /a 1", "DATA_CHANGED /a 4", "DATA_CHANGED /a 5", "CREATED /a/c 7");
         server.answerAll();
-        expect("CREATED /a/b 2", "DATA_CHANGED /a/b 6", "up to date 7");
+        assertDelivered("CREATED /a/b 2", "DATA_CHANGED /a/b 6", "up to date 7");
     }
 
     @Test
@@ -160,42 +165,39 @@ class ChangeStreamTest {
         stream.served();
         server.answer();
         server.answer();
-        expect("CREATED /a 1");
-        server.cut();
+        assertDelivered("CREATED /a 1");
+        server.disconnect();
         server.create("/a/c");
         stream.lost(3);
-        stream.served();
-        server.answerAll();
-        expect("CREATED /a/b 2", "DATA_CHANGED /a/b 3", "CREATED /a/c 4", "up to date 4");
+        connectAndCatchUp(stream);
+        assertDelivered("CREATED /a/b 2", "DATA_CHANGED /a/b 3", "CREATED /a/c 4", "up to date 4");
     }
 
     @Test
     void aChildThatAnInterruptedComparisonHadNotReadIsReportedWhenDeleted() {
-        server.knownAfter = Long.MAX_VALUE;
+        server.retainsAfterZxid = Long.MAX_VALUE;
         ChangeStream stream = new ChangeStream("/a", 3, listener, server);
         stream.served();
         // The watch, the refused replay, and the listing of /a.
         server.answer();
         server.answer();
         server.answer();
-        server.cut();
+        server.disconnect();
         server.delete("/a/b");
         stream.lost(3);
-        stream.served();
-        server.answerAll();
-        expect("missed after 3", "CHILDREN_CHANGED /a 4", "up to date 4");
+        connectAndCatchUp(stream);
+        assertDelivered("missed after 3", "CHILDREN_CHANGED /a 4", "up to date 4");
     }
 
     @Test
     void anEventWithoutAZxidTriggersARead() {
         server.eventsHaveZxids = false;
-        server.knownAfter = Long.MAX_VALUE;
-        open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
+        server.retainsAfterZxid = Long.MAX_VALUE;
+        openUpToDate();
         server.set("/a");
         server.create("/a/c");
         server.delete("/a/b");
-        expect();
+        assertDelivered();
         server.answerAll();
         assertEquals(3, delivered.size(), delivered.toString());
         assertTrue(delivered.containsAll(List.of("DATA_CHANGED /a 4", "CREATED /a/c 5", "DELETED /a/b -1")));
@@ -204,13 +206,14 @@ class ChangeStreamTest {
     @Test
     void aStreamThatBeginsLaterNamesWhereChildrenMayBeMissing() {
         open(1);
-        expect("CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
+        assertDelivered("CREATED /a/b 2", "DATA_CHANGED /a/b 3", "up to date 3");
         server.delete("/a/b");
         server.create("/a/c");
         delivered.clear();
-        server.knownAfter = 5;
+        server.retainsAfterZxid = 5;
         open(3);
-        expect("missed after 3", "CHILDREN_CHANGED /a 5", "CREATED /a/c 5", "CHILDREN_CHANGED /a/c 5", "up to date 5");
+        assertDelivered(
+                "missed after 3", "CHILDREN_CHANGED /a 5", "CREATED /a/c 5", "CHILDREN_CHANGED /a/c 5", "up to date 5");
     }
 
     @Test
@@ -222,31 +225,31 @@ class ChangeStreamTest {
         server.set("/a/c");
         server.set("/a");
         server.answerAll();
-        expect("DATA_CHANGED /a 6", "up to date 6");
+        assertDelivered("DATA_CHANGED /a 6", "up to date 6");
     }
 
     @Test
     void zxidAheadOfTheEnsembleRestartsTheStream() {
-        for (long knownAfter : new long[] {0, Long.MAX_VALUE}) {
-            server.knownAfter = knownAfter;
+        for (long retainsAfterZxid : new long[] {0, Long.MAX_VALUE}) {
+            server.retainsAfterZxid = retainsAfterZxid;
             ChangeStream stream = open(200);
-            expectWholeTreeAfter(200);
+            assertWholeTreeDeliveredAfter(200);
             assertEquals(3, stream.zxid());
         }
         server.set("/a");
-        expect("DATA_CHANGED /a 4");
+        assertDelivered("DATA_CHANGED /a 4");
     }
 
     @Test
     void zxidThatTheHistorySkippedRestartsTheStream() {
-        server.skipped = 2;
+        server.skippedZxid = 2;
         open(2);
-        expectWholeTreeAfter(2);
+        assertWholeTreeDeliveredAfter(2);
     }
 
-    private void expectWholeTreeAfter(long foreign) {
-        expect(
-                "missed after " + foreign,
+    private void assertWholeTreeDeliveredAfter(long unknownZxid) {
+        assertDelivered(
+                "missed after " + unknownZxid,
                 "CREATED /a 1",
                 "CHILDREN_CHANGED /a 2",
                 "CREATED /a/b 2",
@@ -260,31 +263,29 @@ class ChangeStreamTest {
         server.readOnly = true;
         ChangeStream stream = open(4);
         server.set("/a");
-        expect();
-        stream.lost(server.cut());
+        assertDelivered();
+        stream.lost(server.disconnect());
         server.set("/a/b");
-        stream.served();
-        server.answerAll();
-        expect("DATA_CHANGED /a/b 5", "up to date 5");
+        connectAndCatchUp(stream);
+        assertDelivered("DATA_CHANGED /a/b 5", "up to date 5");
     }
 
     @Test
     void resumedStreamReportsThatItsRootIsGone() {
         server.deleteAll("/a");
-        server.knownAfter = 4;
+        server.retainsAfterZxid = 4;
         open(3);
-        expect("missed after 3", "DELETED /a -1", "up to date 4");
+        assertDelivered("missed after 3", "DELETED /a -1", "up to date 4");
     }
 
     @Test
     void aRemovedWatchIsSetAgain() {
-        ChangeStream stream = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
-        server.cut();
+        ChangeStream stream = openUpToDate();
+        server.disconnect();
         server.set("/a");
         stream.removed();
         server.answerAll();
-        expect("DATA_CHANGED /a 4", "up to date 4");
+        assertDelivered("DATA_CHANGED /a 4", "up to date 4");
         assertTrue(server.isWatched());
     }
 
@@ -305,34 +306,32 @@ class ChangeStreamTest {
                     public void missed(long afterZxid) {}
                 },
                 server);
-        stream.served();
-        server.answerAll();
+        connectAndCatchUp(stream);
         assertEquals(List.of("/a", "/a/b", "/a/b"), paths);
     }
 
     @Test
     void nothingIsDeliveredAfterClose() {
-        ChangeStream closed = open(ChangeStream.FROM_SNAPSHOT);
-        delivered.clear();
+        ChangeStream closed = openUpToDate();
         closed.close();
         assertFalse(server.isWatched());
         closed.end(new ClientException(ErrorCode.SESSION_EXPIRED, "", false, "over"));
-        expect();
+        assertDelivered();
         ChangeStream ended = open(3);
         ended.end(new ClientException(ErrorCode.SESSION_EXPIRED, "", false, "over"));
-        expect("up to date 3", "ended SESSION_EXPIRED");
+        assertDelivered("up to date 3", "ended SESSION_EXPIRED");
     }
 
     @Test
     void znodeThatBreaksEveryConnectionEndsTheStream() {
         ChangeStream stream = new ChangeStream("/a", ChangeStream.FROM_SNAPSHOT, listener, server);
         for (int loss = 0; loss < 10; loss++) {
-            expect();
+            assertDelivered();
             stream.served();
             server.answer();
-            server.cut();
+            server.disconnect();
             stream.lost(3);
         }
-        expect("ended CONNECTION_LOSS");
+        assertDelivered("ended CONNECTION_LOSS");
     }
 }

@@ -133,8 +133,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         session.tick(TIMEOUT);
         assertFalse(write.result.isDone());
         session.tick(TIMEOUT + 1);
-        assertFalse(assertThrows(ClientException.class, () -> Client.await(write.result))
-                .mayHaveHappened());
+        assertFalse(failureOf(write).mayHaveHappened());
     }
 
     @Test
@@ -268,10 +267,7 @@ class ClientSessionTest extends SessionWithoutSocket {
         session.submit(waiting, 1);
         connect(REJECTED, 2);
         assertEquals(SessionState.EXPIRED, session.state());
-        assertEquals(
-                ErrorCode.SESSION_EXPIRED,
-                assertThrows(ClientException.class, () -> Client.await(waiting.result))
-                        .code());
+        assertEquals(ErrorCode.SESSION_EXPIRED, failureOf(waiting).code());
     }
 
     @Test
@@ -316,8 +312,7 @@ class ClientSessionTest extends SessionWithoutSocket {
 
     @Test
     void credentialsAreSentFirstOnEveryConnection() {
-        Call<Boolean> accepted = new Call<>(
-                OpCode.AUTH, "", new byte[0], body -> true, new CompletableFuture<>(), new OutstandingBytesLimit(1));
+        Call<Boolean> accepted = emptyCall(OpCode.AUTH);
         session.authenticate("digest", new byte[] {1}, accepted, 0);
         session.submit(descendants("/app/a"), 0);
         for (int connection = 0; connection < 2; connection++) {
@@ -331,8 +326,7 @@ class ClientSessionTest extends SessionWithoutSocket {
 
     @Test
     void credentialsThatNoServerAcceptsTimeOut() {
-        Call<Boolean> identity = new Call<>(
-                OpCode.AUTH, "", new byte[0], body -> true, new CompletableFuture<>(), new OutstandingBytesLimit(1));
+        Call<Boolean> identity = emptyCall(OpCode.AUTH);
         session.authenticate("digest", new byte[] {1}, identity, 0);
         session.unreachable("one:2181: Connection refused");
         assertEquals(TIMEOUT + 1, session.nextTick());
@@ -365,16 +359,7 @@ class ClientSessionTest extends SessionWithoutSocket {
     @Test
     void closeSessionIsRetriedWhenItsResponseIsLost() {
         connect(SESSION_ID, 0);
-        session.close(
-                new Call<>(
-                        OpCode.CLOSE_SESSION,
-                        "",
-                        new byte[0],
-                        body -> true,
-                        new CompletableFuture<>(),
-                        new OutstandingBytesLimit(1)),
-                5000,
-                0);
+        session.close(emptyCall(OpCode.CLOSE_SESSION), 5000, 0);
         session.disconnected("connection lost", 0);
         assertEquals(SessionState.CONNECTING, session.state());
         connect(SESSION_ID, 1);
@@ -419,6 +404,10 @@ class ClientSessionTest extends SessionWithoutSocket {
         session.submit(local, 0);
         assertEquals(0, local.result.join());
         assertEquals(List.of(new WatchEvent(WatchEvent.Type.PERSISTENT_WATCH_REMOVED, "/a", -1)), events);
+    }
+
+    private static Call<Boolean> emptyCall(OpCode code) {
+        return new Call<>(code, "", new byte[0], body -> true, new CompletableFuture<>(), new OutstandingBytesLimit(1));
     }
 
     private ErrorCode errorOf(Call<?> call) {

@@ -24,7 +24,7 @@ final class FakeStreamServer implements StreamRequests {
     private @Nullable Consumer<WatchEvent> watcher;
     long zxid;
     /** Changes after this zxid are retained; {@link Long#MAX_VALUE} if none are. */
-    long knownAfter;
+    long retainsAfterZxid;
     /** Whether events include their zxid. */
     boolean eventsHaveZxids = true;
     /** Whether events are lost, because no client is connected. */
@@ -32,7 +32,7 @@ final class FakeStreamServer implements StreamRequests {
 
     boolean readOnly;
     /** A zxid that this history has skipped. */
-    long skipped = -1;
+    long skippedZxid = -1;
 
     void create(String path) {
         zxid++;
@@ -100,7 +100,7 @@ final class FakeStreamServer implements StreamRequests {
      *
      * @return the zxid up to which the client is certain to have all events
      */
-    long cut() {
+    long disconnect() {
         questions.clear();
         away = true;
         watcher = null;
@@ -139,10 +139,10 @@ final class FakeStreamServer implements StreamRequests {
     }
 
     /** Returns the czxid and mzxid of each znode. */
-    Map<String, List<Long>> facts() {
-        Map<String, List<Long>> facts = new TreeMap<>();
-        znodes.forEach((path, stat) -> facts.put(path, List.of(stat.czxid(), stat.mzxid())));
-        return facts;
+    Map<String, List<Long>> zxidsByPath() {
+        Map<String, List<Long>> zxidsByPath = new TreeMap<>();
+        znodes.forEach((path, stat) -> zxidsByPath.put(path, List.of(stat.czxid(), stat.mzxid())));
+        return zxidsByPath;
     }
 
     boolean isWatched() {
@@ -203,16 +203,16 @@ final class FakeStreamServer implements StreamRequests {
     @Override
     public CompletableFuture<Part> changes(String path, long since) {
         return later(() -> {
-            if (knownAfter == Long.MAX_VALUE) {
+            if (retainsAfterZxid == Long.MAX_VALUE) {
                 throw new ClientException(ErrorCode.UNIMPLEMENTED, path, false, "unknown");
             }
-            if (since == skipped || since > zxid) {
+            if (since == skippedZxid || since > zxid) {
                 return new Part(ChangesRequest.UNKNOWN_HISTORY, since, zxid, List.of());
             }
-            List<WatchEvent> changes = since < knownAfter
+            List<WatchEvent> changes = since < retainsAfterZxid
                     ? List.of()
                     : log.stream().filter(each -> each.zxid() > since).toList();
-            return new Part(knownAfter, zxid, zxid, changes);
+            return new Part(retainsAfterZxid, zxid, zxid, changes);
         });
     }
 

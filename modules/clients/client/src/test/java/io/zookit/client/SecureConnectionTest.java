@@ -37,14 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SecureConnectionTest {
     private static final int TIMEOUT_MILLIS = 6_000;
 
-    private final X509Bundle authority = authority("authority");
+    private final X509Bundle ca = newCa("authority");
     private final Path trusted;
 
     SecureConnectionTest(@TempDir Path directory) throws Exception {
-        trusted = Files.writeString(directory.resolve("ca.crt"), authority.getCertificatePEM());
+        trusted = Files.writeString(directory.resolve("ca.crt"), ca.getCertificatePEM());
     }
 
-    private static X509Bundle authority(String name) {
+    private static X509Bundle newCa(String name) {
         try {
             return new CertificateBuilder()
                     .ecp256()
@@ -57,13 +57,13 @@ class SecureConnectionTest {
     }
 
     private LoopbackServer server(String address, byte[] body) throws Exception {
-        X509Bundle own = new CertificateBuilder()
+        X509Bundle certificate = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=server")
                 .addSanIpAddress(InetAddress.getByName(address))
-                .buildIssuedBy(authority);
+                .buildIssuedBy(ca);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(own.toKeyManagerFactory().getKeyManagers(), new TrustManager[0], null);
+        context.init(certificate.toKeyManagerFactory().getKeyManagers(), new TrustManager[0], null);
         SSLServerSocket port = (SSLServerSocket)
                 context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
         return new LoopbackServer(port, body);
@@ -74,7 +74,7 @@ class SecureConnectionTest {
     }
 
     /** Returns the body of a getData response, with data that spans many TLS records. */
-    private static byte[] answer(byte[] data) {
+    private static byte[] getDataResponse(byte[] data) {
         JuteWriter body = new JuteWriter(data.length + 128);
         body.writeBuffer(data);
         byte[] stat = new byte[68];
@@ -86,7 +86,7 @@ class SecureConnectionTest {
     void responsesSpanningManyTlsRecordsArriveIntact() throws Exception {
         byte[] data = new byte[700_000];
         new Random(1).nextBytes(data);
-        try (LoopbackServer server = server("127.0.0.1", answer(data));
+        try (LoopbackServer server = server("127.0.0.1", getDataResponse(data));
                 Client client =
                         Client.connect(ClientOptions.of(server.address()).withProperties(properties(trusted)))) {
             for (int i = 0; i < 3; i++) {
@@ -100,7 +100,7 @@ class SecureConnectionTest {
         byte[] data = {7};
         SecureSockets sockets = SecureSockets.of(properties(trusted));
         Files.delete(trusted);
-        try (LoopbackServer server = server("127.0.0.1", answer(data));
+        try (LoopbackServer server = server("127.0.0.1", getDataResponse(data));
                 Client client =
                         sockets.connect(ClientOptions.of(server.address()).withProperties(properties(trusted)))) {
             assertArrayEquals(data, Client.await(client.get("/a", null)).bytes());
@@ -110,21 +110,21 @@ class SecureConnectionTest {
     @Test
     void sessionIsNotSentToAnUntrustedServer(@TempDir Path directory) throws Exception {
         Path others = Files.writeString(
-                directory.resolve("others.crt"), authority("elsewhere").getCertificatePEM());
-        try (LoopbackServer server = server("127.0.0.1", answer(new byte[0]))) {
+                directory.resolve("others.crt"), newCa("elsewhere").getCertificatePEM());
+        try (LoopbackServer server = server("127.0.0.1", getDataResponse(new byte[0]))) {
             assertEquals(
                     "the server's certificate is not signed by a CA in zookeeper.ssl.trustStore.location",
-                    failure(server.address(), properties(others)));
+                    connectFailure(server.address(), properties(others)));
         }
-        try (LoopbackServer server = server("127.0.0.7", answer(new byte[0]))) {
+        try (LoopbackServer server = server("127.0.0.7", getDataResponse(new byte[0]))) {
             assertEquals(
                     "the server's certificate does not match its host; see zookeeper.ssl.hostnameVerification",
-                    failure(server.address(), properties(trusted)));
+                    connectFailure(server.address(), properties(trusted)));
         }
     }
 
     /** Returns the client's description of a connection failure, without the JDK's message. */
-    private static String failure(String server, Map<String, String> properties) {
+    private static String connectFailure(String server, Map<String, String> properties) {
         ClientOptions options = ClientOptions.of(server)
                 .withSessionTimeout(Duration.ofSeconds(1))
                 .withProperties(properties);
@@ -132,18 +132,18 @@ class SecureConnectionTest {
             ClientException failure = assertThrows(ClientException.class, () -> Client.await(client.get("/a", null)));
             assertEquals(ErrorCode.CONNECTION_LOSS, failure.code());
             String text = String.valueOf(failure.getMessage());
-            String found = "Last tried " + server + ": ";
-            assertTrue(text.contains(found), text);
-            return text.substring(text.indexOf(found) + found.length()).replaceFirst(" \\(.*", "");
+            String prefix = "Last tried " + server + ": ";
+            assertTrue(text.contains(prefix), text);
+            return text.substring(text.indexOf(prefix) + prefix.length()).replaceFirst(" \\(.*", "");
         }
     }
 
     /** A server on the wrong kind of port closes the connection without any message. */
     @Test
     void aPortOfTheOtherKindIsNamedAsTheLikelyCause() throws Exception {
-        try (LoopbackServer server = server("127.0.0.1", answer(new byte[0]))) {
+        try (LoopbackServer server = server("127.0.0.1", getDataResponse(new byte[0]))) {
             // A reset can discard the server's TLS alert.
-            String cause = failure(server.address(), Map.of());
+            String cause = connectFailure(server.address(), Map.of());
             assertTrue(cause.endsWith("its port is for TLS"), cause);
         }
         try (ServerSocket port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -151,7 +151,7 @@ class SecureConnectionTest {
             plain.start();
             assertEquals(
                     "the server closed the connection during the TLS handshake: either its port is not for TLS",
-                    failure("127.0.0.1:" + port.getLocalPort(), properties(trusted)));
+                    connectFailure("127.0.0.1:" + port.getLocalPort(), properties(trusted)));
         }
     }
 
@@ -170,7 +170,7 @@ class SecureConnectionTest {
     void serverThatStallsInTheHandshakeIsSkipped() throws Exception {
         byte[] data = {1};
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                LoopbackServer server = server("127.0.0.1", answer(data))) {
+                LoopbackServer server = server("127.0.0.1", getDataResponse(data))) {
             int port = Integer.parseInt(server.address().replaceFirst(".*:", ""));
             ServerList servers = new ServerList(
                     List.of(new Server("127.0.0.1", silent.getLocalPort()), new Server("127.0.0.1", port)), "");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Subscriptions survive faults of their listeners and of the server. */
 class SubscriptionTest {
-    private final BlockingQueue<ClientException> terminalFailures = new LinkedBlockingQueue<>();
+    private final BlockingQueue<ClientException> failures = new LinkedBlockingQueue<>();
     private LocalServer server;
     private Client client;
 
@@ -53,11 +53,7 @@ class SubscriptionTest {
     void theFirstValueIsDeliveredBeforeTheStartReturns() {
         List<Integer> values = new CopyOnWriteArrayList<>();
         Subscription.start(
-                        client,
-                        "/value",
-                        watcher -> CompletableFuture.completedFuture(1),
-                        values::add,
-                        terminalFailures::add)
+                        client, "/value", watcher -> CompletableFuture.completedFuture(1), values::add, failures::add)
                 .close();
         assertEquals(List.of(1), values);
     }
@@ -78,7 +74,7 @@ class SubscriptionTest {
                     return reads.next();
                 },
                 values::add,
-                terminalFailures::add);
+                failures::add);
         WatchEvent change = new WatchEvent(WatchEvent.Type.DATA_CHANGED, "/value", 1);
         client.direct().later(() -> watch.join().accept(change));
         client.direct().later(() -> watch.join().accept(change));
@@ -98,13 +94,13 @@ class SubscriptionTest {
                     versions.add(data.stat().version());
                     throw new IllegalStateException("the program of the listener has a mistake");
                 },
-                terminalFailures::add)) {
+                failures::add)) {
             assertEquals(0, versions.take());
             client.blocking().set("/configuration", new byte[1], Client.ANY_VERSION);
             assertEquals(1, versions.take());
             assertEquals(1, configuration.current().stat().version());
         }
-        assertEquals(0, terminalFailures.size());
+        assertEquals(0, failures.size());
     }
 
     /** No watch reports the expiry, so the program would continue with stale data. */
@@ -112,10 +108,10 @@ class SubscriptionTest {
     void sessionExpiryIsReportedOnce() throws Exception {
         Client closingClient = Client.connect(ClientOptions.of(server.connectString()));
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
-        Configuration.follow(closingClient, "/configuration", data -> {}, terminalFailures::add);
+        Configuration.follow(closingClient, "/configuration", data -> {}, failures::add);
         closingClient.close();
-        assertEquals(ErrorCode.SESSION_EXPIRED, terminalFailures.take().code());
-        assertEquals(0, terminalFailures.size());
+        assertEquals(ErrorCode.SESSION_EXPIRED, failures.take().code());
+        assertEquals(0, failures.size());
     }
 
     @Test
@@ -123,17 +119,17 @@ class SubscriptionTest {
         Client closingClient = Client.connect(ClientOptions.of(server.connectString()));
         BlockingQueue<Object> updates = new LinkedBlockingQueue<>();
         Group.follow(closingClient, "/group", updates::add, failure -> updates.add(failure.code()));
-        Balancer.over(closingClient, "/group", new Random(1), terminalFailures::add);
+        Balancer.over(closingClient, "/group", new Random(1), failures::add);
         assertEquals(Map.of(), updates.take());
         closingClient.close();
         assertEquals(ErrorCode.SESSION_EXPIRED, updates.take());
-        assertEquals(ErrorCode.SESSION_EXPIRED, terminalFailures.take().code());
+        assertEquals(ErrorCode.SESSION_EXPIRED, failures.take().code());
     }
 
     @Test
     void closedSubscriptionRemovesItsWatch() {
         client.blocking().create("/configuration", new byte[0], CreateMode.PERSISTENT);
-        Configuration.follow(client, "/configuration", data -> {}, terminalFailures::add)
+        Configuration.follow(client, "/configuration", data -> {}, failures::add)
                 .close();
         ClientException noWatcher = assertThrows(
                 ClientException.class, () -> Client.await(client.checkWatches("/configuration", WatchType.ANY)));
@@ -144,7 +140,7 @@ class SubscriptionTest {
     @Test
     void aGroupSubscriptionSurvivesAnEmptyGroup() throws Exception {
         BlockingQueue<Map<String, String>> updates = new LinkedBlockingQueue<>();
-        try (Group group = Group.follow(client, "/group", updates::add, terminalFailures::add)) {
+        try (Group group = Group.follow(client, "/group", updates::add, failures::add)) {
             assertEquals(Map.of(), updates.take());
             Group.Member first = Group.join(client, "/group", "first", "one").orElseThrow();
             assertEquals(Map.of("first", "one"), updates.take());
@@ -159,7 +155,7 @@ class SubscriptionTest {
             assertThrows(
                     UnsupportedOperationException.class, () -> group.members().clear(), "others read it too");
         }
-        assertEquals(0, terminalFailures.size());
+        assertEquals(0, failures.size());
     }
 
     @Test
@@ -167,7 +163,7 @@ class SubscriptionTest {
         BlockingQueue<Map<String, String>> updates = new LinkedBlockingQueue<>();
         Group.Member first = Group.join(client, "/group", "first", "one").orElseThrow();
         try (FaultyLink link = new FaultyLink(server.port());
-                Group group = Group.follow(link.client(), "/group", updates::add, terminalFailures::add)) {
+                Group group = Group.follow(link.client(), "/group", updates::add, failures::add)) {
             assertEquals(Map.of("first", "one"), updates.take());
             link.loseTheAnswerTo(OpCode.SYNC);
             var unused = link.client().sync("/");
@@ -179,7 +175,7 @@ class SubscriptionTest {
             assertEquals(Map.of("second", "two"), updates.take());
             assertEquals(Map.of("second", "two"), group.members());
         }
-        assertEquals(0, terminalFailures.size());
+        assertEquals(0, failures.size());
     }
 
     /** The client does not resend a read that a write has followed. */
@@ -223,11 +219,11 @@ class SubscriptionTest {
     /** Servers withhold the events of a znode that the client may not read. */
     @Test
     void aGroupReportsAnUnreadableMember() throws Exception {
-        Group.follow(client, "/group", members -> {}, terminalFailures::add);
+        Group.follow(client, "/group", members -> {}, failures::add);
         Group.join(client, "/group", "readable", "one").orElseThrow();
         List<Acl> unreadable = List.of(new Acl(Permissions.ADMIN, Id.ANYONE));
         client.blocking().create("/group/hidden", null, CreateMode.EPHEMERAL, unreadable, 0);
-        ClientException failure = terminalFailures.take();
+        ClientException failure = failures.take();
         assertEquals(ErrorCode.NO_AUTH, failure.code());
         assertEquals("/group/hidden", failure.path());
     }
@@ -248,7 +244,7 @@ class SubscriptionTest {
     void aBalancerUsesEachMemberInTurn() throws Exception {
         Group.join(client, "/group", "first", "one").orElseThrow();
         Group.join(client, "/group", "second", "two").orElseThrow();
-        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), terminalFailures::add)) {
+        try (Balancer balancer = Balancer.over(client, "/group", new Random(1), failures::add)) {
             assertEquals(
                     Set.of("one", "two"),
                     Set.of(balancer.next().orElseThrow(), balancer.next().orElseThrow()));
@@ -260,7 +256,7 @@ class SubscriptionTest {
         client.blocking().create("/value", new byte[] {1}, CreateMode.PERSISTENT);
         BlockingQueue<Integer> versions = new LinkedBlockingQueue<>();
         try (Configuration configuration = Configuration.follow(
-                client, "/value", data -> versions.add(data.stat().version()), terminalFailures::add)) {
+                client, "/value", data -> versions.add(data.stat().version()), failures::add)) {
             assertEquals(0, versions.take());
             Configuration.publish(client, "/value", old -> new byte[] {2});
             assertEquals(1, versions.take());

@@ -28,12 +28,12 @@ class DataRepairTest {
     private static final IntegrityOptions MEMBER = new IntegrityOptions(3, true, true);
 
     private final InMemoryStorageLocation location = new InMemoryStorageLocation();
-    private final MemoryStorage files = location.current;
+    private final MemoryStorage original = location.current;
 
     @BeforeEach
     void fill() {
-        files.addRecords(1, 5);
-        files.putText(StoredValue.ACCEPTED_EPOCH.key(), "7");
+        original.addRecords(1, 5);
+        original.putText(StoredValue.ACCEPTED_EPOCH.key(), "7");
     }
 
     @Test
@@ -42,7 +42,7 @@ class DataRepairTest {
             assertEquals(DataState.OK, repair.state());
             repair.savePosition(true);
         }
-        files.truncateAfter(4);
+        original.truncateAfter(4);
         assertThrows(CorruptStorageException.class, () -> location.open(STANDALONE));
     }
 
@@ -53,7 +53,7 @@ class DataRepairTest {
             assertNull(repair.storage().values().get(StoredValue.FORKED.key()));
         }
         // The only sign of an ensemble in the data of Apache ZooKeeper.
-        files.putText(StoredValue.CURRENT_EPOCH.key(), "1");
+        original.putText(StoredValue.CURRENT_EPOCH.key(), "1");
         try (DataRepair repair = location.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             commit(repair, new Txn.CloseSession(List.of("/locks/a")));
@@ -61,14 +61,14 @@ class DataRepairTest {
             commit(repair, new Txn.Multi(List.of(new Txn.Check("/zookeeper", 1))));
             assertNull(repair.storage().values().get(StoredValue.FORKED.key()));
             commit(repair, new Txn.Delete(OpCode.DELETE, "/b"));
-            assertEquals("standalone 0", files.text(StoredValue.FORKED.key()));
+            assertEquals("standalone 0", original.text(StoredValue.FORKED.key()));
         }
     }
 
     @Test
     void eachRunAfterTheFirstWriteHasItsOwnBranch() {
-        files.putText("currentEpoch", "1");
-        long first = files.lastZxid() + 1;
+        original.putText("currentEpoch", "1");
+        long first = original.lastZxid() + 1;
         Txn session = new Txn.CreateSession(4_000);
         for (Txn txn : List.of(session, new Txn.Delete(OpCode.DELETE, "/a"), session)) {
             try (DataRepair repair = location.open(STANDALONE)) {
@@ -78,21 +78,21 @@ class DataRepairTest {
         }
         assertEquals(
                 List.of(first + 1, first + 2),
-                Branches.parse(files.text("branches")).all().stream()
+                Branches.parse(original.text("branches")).all().stream()
                         .map(Branches.Branch::firstZxid)
                         .toList());
     }
 
     @Test
     void aBranchThatStartsWithASessionRecordsItsFirstWrite() {
-        files.putText("currentEpoch", "1");
-        files.putText("forked", "standalone 0");
+        original.putText("currentEpoch", "1");
+        original.putText("forked", "standalone 0");
         try (DataRepair repair = location.open(STANDALONE)) {
             commit(repair, new Txn.CreateSession(4_000));
             append(repair, new Txn.CreateSession(4_000));
-            String withoutWrites = files.text("branches");
+            String withoutWrites = original.text("branches");
             append(repair, new Txn.Delete(OpCode.DELETE, "/a"));
-            assertEquals(withoutWrites, files.text("branches") + "s");
+            assertEquals(withoutWrites, original.text("branches") + "s", "the suffix s marks a branch without writes");
             assertEquals(1, Branches.parse(withoutWrites).all().size());
         }
     }
@@ -103,7 +103,7 @@ class DataRepairTest {
     }
 
     private void append(DataRepair repair, Txn txn) {
-        long zxid = files.lastZxid() + 1;
+        long zxid = original.lastZxid() + 1;
         JuteWriter writer = new JuteWriter(64);
         TxnCodec.write(writer, new TxnHeader(1, 1, zxid, 0), txn, null);
         repair.storage().log().append(zxid, writer.toByteArray());
@@ -111,7 +111,7 @@ class DataRepairTest {
 
     @Test
     void aMemberHidesDamagedDataAndKeepsItsEpochWhenItSetsItAside() {
-        files.corrupt(StoredValue.COMMITTED.key());
+        original.corrupt(StoredValue.COMMITTED.key());
         DataRepair repair = location.open(MEMBER);
         assertEquals(DataState.DAMAGED, repair.state());
         assertEquals(0, repair.storage().log().lastZxid());
@@ -122,14 +122,14 @@ class DataRepairTest {
 
         assertEquals(DataState.COPYING, repair.state());
         assertEquals("7", location.current.text(StoredValue.ACCEPTED_EPOCH.key()));
-        assertEquals(List.of(5L, 1L), List.of(files.lastZxid(), location.current.lastZxid()));
+        assertEquals(List.of(5L, 1L), List.of(original.lastZxid(), location.current.lastZxid()));
         assertNull(location.unfinished);
     }
 
     @Test
     void aRecoveryThatFindsDamageIsRepeatedWithoutTheData() {
-        files.corrupt("record 3");
-        DataRepair repair = new DataRepair(files, location, MEMBER);
+        original.corrupt("record 3");
+        DataRepair repair = new DataRepair(original, location, MEMBER);
         repair.open();
         long recovered =
                 repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));
@@ -138,14 +138,14 @@ class DataRepairTest {
 
         assertFalse(repair.recheck(() -> {}));
         assertEquals(OptionalLong.of(2), repair.readableZxid());
-        files.failures.clear();
+        original.failures.clear();
         assertTrue(repair.recheck(() -> {}));
     }
 
     /** A restart would only find the same damage again, and would keep the repair from starting. */
     @Test
     void aCheckThatCannotSeeTheDamageDoesNotEndTheWait() {
-        DataRepair repair = new DataRepair(files, location, MEMBER);
+        DataRepair repair = new DataRepair(original, location, MEMBER);
         repair.open();
         var unused = repair.recover(() -> {
             if (repair.state() == DataState.OK) {
@@ -158,22 +158,22 @@ class DataRepairTest {
 
     @Test
     void deletingTheFilesDoesNotEndTheWait() {
-        files.putText(StoredValue.COMMITTED.key(), "9 a");
+        original.putText(StoredValue.COMMITTED.key(), "9 a");
         DataRepair repair = location.open(MEMBER);
-        files.values.clear();
+        original.values.clear();
         assertFalse(repair.recheck(() -> {}));
-        files.addRecords(6, 9);
+        original.addRecords(6, 9);
         assertTrue(repair.recheck(() -> {}));
     }
 
     @Test
     void aWaitingMemberKeepsItsOriginAndCommitFloorFromEitherRecord() {
-        files.putText(StoredValue.COMMITTED.key(), "4 a");
-        files.snapshots.add(3L);
+        original.putText(StoredValue.COMMITTED.key(), "4 a");
+        original.snapshots.add(3L);
         location.open(MEMBER).close();
-        files.putText(StoredValue.COMMITTED.key(), "9 a");
+        original.putText(StoredValue.COMMITTED.key(), "9 a");
         assertEquals("9 a", committedOf(location.open(MEMBER)));
-        files.corrupt(StoredValue.COMMITTED.key());
+        original.corrupt(StoredValue.COMMITTED.key());
         assertEquals("3 a", committedOf(location.open(MEMBER)));
     }
 
@@ -183,7 +183,7 @@ class DataRepairTest {
 
     @Test
     void aMemberWhoseFilesCannotBeMovedWaitsForAnotherAttempt() {
-        files.corrupt(StoredValue.COMMITTED.key());
+        original.corrupt(StoredValue.COMMITTED.key());
         location.movesFail = true;
         DataRepair repair = location.open(MEMBER);
         assertThrows(StorageException.class, repair::setAside);
@@ -202,7 +202,7 @@ class DataRepairTest {
 
     @Test
     void theConfigurationCanForbidARepair() {
-        files.corrupt("open");
+        original.corrupt("open");
         assertFalse(location.open(new IntegrityOptions(3, true, false)).maySetAside());
         location.atRepairLimit = true;
         assertFalse(location.open(MEMBER).maySetAside());
@@ -210,9 +210,9 @@ class DataRepairTest {
 
     @Test
     void aLogThatThePluginDoesNotSyncMayLoseItsEnd() {
-        files.syncsLog = false;
-        files.putText(StoredValue.COMMITTED.key(), "5 0");
-        files.truncateAfter(4);
+        original.syncsLog = false;
+        original.putText(StoredValue.COMMITTED.key(), "5 0");
+        original.truncateAfter(4);
         try (DataRepair repair = location.open(MEMBER)) {
             assertEquals(DataState.OK, repair.state());
         }
@@ -220,8 +220,8 @@ class DataRepairTest {
 
     @Test
     void theDataIsAtRiskWhileDamagePreventsFreeingSpace() {
-        files.failures.put("reclaim", new StorageException("busy", null));
-        files.inventory = new StorageInventory() {
+        original.failures.put("reclaim", new StorageException("busy", null));
+        original.inventory = new StorageInventory() {
             @Override
             public List<Long> logFiles() {
                 return List.of();
@@ -242,17 +242,17 @@ class DataRepairTest {
 
             @Override
             public void reclaimSpace() {
-                files.access("reclaim");
+                original.access("reclaim");
             }
         };
         try (DataRepair repair = location.open(STANDALONE)) {
             StorageInventory inventory = repair.storage().inventory().orElseThrow();
             assertThrows(StorageException.class, inventory::reclaimSpace);
             assertEquals(DataState.OK, repair.state());
-            files.corrupt("reclaim");
+            original.corrupt("reclaim");
             assertThrows(CorruptStorageException.class, inventory::reclaimSpace);
             assertEquals(DataState.AT_RISK, repair.state());
-            files.failures.clear();
+            original.failures.clear();
             inventory.reclaimSpace();
             assertEquals(DataState.OK, repair.state());
         }

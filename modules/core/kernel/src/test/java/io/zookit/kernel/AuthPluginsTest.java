@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The names and the lifecycle of authentication schemes. */
 class AuthPluginsTest {
-    private final List<String> life = new ArrayList<>();
+    private final List<String> lifecycleCalls = new ArrayList<>();
 
     private static Plugins load(String auth, PluginProvider<?>... more) {
         List<PluginProvider<?>> providers = new ArrayList<>(PluginsTest.usual());
@@ -52,7 +52,7 @@ class AuthPluginsTest {
                 load("signed", new Provider("signed", "token"), new Provider("plain", "token"))
                         .authSchemes()
                         .size(),
-                "one that is not chosen does not matter");
+                "an unselected plugin causes no conflict");
     }
 
     @Test
@@ -69,16 +69,20 @@ class AuthPluginsTest {
     @Test
     void lifecyclePluginsStartInOrderAndCloseInReverse() {
         ClosingStack running = new ClosingStack();
-        load("world,one,two", new Living("one", null), new Living("two", null)).startAuthentication(running);
-        assertEquals(List.of("start one", "start two"), life);
+        load("world,one,two", new LifecycleProvider("one", null), new LifecycleProvider("two", null))
+                .startAuthentication(running);
+        assertEquals(List.of("start one", "start two"), lifecycleCalls);
         running.close();
-        assertEquals(List.of("start one", "start two", "close two", "close one"), life);
+        assertEquals(List.of("start one", "start two", "close two", "close one"), lifecycleCalls);
     }
 
     @Test
     void aPluginThatCannotStartIsClosedAndNamedWithTheCause() {
         ClosingStack running = new ClosingStack();
-        Plugins plugins = load("world,one,two", new Living("one", null), new Living("two", Path.of("/no/such/key")));
+        Plugins plugins = load(
+                "world,one,two",
+                new LifecycleProvider("one", null),
+                new LifecycleProvider("two", Path.of("/no/such/key")));
         StartException refused = assertThrows(StartException.class, () -> plugins.startAuthentication(running));
         assertEquals(
                 List.of(
@@ -86,27 +90,41 @@ class AuthPluginsTest {
                 refused.reasons());
         assertInstanceOf(NoSuchFileException.class, refused.getCause());
         running.closeAfter(refused);
-        assertEquals(List.of("start one", "start two", "close two", "close one"), life);
+        assertEquals(List.of("start one", "start two", "close two", "close one"), lifecycleCalls);
     }
 
     @Test
     void aPluginWhoseStartWasNeverReachedIsClosedToo() {
         ClosingStack running = new ClosingStack();
-        Plugins plugins = load("world,one,two", new Living("one", Path.of("/no/such/key")), new Living("two", null));
+        Plugins plugins = load(
+                "world,one,two",
+                new LifecycleProvider("one", Path.of("/no/such/key")),
+                new LifecycleProvider("two", null));
         assertThrows(StartException.class, () -> plugins.startAuthentication(running));
         running.close();
-        assertEquals(List.of("start one", "close two", "close one"), life);
+        assertEquals(List.of("start one", "close two", "close one"), lifecycleCalls);
     }
 
     @Test
     void unusableSettingIsReportedWithItsLine() {
-        Plugins plugins = load("one", new Living("one", Path.of("")));
+        Plugins plugins = load("one", new LifecycleProvider("one", Path.of("")));
         StartException refused =
                 assertThrows(StartException.class, () -> plugins.startAuthentication(new ClosingStack()));
         assertEquals(List.of("auth.one.file is not set: expected the path of a key."), refused.reasons());
     }
 
-    private record Scheme(String scheme) implements AuthScheme {
+    private static class Scheme implements AuthScheme {
+        private final String name;
+
+        Scheme(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public String scheme() {
+            return name;
+        }
+
         @Override
         public AuthExchange begin(PeerFacts peer) {
             throw new UnsupportedOperationException("not used here");
@@ -135,12 +153,12 @@ class AuthPluginsTest {
         }
     }
 
-    /** Reads a key when it is started. */
-    private final class Living implements AuthSchemeProvider {
+    /** Its scheme reads the key file at startup. A null path is skipped, and an empty one is an invalid setting. */
+    private final class LifecycleProvider implements AuthSchemeProvider {
         private final String id;
         private final Path key;
 
-        Living(String id, Path key) {
+        LifecycleProvider(String id, Path key) {
             this.id = id;
             this.key = key;
         }
@@ -157,26 +175,25 @@ class AuthPluginsTest {
 
         @Override
         public AuthScheme create(PluginContext context) {
-            return new LivingScheme(id, key, context.settings(), life);
+            return new LifecycleScheme(id, key, context.settings(), lifecycleCalls);
         }
     }
 
-    private static final class LivingScheme implements AuthScheme, Lifecycle {
-        private final String name;
+    private static final class LifecycleScheme extends Scheme implements Lifecycle {
         private final Path key;
         private final Settings settings;
-        private final List<String> life;
+        private final List<String> lifecycleCalls;
 
-        LivingScheme(String name, Path key, Settings settings, List<String> life) {
-            this.name = name;
+        LifecycleScheme(String name, Path key, Settings settings, List<String> lifecycleCalls) {
+            super(name);
             this.key = key;
             this.settings = settings;
-            this.life = life;
+            this.lifecycleCalls = lifecycleCalls;
         }
 
         @Override
         public void start() throws Exception {
-            life.add("start " + name);
+            lifecycleCalls.add("start " + scheme());
             if (key != null && key.toString().isEmpty()) {
                 throw settings.invalid("file", "expected the path of a key");
             }
@@ -187,32 +204,7 @@ class AuthPluginsTest {
 
         @Override
         public void close() {
-            life.add("close " + name);
-        }
-
-        @Override
-        public String scheme() {
-            return name;
-        }
-
-        @Override
-        public AuthExchange begin(PeerFacts peer) {
-            throw new UnsupportedOperationException("not used here");
-        }
-
-        @Override
-        public boolean valid(String id) {
-            return false;
-        }
-
-        @Override
-        public boolean matches(String identity, String expression) {
-            return false;
-        }
-
-        @Override
-        public boolean expandsAuth() {
-            return false;
+            lifecycleCalls.add("close " + scheme());
         }
     }
 }

@@ -62,6 +62,10 @@ class SnapshotWriteJobTest {
                 }));
     }
 
+    private Object recordWriter() {
+        return stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false));
+    }
+
     private static Object throwIoError() {
         throw new StorageException("the disk refuses", new IOException("Input/output error"));
     }
@@ -101,7 +105,7 @@ class SnapshotWriteJobTest {
     @Test
     void aFailedPurgeDoesNotFailTheSnapshot() {
         runToCompletion(writeJobWith(Map.of(
-                "write", () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
+                "write", this::recordWriter,
                 "zxids", () -> List.of(ZXID),
                 "retain", SnapshotWriteJobTest::throwIoError)));
         assertTrue(calls.indexOf("taken") < calls.indexOf("retain") && calls.contains("taken"), calls::toString);
@@ -183,8 +187,7 @@ class SnapshotWriteJobTest {
     @Test
     void aSnapshotIsCompletedOnlyWhenTheLogHasReachedIt() {
         logReachedSnapshot = false;
-        SnapshotWriteJob job = writeJobWith(Map.of(
-                "write", () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)), "zxids", List::of));
+        SnapshotWriteJob job = writeJobWith(Map.of("write", this::recordWriter, "zxids", List::of));
         job.finish();
         assertTrue(job.work() > 0);
         assertFalse(calls.contains("end"));
@@ -195,13 +198,8 @@ class SnapshotWriteJobTest {
 
     private boolean purgesLogWith(List<Long> snapshots) {
         calls.clear();
-        runToCompletion(writeJobWith(Map.of(
-                "write",
-                () -> stub(SnapshotWriter.class, Map.of("acceptsBlocks", () -> false)),
-                "zxids",
-                () -> snapshots,
-                "retain",
-                () -> 3L)));
+        runToCompletion(
+                writeJobWith(Map.of("write", this::recordWriter, "zxids", () -> snapshots, "retain", () -> 3L)));
         assertTrue(calls.contains("retain"), calls::toString);
         return calls.contains("purgeBefore");
     }

@@ -33,21 +33,21 @@ class AccessTest {
     Path directory;
 
     private TestServer server;
-    private RawClient stranger;
+    private RawClient anonymous;
     private RawClient alice;
 
     @BeforeEach
     void start() {
         server = TestServer.start(
                 directory, "DigestAuthenticationProvider.superDigest", "root:" + digestOf("root:toor"));
-        stranger = RawClient.open(server.address());
+        anonymous = RawClient.open(server.address());
         alice = RawClient.open(server.address());
         assertEquals(0, authenticate(alice, "alice:secret").error());
     }
 
     @AfterEach
     void stop() {
-        stranger.close();
+        anonymous.close();
         alice.close();
         server.close();
     }
@@ -104,32 +104,32 @@ class AccessTest {
 
     @Test
     void eachCombinationOfPermissionsAllowsExactlyItsOperations() {
-        for (int given = 0; given <= Permissions.ALL; given++) {
-            String path = "/p" + given;
+        for (int granted = 0; granted <= Permissions.ALL; granted++) {
+            String path = "/p" + granted;
             Acl owner = new Acl(Permissions.ALL, ALICE);
-            create(alice, path, owner, new Acl(given, Id.ANYONE));
+            create(alice, path, owner, new Acl(granted, Id.ANYONE));
             // Only the ACL of the parent decides whether a child may be deleted.
             create(alice, path + "/child", owner);
             create(alice, path + "/open", new Acl(Permissions.ALL, Id.ANYONE));
-            Frame children = stranger.call(OpCode.GET_CHILDREN, writer -> {
+            Frame children = anonymous.call(OpCode.GET_CHILDREN, writer -> {
                 writer.writeString(path);
                 writer.writeBoolean(false);
             });
-            Frame acl = stranger.call(OpCode.GET_ACL, writer -> writer.writeString(path));
-            assertRequires(Permissions.READ, children, "getChildren", given);
-            assertRequires(Permissions.READ | Permissions.ADMIN, acl, "getAcl", given);
-            assertRequires(Permissions.READ, stranger.getData(path, false), "getData", given);
-            assertRequires(Permissions.READ, stranger.exists(path, false), "exists", given);
-            assertRequires(Permissions.WRITE, stranger.setData(path, "x", -1), "setData", given);
-            assertRequires(Permissions.CREATE, stranger.create(path + "/new", "", 0), "create", given);
-            assertRequires(Permissions.DELETE, delete(stranger, path + "/child"), "delete", given);
-            assertRequires(Permissions.DELETE, delete(stranger, path + "/open"), "delete of an open child", given);
-            assertRequires(Permissions.ADMIN, setAcl(stranger, path, owner), "setAcl", given);
+            Frame acl = anonymous.call(OpCode.GET_ACL, writer -> writer.writeString(path));
+            assertRequires(Permissions.READ, children, "getChildren", granted);
+            assertRequires(Permissions.READ | Permissions.ADMIN, acl, "getAcl", granted);
+            assertRequires(Permissions.READ, anonymous.getData(path, false), "getData", granted);
+            assertRequires(Permissions.READ, anonymous.exists(path, false), "exists", granted);
+            assertRequires(Permissions.WRITE, anonymous.setData(path, "x", -1), "setData", granted);
+            assertRequires(Permissions.CREATE, anonymous.create(path + "/new", "", 0), "create", granted);
+            assertRequires(Permissions.DELETE, delete(anonymous, path + "/child"), "delete", granted);
+            assertRequires(Permissions.DELETE, delete(anonymous, path + "/open"), "delete of an open child", granted);
+            assertRequires(Permissions.ADMIN, setAcl(anonymous, path, owner), "setAcl", granted);
         }
     }
 
-    private static void assertRequires(int anyOf, Frame reply, String operation, int given) {
-        assertEquals((given & anyOf) != 0 ? 0 : NO_AUTH, reply.error(), operation + " with permissions " + given);
+    private static void assertRequires(int anyOf, Frame reply, String operation, int granted) {
+        assertEquals((granted & anyOf) != 0 ? 0 : NO_AUTH, reply.error(), operation + " with permissions " + granted);
     }
 
     @Test
@@ -137,25 +137,25 @@ class AccessTest {
         create(alice, "/mine", new Acl(Permissions.ALL, new Id("auth", "")), new Acl(Permissions.READ, Id.ANYONE));
         assertEquals(ALICE, getAcl(alice, "/mine").get(0).id());
         assertEquals(
-                new Id("digest", "alice:x"), getAcl(stranger, "/mine").get(0).id());
+                new Id("digest", "alice:x"), getAcl(anonymous, "/mine").get(0).id());
         assertEquals(
                 ErrorCode.INVALID_ACL.code(),
-                create(stranger, "/no", new Acl(Permissions.ALL, new Id("auth", "")))
+                create(anonymous, "/no", new Acl(Permissions.ALL, new Id("auth", "")))
                         .error());
     }
 
     @Test
     void addressesAreMatchedByRange() {
-        create(stranger, "/local", new Acl(Permissions.ALL, new Id("ip", "127.0.0.0/8")));
-        create(stranger, "/else", new Acl(Permissions.ALL, new Id("ip", "10.1.2.3")));
-        assertEquals(0, stranger.getData("/local", false).error());
-        assertEquals(NO_AUTH, stranger.getData("/else", false).error());
+        create(anonymous, "/local", new Acl(Permissions.ALL, new Id("ip", "127.0.0.0/8")));
+        create(anonymous, "/else", new Acl(Permissions.ALL, new Id("ip", "10.1.2.3")));
+        assertEquals(0, anonymous.getData("/local", false).error());
+        assertEquals(NO_AUTH, anonymous.getData("/else", false).error());
     }
 
     @Test
     void skipAclAllowsAllOperationsButRejectsInvalidAcls(@TempDir Path open) {
-        try (TestServer careless = TestServer.start(open, "skipACL", "yes");
-                RawClient client = RawClient.open(careless.address())) {
+        try (TestServer withoutAcls = TestServer.start(open, "skipACL", "yes");
+                RawClient client = RawClient.open(withoutAcls.address())) {
             create(client, "/closed", new Acl(Permissions.READ, ALICE));
             assertEquals(0, client.setData("/closed", "x", -1).error());
             assertEquals(0, client.setData("/zookeeper/config", "x", -1).error());
@@ -169,16 +169,16 @@ class AccessTest {
     @Test
     void theReservedZnodesAreOpenButForTheConfigurationWhichOnlyTheSuperuserWrites() {
         for (String path : List.of("/", "/zookeeper", "/zookeeper/quota")) {
-            assertEquals(List.of(new Acl(Permissions.ALL, Id.ANYONE)), getAcl(stranger, path), path);
-            assertEquals(ErrorCode.BAD_ARGUMENTS.code(), delete(stranger, path).error(), path);
+            assertEquals(List.of(new Acl(Permissions.ALL, Id.ANYONE)), getAcl(anonymous, path), path);
+            assertEquals(ErrorCode.BAD_ARGUMENTS.code(), delete(anonymous, path).error(), path);
         }
-        assertEquals(List.of(new Acl(Permissions.READ, Id.ANYONE)), getAcl(stranger, "/zookeeper/config"));
-        assertEquals(NO_AUTH, stranger.setData("/zookeeper/config", "x", -1).error());
+        assertEquals(List.of(new Acl(Permissions.READ, Id.ANYONE)), getAcl(anonymous, "/zookeeper/config"));
+        assertEquals(NO_AUTH, anonymous.setData("/zookeeper/config", "x", -1).error());
         assertEquals(
                 NO_AUTH,
-                create(stranger, "/zookeeper/config/x", Acl.OPEN_UNSAFE.get(0)).error());
-        authenticate(stranger, "root:toor");
-        assertEquals(0, stranger.setData("/zookeeper/config", "x", -1).error());
+                create(anonymous, "/zookeeper/config/x", Acl.OPEN_UNSAFE.get(0)).error());
+        authenticate(anonymous, "root:toor");
+        assertEquals(0, anonymous.setData("/zookeeper/config", "x", -1).error());
     }
 
     @Test
@@ -193,13 +193,13 @@ class AccessTest {
 
     @Test
     void watchEventsRequireReadPermission() {
-        create(stranger, "/w", new Acl(Permissions.ALL, Id.ANYONE));
-        stranger.getData("/w", true);
+        create(anonymous, "/w", new Acl(Permissions.ALL, Id.ANYONE));
+        anonymous.getData("/w", true);
         alice.getData("/w", true);
-        setAcl(stranger, "/w", new Acl(Permissions.ALL, ALICE));
+        setAcl(anonymous, "/w", new Acl(Permissions.ALL, ALICE));
         assertEquals(0, alice.setData("/w", "new", -1).error());
-        stranger.request(OpCode.PING, writer -> {});
-        assertEquals(-2, stranger.read().xid(), "no event comes before the answer to the ping");
+        anonymous.request(OpCode.PING, writer -> {});
+        assertEquals(Xid.PING, anonymous.read().xid(), "no event precedes the ping response");
     }
 
     @Test
@@ -207,7 +207,7 @@ class AccessTest {
         create(alice, "/vault", new Acl(Permissions.ALL, ALICE));
         create(alice, "/vault/key", new Acl(Permissions.ALL, ALICE));
 
-        assertEquals(List.of("/gone"), missedEvents(stranger));
+        assertEquals(List.of("/gone"), missedEvents(anonymous));
         assertEquals(List.of("/vault/key", "/gone", "/vault/key", "/vault"), missedEvents(alice));
     }
 
@@ -234,20 +234,20 @@ class AccessTest {
         create(alice, "/private", new Acl(Permissions.ALL, ALICE));
         create(alice, "/open", new Acl(Permissions.ALL, Id.ANYONE));
 
-        // The read waits behind the write, and the credentials arrive meanwhile.
-        int write = stranger.request(OpCode.SET_DATA, writer -> {
+        // The read waits behind the write, and the credentials arrive before it runs.
+        int write = anonymous.request(OpCode.SET_DATA, writer -> {
             writer.writeString("/open");
             writer.writeBuffer(new byte[0]);
             writer.writeInt(-1);
         });
-        stranger.request(OpCode.GET_DATA, writer -> {
+        anonymous.request(OpCode.GET_DATA, writer -> {
             writer.writeString("/private");
             writer.writeBoolean(false);
         });
 
-        assertEquals(write, authenticate(stranger, "alice:secret").xid());
-        assertEquals(NO_AUTH, stranger.read().error());
-        assertEquals(Xid.AUTH, stranger.read().xid());
-        assertEquals(0, stranger.getData("/private", false).error());
+        assertEquals(write, authenticate(anonymous, "alice:secret").xid(), "the first response is that of the write");
+        assertEquals(NO_AUTH, anonymous.read().error());
+        assertEquals(Xid.AUTH, anonymous.read().xid());
+        assertEquals(0, anonymous.getData("/private", false).error());
     }
 }

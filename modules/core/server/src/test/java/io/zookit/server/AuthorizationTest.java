@@ -12,6 +12,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.ReloadReport;
@@ -40,9 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** An authorization plugin, and a scheme whose ACL entries depend on the request, in a standalone server. */
+/** An authorizer that reserves /a for alice and throws for /broken, and a scheme whose ACLs depend on the request. */
 class AuthorizationTest {
-    private static final int NO_AUTH = -102;
+    private static final int NO_AUTH = ErrorCode.NO_AUTH.code();
     private static final String SELECTED = "plugin.authorization=test";
     private static final String POLICY = "the policy of authorization/test";
 
@@ -69,7 +70,7 @@ class AuthorizationTest {
                         List.of(Files.write(directory.resolve("zoo.cfg"), all).toString()), Map.of()),
                 PluginSource.several(
                         PluginSource.services(getClass().getClassLoader()),
-                        PluginSource.instances(authorizer, new Names())));
+                        PluginSource.instances(authorizer, new HomeDirectoryScheme())));
     }
 
     @AfterEach
@@ -97,13 +98,14 @@ class AuthorizationTest {
     }
 
     /** Returns the paths of the events that precede the response to a new sync. */
-    private static List<String> events(KeeperClient client) {
+    private static List<String> pendingEventPaths(KeeperClient client) {
         client.send(OpCode.SYNC.code(), "/");
         List<String> paths = new ArrayList<>();
         for (RawClient.Frame frame = client.raw.read(); frame.xid() < 0; frame = client.raw.read()) {
             if (frame.xid() == Xid.NOTIFICATION) {
                 JuteReader event = frame.reader();
-                event.readLong();
+                event.readLong(); // The type and the state.
+
                 paths.add(event.readString());
             }
         }
@@ -127,18 +129,21 @@ class AuthorizationTest {
     void aDeniedMultiChangesNothingAndNamesThePart() throws IOException {
         start(SELECTED);
         KeeperClient bob = client("name", "bob");
+        // The parts report OK (rolled back), NO_AUTH and RUNTIME_INCONSISTENCY (not attempted).
         assertEquals(
                 hex(-1, false, 0, 0, -1, false, NO_AUTH, NO_AUTH, -1, false, -2, -2),
                 bob.parts(OpCode.MULTI, part(1, create("/b")), part(1, create("/a")), part(1, create("/c"))));
-        assertEquals(-101, bob.raw.exists("/b", false).error());
+        assertEquals(ErrorCode.NO_NODE.code(), bob.raw.exists("/b", false).error());
     }
 
     @Test
     void eventsOfDeniedZnodesAreWithheld() throws IOException {
         start(SELECTED);
         KeeperClient bob = client("name", "bob");
-        bob.call(OpCode.ADD_WATCH.code(), "/", 1);
-        bob.call(OpCode.ADD_WATCH.code(), "/a", 0);
+        bob.call(OpCode.ADD_WATCH.code(), "/", 1); // Recursive.
+
+        bob.call(OpCode.ADD_WATCH.code(), "/a", 0); // Persistent.
+
         bob.raw.exists("/a/b", true);
         KeeperClient alice = client("name", "alice");
         for (String path : List.of("/a", "/a/b", "/b")) {
@@ -146,7 +151,7 @@ class AuthorizationTest {
         }
         alice.raw.setData("/a", "x", -1);
         assertEquals(0, alice.call(OpCode.DELETE.code(), "/a/b", -1).error());
-        assertEquals(List.of("/b"), events(bob));
+        assertEquals(List.of("/b"), pendingEventPaths(bob));
     }
 
     @Test
@@ -156,12 +161,12 @@ class AuthorizationTest {
         alice.raw.exists("/a", true);
         loginsAreValid.set(false);
         client("digest", "super:test").raw.create("/a", "", 0);
-        assertEquals(List.of(), events(alice));
+        assertEquals(List.of(), pendingEventPaths(alice));
         loginsAreValid.set(true);
         logIn(alice, "name", "bob");
-        assertEquals(List.of(), events(alice));
+        assertEquals(List.of(), pendingEventPaths(alice));
         logIn(alice, "name", "alice");
-        assertEquals(List.of("/a"), events(alice));
+        assertEquals(List.of("/a"), pendingEventPaths(alice));
     }
 
     @Test
@@ -230,19 +235,24 @@ class AuthorizationTest {
     void aSchemeMatchesByPathPermissionAndNewAcl() throws IOException {
         start();
         KeeperClient bob = client("name", "bob");
-        List<Object> own = List.of(1, Permissions.ALL, "name", "*");
-        assertEquals(0, bob.call(1, "/home", "", own, 0).error());
-        assertEquals(0, bob.call(1, "/home/bob", "", own, 0).error());
+        List<Object> homeAcl = List.of(1, Permissions.ALL, "name", "*");
+        assertEquals(0, bob.call(OpCode.CREATE.code(), "/home", "", homeAcl, 0).error());
+        assertEquals(
+                0, bob.call(OpCode.CREATE.code(), "/home/bob", "", homeAcl, 0).error());
         assertEquals(0, bob.raw.setData("/home/bob", "x", -1).error());
-        assertEquals(NO_AUTH, bob.call(1, "/home/carol", "", own, 0).error());
-        assertEquals(NO_AUTH, bob.call(1, create("/home/bob/open")).error());
+        assertEquals(
+                NO_AUTH,
+                bob.call(OpCode.CREATE.code(), "/home/carol", "", homeAcl, 0).error());
+        assertEquals(
+                NO_AUTH,
+                bob.call(OpCode.CREATE.code(), create("/home/bob/open")).error());
         assertEquals(NO_AUTH, bob.call(OpCode.DELETE.code(), "/home/bob", -1).error(), "the matcher throws");
         assertEquals(
                 NO_AUTH, client("name", "carol").raw.getData("/home/bob", false).error());
     }
 
     /** Accepts any name. Its one ACL entry gives each user a subtree, in which new ACLs must use this scheme. */
-    private final class Names implements AuthSchemeProvider, AuthScheme {
+    private final class HomeDirectoryScheme implements AuthSchemeProvider, AuthScheme {
         @Override
         public String id() {
             return "name";

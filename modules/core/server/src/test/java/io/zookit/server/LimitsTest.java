@@ -263,6 +263,13 @@ class LimitsTest {
         });
     }
 
+    private static Frame delete(RawClient client, String path) {
+        return client.call(OpCode.DELETE, writer -> {
+            writer.writeString(path);
+            writer.writeInt(-1);
+        });
+    }
+
     private static Frame addWatch(RawClient client, String path) {
         return client.call(OpCode.ADD_WATCH, writer -> {
             writer.writeString(path);
@@ -287,10 +294,7 @@ class LimitsTest {
             assertEquals(QUOTA_EXCEEDED, client.create("/c", "", EPHEMERAL).error());
             assertEquals(0, client.create("/c", "", 0).error());
             assertEquals(0, other.create("/d", "", EPHEMERAL).error());
-            client.call(OpCode.DELETE, writer -> {
-                writer.writeString("/a");
-                writer.writeInt(-1);
-            });
+            delete(client, "/a");
             assertEquals(0, client.create("/e", "", EPHEMERAL).error());
         }
     }
@@ -416,11 +420,7 @@ class LimitsTest {
             long zxid = client.exists("/a", false).zxid();
             assertEquals(API_ERROR, client.create("/c", "", 0).error());
             assertEquals(zxid, client.exists("/a", false).zxid(), "a refused write logs no transaction");
-            Frame deleted = client.call(OpCode.DELETE, writer -> {
-                writer.writeString("/b");
-                writer.writeInt(-1);
-            });
-            assertEquals(0, deleted.error());
+            assertEquals(0, delete(client, "/b").error());
             assertEquals(0, client.call(OpCode.CLOSE_SESSION, writer -> {}).error());
         }
     }
@@ -437,11 +437,7 @@ class LimitsTest {
             });
             client.create("/c/child", "", 0);
             client.exists("/c", true);
-            client.request(OpCode.DELETE, writer -> {
-                writer.writeString("/c/child");
-                writer.writeInt(-1);
-            });
-            assertEquals(0, client.read().error());
+            assertEquals(0, delete(client, "/c/child").error());
             assertEquals(-1, client.read().xid(), "a watch event reports the deletion");
             assertEquals(ErrorCode.NO_NODE.code(), client.exists("/c", false).error());
         }

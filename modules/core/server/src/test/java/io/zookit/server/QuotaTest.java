@@ -20,28 +20,31 @@ class QuotaTest {
     @TempDir
     Path directory;
 
-    private static void quota(RawClient client, String path, String limits) {
+    private static void setQuota(RawClient client, String path, String limits) {
         client.create("/zookeeper/quota" + path, "", 0);
         client.create("/zookeeper/quota" + path + "/zookeeper_limits", limits, 0);
         client.create("/zookeeper/quota" + path + "/zookeeper_stats", "count=0,bytes=0", 0);
     }
 
-    private static String used(RawClient client, String path) {
+    private static String usage(RawClient client, String path) {
         Frame reply = client.getData("/zookeeper/quota" + path + "/zookeeper_stats", false);
         return new String(reply.reader().readBuffer(), StandardCharsets.UTF_8);
     }
 
-    private static Frame multi(RawClient client, JuteBody... parts) {
+    private static void assertBadArguments(Frame reply, String message) {
+        assertEquals(ErrorCode.BAD_ARGUMENTS.code(), reply.error(), message);
+    }
+
+    private static Frame multi(RawClient client, MultiPart... parts) {
         return client.call(OpCode.MULTI, writer -> {
-            for (JuteBody part : parts) {
+            for (MultiPart part : parts) {
                 part.write(writer);
             }
             header(writer, -1, true);
         });
     }
 
-    /** A part of a multi. */
-    private interface JuteBody {
+    private interface MultiPart {
         void write(JuteWriter writer);
     }
 
@@ -51,7 +54,7 @@ class QuotaTest {
         writer.writeInt(-1);
     }
 
-    private static JuteBody create(String path, String data) {
+    private static MultiPart create(String path, String data) {
         return writer -> {
             header(writer, OpCode.CREATE.code(), false);
             writer.writeString(path);
@@ -61,7 +64,7 @@ class QuotaTest {
         };
     }
 
-    private static JuteBody delete(String path) {
+    private static MultiPart delete(String path) {
         return writer -> {
             header(writer, OpCode.DELETE.code(), false);
             writer.writeString(path);
@@ -87,7 +90,7 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory, "enforceQuota", "true");
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=-1,bytes=-1=;countHardLimit=2");
+            setQuota(client, "/a", "count=-1,bytes=-1=;countHardLimit=2");
             assertEquals(0, client.create("/a/b", "x", 0).error());
             assertEquals(EXCEEDED, client.create("/a/c", "x", 0).error());
             assertEquals(0, client.setData("/a/b", "a long text", -1).error());
@@ -96,7 +99,7 @@ class QuotaTest {
                     ErrorCode.NODE_EXISTS.code(), client.create("/a/b", "x", 0).error());
             assertEquals(
                     ErrorCode.NO_NODE.code(), client.create("/a/x/y", "x", 0).error());
-            assertEquals("count=2,bytes=11", used(client, "/a"));
+            assertEquals("count=2,bytes=11", usage(client, "/a"));
         }
     }
 
@@ -105,12 +108,12 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory, "enforceQuota", "true");
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "12345", 0);
-            quota(client, "/a", "count=-1,bytes=-1=;byteHardLimit=8");
+            setQuota(client, "/a", "count=-1,bytes=-1=;byteHardLimit=8");
             assertEquals(EXCEEDED, client.setData("/a", "123456789", -1).error());
-            assertEquals(EXCEEDED, client.setData("/a", "123456789", 77).error(), "before the version");
+            assertEquals(EXCEEDED, client.setData("/a", "123456789", 77).error(), "checked before the version");
             assertEquals(0, client.setData("/a", "12345678", -1).error());
             assertEquals(EXCEEDED, client.create("/a/b", "x", 0).error());
-            assertEquals(0, client.create("/a/b", "", 0).error(), "nothing is added to the bytes");
+            assertEquals(0, client.create("/a/b", "", 0).error(), "an empty znode adds no bytes");
             assertEquals(0, client.setData("/a", "1", -1).error());
             assertEquals(0, client.setData("/a/b", "1234567", -1).error());
         }
@@ -121,15 +124,15 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory, "enforceQuota", "true");
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=-1,bytes=-1=;countHardLimit=2");
+            setQuota(client, "/a", "count=-1,bytes=-1=;countHardLimit=2");
             Frame reply = multi(client, create("/a/b", ""), create("/a/c", ""));
             assertEquals(0, reply.error());
             assertEquals(0, partError(reply, 0));
             assertEquals(EXCEEDED, partError(reply, 1));
-            assertEquals("count=1,bytes=0", used(client, "/a"));
+            assertEquals("count=1,bytes=0", usage(client, "/a"));
             multi(client, create("/a/b", ""), delete("/a/b"), create("/a/c", ""));
             assertEquals(0, client.exists("/a/c", false).error());
-            assertEquals("count=2,bytes=0", used(client, "/a"));
+            assertEquals("count=2,bytes=0", usage(client, "/a"));
         }
     }
 
@@ -138,7 +141,7 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory, "enforceQuota", "true");
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=-1,bytes=-1=;countHardLimit=11");
+            setQuota(client, "/a", "count=-1,bytes=-1=;countHardLimit=11");
             for (int i = 0; i < 50; i++) {
                 String path = "/a/" + i;
                 client.request(OpCode.CREATE, writer -> {
@@ -153,7 +156,7 @@ class QuotaTest {
                 created += client.read().error() == 0 ? 1 : 0;
             }
             assertEquals(10, created);
-            assertEquals("count=11,bytes=10", used(client, "/a"));
+            assertEquals("count=11,bytes=10", usage(client, "/a"));
         }
     }
 
@@ -162,9 +165,9 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory);
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=1,bytes=1=;byteHardLimit=1;countHardLimit=1");
+            setQuota(client, "/a", "count=1,bytes=1=;byteHardLimit=1;countHardLimit=1");
             assertEquals(0, client.create("/a/b", "long", 0).error());
-            assertEquals("count=2,bytes=4", used(client, "/a"));
+            assertEquals("count=2,bytes=4", usage(client, "/a"));
         }
     }
 
@@ -173,25 +176,25 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory, "enforceQuota", "true");
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=1,bytes=1");
+            setQuota(client, "/a", "count=1,bytes=1");
             assertEquals(0, client.create("/a/b", "long", 0).error());
         }
     }
 
     @Test
     void quotasHoldAfterARestartFromLogAndFromSnapshot() {
-        String[] often = {"enforceQuota", "true", "snapCount", "10"};
-        try (TestServer server = TestServer.start(directory, often);
+        String[] frequentSnapshots = {"enforceQuota", "true", "snapCount", "10"};
+        try (TestServer server = TestServer.start(directory, frequentSnapshots);
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=-1,bytes=-1=;countHardLimit=41");
+            setQuota(client, "/a", "count=-1,bytes=-1=;countHardLimit=41");
             for (int i = 0; i < 40; i++) {
                 assertEquals(0, client.create("/a/" + i, "1", 0).error());
             }
         }
-        try (TestServer server = TestServer.start(directory, often);
+        try (TestServer server = TestServer.start(directory, frequentSnapshots);
                 RawClient client = RawClient.open(server.address())) {
-            assertEquals("count=41,bytes=40", used(client, "/a"));
+            assertEquals("count=41,bytes=40", usage(client, "/a"));
             assertEquals(EXCEEDED, client.create("/a/b", "1", 0).error());
         }
     }
@@ -202,26 +205,16 @@ class QuotaTest {
         try (TestServer server = TestServer.start(directory);
                 RawClient client = RawClient.open(server.address())) {
             client.create("/a", "", 0);
-            quota(client, "/a", "count=5,bytes=-1");
+            setQuota(client, "/a", "count=5,bytes=-1");
             client.create("/zookeeper/quota/b", "", 0);
             for (String name : List.of("/zookeeper_limits", "/zookeeper_stats")) {
                 for (String data : List.of(
                         "x", "count=", "=1", "count=x", ",count=1", "count=" + "9".repeat(20), "a=1,".repeat(200))) {
-                    assertEquals(
-                            refused,
-                            client.setData("/zookeeper/quota/a" + name, data, -1)
-                                    .error(),
-                            data);
-                    assertEquals(
-                            refused,
-                            client.create("/zookeeper/quota/b" + name, data, 0).error(),
-                            data);
+                    assertBadArguments(client.setData("/zookeeper/quota/a" + name, data, -1), data);
+                    assertBadArguments(client.create("/zookeeper/quota/b" + name, data, 0), data);
                     assertEquals(refused, partError(multi(client, create("/zookeeper/quota/b" + name, data)), 0), data);
                 }
-                assertEquals(
-                        refused,
-                        client.create("/zookeeper/quota" + name, "count=1,bytes=1", 0)
-                                .error());
+                assertBadArguments(client.create("/zookeeper/quota" + name, "count=1,bytes=1", 0), name);
                 assertEquals(0, client.create("/a" + name, "not a quota", 0).error());
             }
             for (String data : List.of("", "count=1", "count=1,bytes=-1=;byteHardLimit=9;")) {

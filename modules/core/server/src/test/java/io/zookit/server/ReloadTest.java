@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.ReloadReport;
 import io.zookit.wire.ControlRequest;
@@ -32,7 +33,6 @@ class ReloadTest {
     private static final String SUPERUSER =
             "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
-    private static final int NO_AUTH = -102;
     private static final int EPHEMERAL = 1;
 
     @TempDir
@@ -41,7 +41,7 @@ class ReloadTest {
     private ZookitServer server;
 
     private void start(String... lines) throws IOException {
-        Config config = Config.read(List.of(write(lines).toString()), Map.of());
+        Config config = Config.read(List.of(writeConfig(lines).toString()), Map.of());
         server = ZookitServer.start(config, PluginSource.services(getClass().getClassLoader()));
     }
 
@@ -50,7 +50,7 @@ class ReloadTest {
         server.close();
     }
 
-    private Path write(String... lines) throws IOException {
+    private Path writeConfig(String... lines) throws IOException {
         List<String> all = new ArrayList<>(List.of(
                 "dataDir=" + directory.resolve("data"),
                 "clientPort=0",
@@ -62,7 +62,7 @@ class ReloadTest {
     }
 
     private ReloadReport reload(String... lines) throws IOException {
-        write(lines);
+        writeConfig(lines);
         return server.reloader().reload(false, 0);
     }
 
@@ -93,7 +93,7 @@ class ReloadTest {
         return client.read().error();
     }
 
-    /** The lines of each case are separated by semicolons. */
+    /** The lines of each case are separated by semicolons. -100 is API_ERROR, and -7 OPERATION_TIMEOUT. */
     @ParameterizedTest
     @CsvSource({
         "limits.dataBytes=1, -100",
@@ -102,13 +102,13 @@ class ReloadTest {
         "limits.freeSpaceFloorBytes=9000000000000000000;limits.refuseWithOperationTimeout=true, -7"
     })
     void aLimitOnWritesIsSetAndRemoved(String lines, int error) throws IOException {
-        String[] off = {"limits.dataBytes=0", "limits.freeSpaceFloorBytes=0"};
+        String[] noLimits = {"limits.dataBytes=0", "limits.freeSpaceFloorBytes=0"};
         start();
         try (RawClient client = client()) {
             assertEquals(0, client.create("/a", "", 0).error());
             assertEquals(List.of(), reload(lines.split(";", -1)).needRestart());
             assertEquals(error, client.create("/b", "", 0).error());
-            reload(off);
+            reload(noLimits);
             assertEquals(0, client.create("/b", "", 0).error());
             reload(lines.split(";", -1));
             assertEquals(error, client.create("/c", "", 0).error());
@@ -124,8 +124,11 @@ class ReloadTest {
             client.create("/a", "", EPHEMERAL);
             client.exists("/a", true);
             reload("limits.watchesPerConnection=1", "limits.ephemeralsPerSession=1");
-            assertEquals(-125, client.create("/b", "", EPHEMERAL).error());
-            assertEquals(-125, client.exists("/", true).error());
+            assertEquals(
+                    ErrorCode.QUOTA_EXCEEDED.code(),
+                    client.create("/b", "", EPHEMERAL).error());
+            assertEquals(
+                    ErrorCode.QUOTA_EXCEEDED.code(), client.exists("/", true).error());
         }
     }
 
@@ -136,7 +139,7 @@ class ReloadTest {
             client.create("/a", "x".repeat(500_000), 0);
             assertEquals(0, readFourTimes(client, "/a"));
             reload("limits.unreadAnswerBytes=1500000");
-            assertEquals(-5, readFourTimes(client, "/a"));
+            assertEquals(ErrorCode.MARSHALLING_ERROR.code(), readFourTimes(client, "/a"));
         }
     }
 
@@ -165,7 +168,7 @@ class ReloadTest {
             do {
                 error = client.exists("/", false).error();
             } while (error == 0);
-            assertEquals(-100, error);
+            assertEquals(ErrorCode.API_ERROR.code(), error);
             assertEquals(
                     List.of("limits.path.root: 1 / -> (not set)"),
                     reload("limits.enforceRates=true").applied());
@@ -258,7 +261,7 @@ class ReloadTest {
     @Test
     void otherKeysAreListedUntilTheServerRestartsAndDryRunsChangeNothing() throws IOException {
         start();
-        write("maxClientCnxns=7", "tickTime=1000");
+        writeConfig("maxClientCnxns=7", "tickTime=1000");
         ReloadReport dryRun = server.reloader().reload(true, 0);
         assertEquals(List.of("maxClientCnxns: (not set) -> 7"), dryRun.applied());
         assertEquals(List.of("tickTime"), dryRun.needRestart());
@@ -295,7 +298,7 @@ class ReloadTest {
             assertEquals(0, other.exists("/", false).error());
         }
         try (RawClient former = client("super:test")) {
-            assertEquals(NO_AUTH, control(former, ControlRequest.RELOAD, 0));
+            assertEquals(ErrorCode.NO_AUTH.code(), control(former, ControlRequest.RELOAD, 0));
         }
     }
 
@@ -305,10 +308,10 @@ class ReloadTest {
         start(SUPERUSER, line);
         try (RawClient superuser = client("super:test");
                 RawClient other = client("bob:secret")) {
-            assertEquals(NO_AUTH, control(other, ControlRequest.RELOAD, 0));
-            assertEquals(NO_AUTH, control(other, ControlRequest.RELOAD_RESULT, 0));
-            assertEquals(-8, control(superuser, ControlRequest.RELOAD, 2));
-            assertEquals(0, control(superuser, ControlRequest.RELOAD, 1));
+            assertEquals(ErrorCode.NO_AUTH.code(), control(other, ControlRequest.RELOAD, 0));
+            assertEquals(ErrorCode.NO_AUTH.code(), control(other, ControlRequest.RELOAD_RESULT, 0));
+            assertEquals(ErrorCode.BAD_ARGUMENTS.code(), control(superuser, ControlRequest.RELOAD, 2));
+            assertEquals(0, control(superuser, ControlRequest.RELOAD, 1), "1 requests a dry run");
         }
     }
 }

@@ -17,29 +17,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients that request more than they read, with a limit on unread responses that a few responses reach. */
 @Tag("slow")
 class UnreadResponsesTest {
-    private static final int LONG = 900_000;
-    private static final String BOUND = Integer.toString(2 << 20);
+    private static final int LARGE_BYTES = 900_000;
+    private static final String UNREAD_BYTES_MAX = Integer.toString(2 << 20);
 
     @TempDir
     Path directory;
 
     private TestServer start() {
-        return TestServer.start(directory, "limits.unreadAnswerBytes", BOUND);
+        return TestServer.start(directory, "limits.unreadAnswerBytes", UNREAD_BYTES_MAX);
     }
 
     @Test
     void manyConcurrentLongReadsAllComplete() {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
-            create(client, "/long", LONG);
+            create(client, "/long", LARGE_BYTES);
             List<Integer> xids = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
-                xids.add(get(client, "/long"));
+                xids.add(sendGetData(client, "/long"));
             }
             for (int xid : xids) {
                 RawClient.Frame reply = client.read();
                 assertEquals(xid, reply.xid());
-                assertEquals(LONG, reply.reader().readBuffer().length);
+                assertEquals(LARGE_BYTES, reply.reader().readBuffer().length);
             }
         }
     }
@@ -48,14 +48,14 @@ class UnreadResponsesTest {
     void aClientMayFinishWritingBeforeItReads() {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
-            create(client, "/long", LONG);
+            create(client, "/long", LARGE_BYTES);
             for (int i = 0; i < 20; i++) {
-                get(client, "/long");
+                sendGetData(client, "/long");
             }
             for (int i = 0; i < 12; i++) {
-                set(client, "/long", new byte[LONG]);
+                sendSetData(client, "/long", new byte[LARGE_BYTES]);
             }
-            for (int i = 0; i < 32; i++) {
+            for (int i = 0; i < 20 + 12; i++) {
                 assertEquals(0, client.read().error());
             }
         }
@@ -69,9 +69,9 @@ class UnreadResponsesTest {
             for (int i = 0; i < 100; i++) {
                 byte[] data = new byte[100_000];
                 data[0] = (byte) i;
-                set(client, "/a", data);
-                get(client, "/a");
-                get(client, "/a");
+                sendSetData(client, "/a", data);
+                sendGetData(client, "/a");
+                sendGetData(client, "/a");
             }
             for (int i = 0; i < 100; i++) {
                 assertEquals(0, client.read().error());
@@ -88,7 +88,7 @@ class UnreadResponsesTest {
             String name = "x".repeat(500);
             owner.create("/parent", "", 0);
             for (int i = 0; i < 1_000; i++) {
-                request(owner, OpCode.CREATE, "/parent/" + i + name, 0);
+                sendCreate(owner, "/parent/" + i + name, 0);
             }
             for (int i = 0; i < 1_000; i++) {
                 assertEquals(0, owner.read().error());
@@ -97,8 +97,8 @@ class UnreadResponsesTest {
             for (int i = 0; i < 30; i++) {
                 RawClient client = RawClient.open(server.address());
                 clients.add(client);
-                client.request(OpCode.GET_CHILDREN, writer -> path(writer, "/parent"));
-                client.request(OpCode.GET_CHILDREN, writer -> path(writer, "/parent"));
+                client.request(OpCode.GET_CHILDREN, writer -> writePathWithoutWatch(writer, "/parent"));
+                client.request(OpCode.GET_CHILDREN, writer -> writePathWithoutWatch(writer, "/parent"));
             }
             assertEquals(0, owner.getData("/parent", false).error());
             for (RawClient client : clients) {
@@ -113,7 +113,7 @@ class UnreadResponsesTest {
     void aMultiReadWithAResponseAboveTheLimitIsRefused() {
         try (TestServer server = start();
                 RawClient client = RawClient.open(server.address())) {
-            create(client, "/long", LONG);
+            create(client, "/long", LARGE_BYTES);
             assertEquals(0, multiRead(client, 2).error());
             assertEquals(
                     ErrorCode.MARSHALLING_ERROR.code(), multiRead(client, 3).error());
@@ -125,7 +125,7 @@ class UnreadResponsesTest {
         return client.call(OpCode.MULTI_READ, writer -> {
             for (int i = 0; i < parts; i++) {
                 header(writer, OpCode.GET_DATA.code(), false);
-                path(writer, "/long");
+                writePathWithoutWatch(writer, "/long");
             }
             header(writer, -1, true);
         });
@@ -137,16 +137,16 @@ class UnreadResponsesTest {
         writer.writeInt(-1);
     }
 
-    private static void path(JuteWriter writer, String path) {
+    private static void writePathWithoutWatch(JuteWriter writer, String path) {
         writer.writeString(path);
         writer.writeBoolean(false);
     }
 
-    private static int get(RawClient client, String path) {
-        return client.request(OpCode.GET_DATA, writer -> path(writer, path));
+    private static int sendGetData(RawClient client, String path) {
+        return client.request(OpCode.GET_DATA, writer -> writePathWithoutWatch(writer, path));
     }
 
-    private static void set(RawClient client, String path, byte[] data) {
+    private static void sendSetData(RawClient client, String path, byte[] data) {
         client.request(OpCode.SET_DATA, writer -> {
             writer.writeString(path);
             writer.writeBuffer(data);
@@ -155,12 +155,12 @@ class UnreadResponsesTest {
     }
 
     private static void create(RawClient client, String path, int length) {
-        request(client, OpCode.CREATE, path, length);
+        sendCreate(client, path, length);
         assertEquals(path, JuteReader.of(client.read().body()).readString());
     }
 
-    private static void request(RawClient client, OpCode operation, String path, int length) {
-        client.request(operation, writer -> {
+    private static void sendCreate(RawClient client, String path, int length) {
+        client.request(OpCode.CREATE, writer -> {
             writer.writeString(path);
             writer.writeBuffer(new byte[length]);
             writer.writeAcls(Acl.OPEN_UNSAFE);

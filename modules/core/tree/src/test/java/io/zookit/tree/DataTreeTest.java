@@ -100,7 +100,7 @@ class DataTreeTest extends DataTreeFixture {
         Outcome outcome = apply(2, new Txn.SetAcl("/a", DIGEST, -7));
         assertEquals(new Stat(1, 1, 1001, 1001, 0, 0, -7, 0, 2, 0, 1), outcome.stat());
         assertEquals(DIGEST, tree.find("/a").acl());
-        assertEquals(1, heard.events.size(), "no watch hears of an ACL");
+        assertEquals(1, heard.events.size(), "an ACL change fires no watch");
     }
 
     @Test
@@ -191,14 +191,14 @@ class DataTreeTest extends DataTreeFixture {
 
     @Test
     void withoutExtendedTypesATtlOwnerIsTreatedAsASessionId() {
-        DataTree plain = new DataTree(new TreeOptions(true, false));
+        DataTree withoutExtendedTypes = new DataTree(new TreeOptions(true, false));
         Txn ttl = new Txn.Create(OpCode.CREATE_TTL, "/t", null, OPEN, false, 777, 1);
-        plain.apply(new TxnHeader(1, 1, 1, 1), ttl, TreeListener.NONE);
+        withoutExtendedTypes.apply(new TxnHeader(1, 1, 1, 1), ttl, TreeListener.NONE);
         long owner = EphemeralOwner.ofTtl(777);
-        assertEquals(owner, plain.find("/t").stat().ephemeralOwner());
-        assertTrue(plain.find("/t").isEphemeral());
-        assertEquals(List.of("/t"), List.copyOf(plain.ephemerals(owner)));
-        assertTrue(plain.ttlZnodes().isEmpty());
+        assertEquals(owner, withoutExtendedTypes.find("/t").stat().ephemeralOwner());
+        assertTrue(withoutExtendedTypes.find("/t").isEphemeral());
+        assertEquals(List.of("/t"), List.copyOf(withoutExtendedTypes.ephemerals(owner)));
+        assertTrue(withoutExtendedTypes.ttlZnodes().isEmpty());
     }
 
     @Test
@@ -237,7 +237,7 @@ class DataTreeTest extends DataTreeFixture {
         assertEquals(4, tree.lastZxid());
         assertEquals(digest, tree.digest());
         apply(2, new Txn.Rejected(-1));
-        assertEquals(4, tree.lastZxid(), "never back");
+        assertEquals(4, tree.lastZxid(), "the zxid never decreases");
     }
 
     @Test
@@ -255,10 +255,10 @@ class DataTreeTest extends DataTreeFixture {
 
     @Test
     void withoutDigestTheDigestIsZero() {
-        DataTree silent = new DataTree(new TreeOptions(false, true));
-        silent.apply(new TxnHeader(1, 1, 1, 1), create("/a", 1), TreeListener.NONE);
-        assertEquals(0, silent.digest());
-        PendingTree pending = new PendingTree(silent);
+        DataTree withoutDigest = new DataTree(new TreeOptions(false, true));
+        withoutDigest.apply(new TxnHeader(1, 1, 1, 1), create("/a", 1), TreeListener.NONE);
+        assertEquals(0, withoutDigest.digest());
+        PendingTree pending = new PendingTree(withoutDigest);
         pending.add(new TxnHeader(1, 1, 2, 2), set("/a", 1));
         assertEquals(0, pending.digest());
     }

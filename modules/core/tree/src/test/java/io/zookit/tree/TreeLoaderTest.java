@@ -31,6 +31,12 @@ class TreeLoaderTest {
 
     private final DataTree tree = new DataTree(new TreeOptions(true, true));
 
+    private TreeLoader startLoadWithRoot() {
+        TreeLoader loader = tree.startLoad();
+        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        return loader;
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {41, 42, 43})
     void loadingACapturedTreeReproducesIt(long seed) {
@@ -60,8 +66,7 @@ class TreeLoaderTest {
     @Test
     void largeDirectoriesLoadLikeTheyWereCreated() {
         int children = 20_480;
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         loader.node("/a", null, Acl.OPEN_UNSAFE, STAT);
         for (int i = 0; i < children; i++) {
             loader.node("/a/ä" + i, ByteBuffer.allocate(i % 7), Acl.OPEN_UNSAFE, LEAF);
@@ -96,8 +101,7 @@ class TreeLoaderTest {
         byte[] bytes = new byte[length + 3];
         new Random(length).nextBytes(bytes);
         byte[] expected = Arrays.copyOfRange(bytes, 2, 2 + length);
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         Runnable load = loader.prepare("/name", ByteBuffer.wrap(bytes, 2, length), Acl.OPEN_UNSAFE, LEAF);
         Arrays.fill(bytes, (byte) 0);
         load.run();
@@ -110,8 +114,7 @@ class TreeLoaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"/0", "/2000"})
     void aDuplicateInALargeDirectoryIsRejected(String path) {
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         for (int i = 0; i < 3_000; i++) {
             loader.node("/" + i, null, Acl.OPEN_UNSAFE, LEAF);
         }
@@ -151,8 +154,7 @@ class TreeLoaderTest {
 
     @Test
     void ownersAreIndexed() {
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         loader.node("/e", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, 99, 1));
         loader.node("/c", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.CONTAINER, 1));
         loader.node("/t", null, Acl.OPEN_UNSAFE, new PersistedStat(1, 1, 1, 1, 0, 0, 0, EphemeralOwner.ofTtl(5), 1));
@@ -166,8 +168,7 @@ class TreeLoaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"/a/b", "/missing/b/c", "no-slash", "/a//", "//", "/a/"})
     void aZnodeWithoutItsParentIsRefused(String path) {
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         BrokenSnapshotException thrown =
                 assertThrows(BrokenSnapshotException.class, () -> loader.node(path, null, Acl.OPEN_UNSAFE, STAT));
         assertTrue(thrown.getMessage().contains(path), thrown.getMessage());
@@ -199,8 +200,7 @@ class TreeLoaderTest {
 
     @Test
     void nothingIsAppliedOrWalkedWhileLoading() {
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         Txn txn = new Txn.Rejected(-1);
         assertThrows(IllegalStateException.class, () -> tree.apply(HEADER, txn, TreeListener.NONE));
         assertThrows(IllegalStateException.class, () -> tree.startWalk((p, c, o, l, a, s) -> {}));
@@ -211,8 +211,7 @@ class TreeLoaderTest {
 
     @Test
     void aConfigurationIsStoredAlsoWhereAnOldSnapshotLacksItsZnode() {
-        TreeLoader loader = tree.startLoad();
-        loader.node("/", null, Acl.OPEN_UNSAFE, STAT);
+        TreeLoader loader = startLoadWithRoot();
         loader.node("/zookeeper", null, Acl.OPEN_UNSAFE, STAT);
         loader.finish(1);
         long digest = tree.digest();

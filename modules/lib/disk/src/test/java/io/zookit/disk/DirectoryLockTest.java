@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 /** A directory has one lock holder, within a process and across processes. */
 class DirectoryLockTest {
     private static final String REFUSED = "refused";
-    private static final String HELD = "held";
+    private static final String ACQUIRED = "acquired";
 
     @TempDir
     Path directory = Path.of("");
@@ -37,7 +37,7 @@ class DirectoryLockTest {
             assertThrows(StorageException.class, () -> DirectoryLock.acquire(new RealDisk(true), lock.path()));
             assertEquals(REFUSED, inAnotherProcess(data));
         }
-        assertEquals(HELD, inAnotherProcess(data));
+        assertEquals(ACQUIRED, inAnotherProcess(data));
     }
 
     @Test
@@ -80,7 +80,7 @@ class DirectoryLockTest {
             assertEquals(REFUSED, attempt(other, lock.path()));
             assertEquals(REFUSED, inAnotherProcess(data));
         }
-        assertEquals(HELD, attempt(Attempt.class, data));
+        assertEquals(ACQUIRED, attempt(Attempt.class, data));
     }
 
     /** The JVM releases a lock that is no longer referenced. */
@@ -99,7 +99,7 @@ class DirectoryLockTest {
         Path data = directory.resolve("data");
         Process holder = start(data, "hold");
         try {
-            assertEquals(HELD, holder.inputReader(StandardCharsets.UTF_8).readLine());
+            assertEquals(ACQUIRED, holder.inputReader(StandardCharsets.UTF_8).readLine());
             assertThrows(StorageException.class, () -> DirectoryLock.acquire(new RealDisk(false), data));
         } finally {
             holder.destroyForcibly().waitFor();
@@ -122,12 +122,12 @@ class DirectoryLockTest {
         return firstLine;
     }
 
-    private static Process start(Path data, String how) throws IOException {
+    private static Process start(Path data, String mode) throws IOException {
         String classPath = Stream.of(classPath())
                 .map(url -> Path.of(URI.create(url.toString())).toString())
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return new ProcessBuilder(java, "-Xmx32m", "-cp", classPath, Attempt.class.getName(), data.toString(), how)
+        return new ProcessBuilder(java, "-Xmx32m", "-cp", classPath, Attempt.class.getName(), data.toString(), mode)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
@@ -144,7 +144,7 @@ class DirectoryLockTest {
 
         public static void main(String[] arguments) throws IOException {
             try (DirectoryLock held = DirectoryLock.acquire(new RealDisk(false), Path.of(arguments[0]))) {
-                System.out.println(HELD);
+                System.out.println(ACQUIRED);
                 if (arguments[1].equals("hold")) {
                     // Until the test ends this process.
                     System.in.read();
@@ -157,7 +157,7 @@ class DirectoryLockTest {
 
         public static String at(Path data) {
             try (DirectoryLock held = DirectoryLock.acquire(new RealDisk(false), data)) {
-                return held.path().isAbsolute() ? HELD : "";
+                return held.path().isAbsolute() ? ACQUIRED : "";
             } catch (StorageException refused) {
                 return REFUSED;
             }

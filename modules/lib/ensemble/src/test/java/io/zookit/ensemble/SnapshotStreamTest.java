@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 /** Writing and reading the stream after a SNAP packet. */
 class SnapshotStreamTest {
     private static final PersistedStat STAT = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
-    private static final List<Acl> MINE = List.of(new Acl(31, new Id("digest", "me:hash")), new Acl(1, Id.ANYONE));
+    private static final List<Acl> DIGEST_ACL =
+            List.of(new Acl(31, new Id("digest", "me:hash")), new Acl(1, Id.ANYONE));
 
     /** Records the content as text for comparison. */
     static final class Written implements SnapshotSink {
@@ -75,7 +76,7 @@ class SnapshotStreamTest {
 
     private static Written read(byte[] bytes) throws IOException {
         Written written = new Written();
-        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), written), "the stream is whole");
+        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), written), "the stream is complete");
         return written;
     }
 
@@ -87,9 +88,9 @@ class SnapshotStreamTest {
                 writer.session(1, 4000);
                 writer.session(-2, 5000);
                 writer.node("/", ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, STAT);
-                writer.node("/a", ByteBuffer.wrap(new byte[] {1, 2, 3}), MINE, STAT);
+                writer.node("/a", ByteBuffer.wrap(new byte[] {1, 2, 3}), DIGEST_ACL, STAT);
                 writer.node("/a/ä", null, List.of(), STAT);
-                writer.node("/b", ByteBuffer.wrap(new byte[300_000]), MINE, STAT);
+                writer.node("/b", ByteBuffer.wrap(new byte[300_000]), DIGEST_ACL, STAT);
                 writer.end(null);
             }
             return streamed(storage, 17);
@@ -103,18 +104,18 @@ class SnapshotStreamTest {
         assertEquals("session 1 4000", lines.get(0));
         assertEquals("session -2 5000", lines.get(1));
         assertEquals("/ [] " + Acl.OPEN_UNSAFE + " " + STAT, lines.get(2));
-        assertEquals("/a [1, 2, 3] " + MINE + " " + STAT, lines.get(3));
+        assertEquals("/a [1, 2, 3] " + DIGEST_ACL + " " + STAT, lines.get(3));
         assertEquals("/a/ä null [] " + STAT, lines.get(4));
         assertTrue(lines.get(5).startsWith("/b "));
     }
 
     private static @Nullable Membership members(byte[] bytes) throws IOException {
         SnapshotInspector inspector = new SnapshotInspector(null, () -> {});
-        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), inspector), "the stream is whole");
+        assertTrue(decoder().readTransfer(ByteBuffer.wrap(bytes), inspector), "the stream is complete");
         return SnapshotReceiver.membersIn(inspector.config());
     }
 
-    private static @Nullable Membership membersBehind(String config) throws IOException {
+    private static @Nullable Membership membersInSnapshotWith(String config) throws IOException {
         try (Storage storage =
                 PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("members"), Path.of("members"))) {
             storage.open();
@@ -132,9 +133,9 @@ class SnapshotStreamTest {
     @Test
     void theMembershipIsReadFromTheStream() throws IOException {
         String members = "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:observer\nversion=100000007";
-        assertEquals(Membership.parse(members), membersBehind(members));
-        assertNull(membersBehind(""), "members that were never changed");
-        assertNull(membersBehind("what a superuser has written"));
+        assertEquals(Membership.parse(members), membersInSnapshotWith(members));
+        assertNull(membersInSnapshotWith(""), "members that were never changed");
+        assertNull(membersInSnapshotWith("what a superuser has written"));
         assertNull(members(sample()));
     }
 
@@ -170,8 +171,8 @@ class SnapshotStreamTest {
     void znodeWithAMissingAclIsAccessibleToNoClient() throws IOException {
         byte[] bytes = sample();
         // The offset of the only ACL's id: after the two sessions and the ACL count.
-        int numberAt = 4 + 2 * 12 + 4;
-        ByteBuffer.wrap(bytes).putLong(numberAt, 77);
+        int aclIdOffset = 4 + 2 * 12 + 4;
+        ByteBuffer.wrap(bytes).putLong(aclIdOffset, 77);
         List<String> lines = read(bytes).lines;
         assertEquals("/a [1, 2, 3] " + Acl.NOBODY + " " + STAT, lines.get(3));
         assertTrue(lines.get(5).startsWith("/b "));
@@ -182,17 +183,19 @@ class SnapshotStreamTest {
     void aStreamIsConsumedIncrementally() throws IOException {
         byte[] whole = sample();
         List<String> expected = read(whole).lines;
-        for (int piece : new int[] {1, 7, 100, 40_000}) {
+        for (int fragmentBytes : new int[] {1, 7, 100, 40_000}) {
             Written written = new Written();
-            SnapshotDecoder intake = decoder();
-            int begin = 0;
+            SnapshotDecoder incremental = decoder();
+            int consumed = 0;
             // Single bytes only up to the large znode, whose start would be parsed again for each byte.
-            for (int end = piece; end < whole.length && (piece > 7 || end < 1_000); end += piece) {
-                ByteBuffer arrived = ByteBuffer.wrap(whole, begin, end - begin);
-                assertFalse(intake.readTransfer(arrived, written), "the last word has not come");
-                begin = arrived.position();
+            for (int end = fragmentBytes;
+                    end < whole.length && (fragmentBytes > 7 || end < 1_000);
+                    end += fragmentBytes) {
+                ByteBuffer arrived = ByteBuffer.wrap(whole, consumed, end - consumed);
+                assertFalse(incremental.readTransfer(arrived, written), "the trailer has not arrived");
+                consumed = arrived.position();
             }
-            assertTrue(intake.readTransfer(ByteBuffer.wrap(whole, begin, whole.length - begin), written));
+            assertTrue(incremental.readTransfer(ByteBuffer.wrap(whole, consumed, whole.length - consumed), written));
             assertEquals(expected, written.lines);
         }
     }

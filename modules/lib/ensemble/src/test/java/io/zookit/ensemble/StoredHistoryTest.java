@@ -58,6 +58,10 @@ class StoredHistoryTest {
         return history.read(EmptyVote.ALWAYS);
     }
 
+    private History readHistory() {
+        return storedState().history();
+    }
+
     private void appendRange(long epoch, int from, int to) {
         for (int counter = from; counter <= to; counter++) {
             storage.log().append(Zxid.of(epoch, counter), new byte[32]);
@@ -84,7 +88,7 @@ class StoredHistoryTest {
         appendRange(3, 8, 9);
         history.cutAfter(Zxid.of(3, 7));
         assertEquals(0, storage.log().lastZxid());
-        assertEquals(History.startingAt(Zxid.of(3, 7)), storedState().history());
+        assertEquals(History.startingAt(Zxid.of(3, 7)), readHistory());
     }
 
     @Test
@@ -222,8 +226,7 @@ class StoredHistoryTest {
         appendRange(2, 1, 1);
         appendRange(5, 1, 300);
         assertEquals(
-                new History(0, Zxid.of(5, 300), List.of(Zxid.of(1, 9), Zxid.of(2, 1), Zxid.of(5, 300))),
-                storedState().history());
+                new History(0, Zxid.of(5, 300), List.of(Zxid.of(1, 9), Zxid.of(2, 1), Zxid.of(5, 300))), readHistory());
     }
 
     @Test
@@ -232,9 +235,9 @@ class StoredHistoryTest {
             appendRange(epoch, 1, 2);
             writeSnapshot(Zxid.of(epoch, 2));
         }
-        assertEquals(Zxid.of(2, 1), storedState().history().afterZxid());
+        assertEquals(Zxid.of(2, 1), readHistory().afterZxid());
         history.recoveredFrom(0);
-        assertEquals(0, storedState().history().afterZxid());
+        assertEquals(0, readHistory().afterZxid());
     }
 
     @Test
@@ -246,7 +249,7 @@ class StoredHistoryTest {
         writeSnapshot(Zxid.of(3, 2));
         assertEquals(Zxid.of(2, 1), history.afterZxid());
         history.recoveredFrom(Zxid.of(1, 9));
-        assertEquals(Zxid.of(1, 9), storedState().history().afterZxid());
+        assertEquals(Zxid.of(1, 9), readHistory().afterZxid());
         storage.log().purgeBefore(Zxid.of(3, 1));
         assertEquals(Zxid.of(3, 1), history.afterZxid());
     }
@@ -298,13 +301,9 @@ class StoredHistoryTest {
         writeSnapshot(Zxid.of(1, 9));
         appendRange(2, 1, 4);
         storage.log().purgeBefore(Zxid.of(2, 1));
-        assertEquals(
-                new History(Zxid.of(1, 9), Zxid.of(2, 4), List.of(Zxid.of(2, 4))),
-                storedState().history());
+        assertEquals(new History(Zxid.of(1, 9), Zxid.of(2, 4), List.of(Zxid.of(2, 4))), readHistory());
         storage.log().purgeBefore(Zxid.of(2, 3));
-        assertEquals(
-                new History(Zxid.of(2, 3), Zxid.of(2, 4), List.of(Zxid.of(2, 4))),
-                storedState().history());
+        assertEquals(new History(Zxid.of(2, 3), Zxid.of(2, 4), List.of(Zxid.of(2, 4))), readHistory());
     }
 
     @Test
@@ -314,7 +313,7 @@ class StoredHistoryTest {
         appendRange(2, 1, 4);
         writeSnapshot(Zxid.of(2, 2));
         storage.log().purgeBefore(Zxid.of(2, 1));
-        assertEquals(Zxid.of(2, 1), storedState().history().afterZxid());
+        assertEquals(Zxid.of(2, 1), readHistory().afterZxid());
     }
 
     @Test
@@ -324,12 +323,11 @@ class StoredHistoryTest {
         appendRange(1, 401, 410);
         appendRange(2, 1, 4);
         assertEquals(
-                new History(Zxid.of(1, 400), Zxid.of(2, 4), List.of(Zxid.of(1, 410), Zxid.of(2, 4))),
-                storedState().history());
+                new History(Zxid.of(1, 400), Zxid.of(2, 4), List.of(Zxid.of(1, 410), Zxid.of(2, 4))), readHistory());
         appendRange(3, 2, 4);
         assertEquals(
                 new History(Zxid.of(3, 2), Zxid.of(3, 4), List.of(Zxid.of(3, 4))),
-                storedState().history(),
+                readHistory(),
                 "the beginning of an epoch is missing");
     }
 
@@ -360,17 +358,15 @@ class StoredHistoryTest {
         appendRange(2, 50, 59);
         writeSnapshot(Zxid.of(2, 55));
         appendRange(2, 80, 90);
-        assertEquals(Zxid.of(2, 80), storedState().history().afterZxid());
+        assertEquals(Zxid.of(2, 80), readHistory().afterZxid());
     }
 
     @Test
     void aSnapshotWithoutALogIsACompleteHistory() {
         writeSnapshot(Zxid.of(3, 0));
-        assertEquals(History.startingAt(Zxid.of(3, 0)), storedState().history());
+        assertEquals(History.startingAt(Zxid.of(3, 0)), readHistory());
         appendRange(3, 1, 2);
-        assertEquals(
-                new History(Zxid.of(3, 0), Zxid.of(3, 2), List.of(Zxid.of(3, 2))),
-                storedState().history());
+        assertEquals(new History(Zxid.of(3, 0), Zxid.of(3, 2), List.of(Zxid.of(3, 2))), readHistory());
     }
 
     @Test
@@ -379,7 +375,7 @@ class StoredHistoryTest {
         writeSnapshot(Zxid.of(2, 5));
         history.finishInstallation();
         assertEquals(0, storage.log().lastZxid());
-        assertEquals(History.startingAt(Zxid.of(2, 5)), storedState().history());
+        assertEquals(History.startingAt(Zxid.of(2, 5)), readHistory());
     }
 
     /** Another implementation leaves one when it is killed, and only the log may have the acknowledged writes. */
@@ -421,7 +417,7 @@ class StoredHistoryTest {
         }
         assertEquals(
                 new History(Zxid.of(3, 1), Zxid.of(5, 9), List.of(Zxid.of(3, 9), Zxid.of(4, 9), Zxid.of(5, 9))),
-                storedState().history());
+                readHistory());
     }
 
     @Test
@@ -432,8 +428,6 @@ class StoredHistoryTest {
         appendRange(3, 1, 9);
         writeSnapshot(Zxid.of(3, 4));
         writeSnapshot(Zxid.of(3, 8));
-        assertEquals(
-                new History(Zxid.of(3, 1), Zxid.of(3, 9), List.of(Zxid.of(3, 9))),
-                storedState().history());
+        assertEquals(new History(Zxid.of(3, 1), Zxid.of(3, 9), List.of(Zxid.of(3, 9))), readHistory());
     }
 }

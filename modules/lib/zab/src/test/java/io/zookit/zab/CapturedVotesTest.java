@@ -27,98 +27,97 @@ import org.junit.jupiter.api.Test;
 class CapturedVotesTest {
     @Test
     void aFirstElectionHasTheSameResult() throws IOException {
-        List<ElectionNotification> of2 = dialed("first-election-2to1");
-        List<ElectionNotification> of3 = dialed("first-election-3to1");
-        Voter one = new Voter(1, of3.get(0), StoredState.empty());
+        List<ElectionNotification> votesOf2 = votesOfInitiator("first-election-2to1");
+        List<ElectionNotification> votesOf3 = votesOfInitiator("first-election-3to1");
+        Voter one = new Voter(1, votesOf3.get(0), StoredState.empty());
         one.node.electionLinkUp(2);
         one.node.electionLinkUp(3);
-        one.node.voteReceived(2, of2.get(0));
-        one.node.voteReceived(3, of3.get(0));
-        one.node.voteReceived(2, of2.get(1));
+        one.node.voteReceived(2, votesOf2.get(0));
+        one.node.voteReceived(3, votesOf3.get(0));
+        one.node.voteReceived(2, votesOf2.get(1));
 
         assertEquals(PeerState.FOLLOWING, one.node.state());
         assertEquals(3, one.node.leader());
-        assertArrayEquals(bytes(answered("first-election-3to1")), bytes(one.sent(3)));
-        assertArrayEquals(bytes(answered("first-election-2to1")), bytes(one.sent(2)));
+        assertArrayEquals(bytes(votesOfAcceptor("first-election-3to1")), bytes(one.sent(3)));
+        assertArrayEquals(bytes(votesOfAcceptor("first-election-2to1")), bytes(one.sent(2)));
     }
 
     @Test
     void theWinnerOfAFirstElectionLeads() throws IOException {
-        List<ElectionNotification> of1 = answered("first-election-3to1");
-        List<ElectionNotification> of2 = answered("first-election-3to2");
-        Voter three = new Voter(3, of1.get(0), StoredState.empty());
+        List<ElectionNotification> votesOf1 = votesOfAcceptor("first-election-3to1");
+        List<ElectionNotification> votesOf2 = votesOfAcceptor("first-election-3to2");
+        Voter three = new Voter(3, votesOf1.get(0), StoredState.empty());
         three.node.electionLinkUp(1);
         three.node.electionLinkUp(2);
-        of1.forEach(vote -> three.node.voteReceived(1, vote));
-        of2.forEach(vote -> three.node.voteReceived(2, vote));
+        votesOf1.forEach(vote -> three.node.voteReceived(1, vote));
+        votesOf2.forEach(vote -> three.node.voteReceived(2, vote));
 
         assertEquals(PeerState.LEADING, three.node.state());
-        assertArrayEquals(bytes(dialed("first-election-3to1")), bytes(three.sent(1)));
+        assertArrayEquals(bytes(votesOfInitiator("first-election-3to1")), bytes(three.sent(1)));
     }
 
     @Test
     void lateVoterFollowsTheCurrentLeader() throws IOException {
-        List<ElectionNotification> of1 = answered("late-voter-joins-3to1");
-        List<ElectionNotification> of2 = answered("late-voter-joins-3to2-leader");
-        Voter three = new Voter(3, of1.get(0), StoredState.empty());
+        List<ElectionNotification> votesOf1 = votesOfAcceptor("late-voter-joins-3to1");
+        List<ElectionNotification> votesOf2 = votesOfAcceptor("late-voter-joins-3to2-leader");
+        Voter three = new Voter(3, votesOf1.get(0), StoredState.empty());
         three.node.electionLinkUp(1);
         three.node.electionLinkUp(2);
-        three.node.voteReceived(1, of1.get(0));
-        three.node.voteReceived(1, of1.get(1));
-        of2.forEach(vote -> three.node.voteReceived(2, vote));
+        three.node.voteReceived(1, votesOf1.get(0));
+        three.node.voteReceived(1, votesOf1.get(1));
+        votesOf2.forEach(vote -> three.node.voteReceived(2, vote));
 
         assertEquals(PeerState.FOLLOWING, three.node.state());
         assertEquals(2, three.node.leader());
-        assertArrayEquals(bytes(dialed("late-voter-joins-3to2-leader")), bytes(three.sent(2)));
+        assertArrayEquals(bytes(votesOfInitiator("late-voter-joins-3to2-leader")), bytes(three.sent(2)));
     }
 
     @Test
     void observerDiscoversAndObservesTheCurrentLeader() throws IOException {
-        List<ElectionNotification> observerVotes = dialed("observer-joins-running-4to1-follower");
+        List<ElectionNotification> observerVotes = votesOfInitiator("observer-joins-running-4to1-follower");
         Voter four = new Voter(4, observerVotes.get(0), StoredState.empty());
         four.node.electionLinkUp(1);
         four.node.electionLinkUp(3);
-        answered("observer-joins-running-4to1-follower").forEach(vote -> four.node.voteReceived(1, vote));
-        answered("observer-joins-running-4to3-leader").forEach(vote -> four.node.voteReceived(3, vote));
+        votesOfAcceptor("observer-joins-running-4to1-follower").forEach(vote -> four.node.voteReceived(1, vote));
+        votesOfAcceptor("observer-joins-running-4to3-leader").forEach(vote -> four.node.voteReceived(3, vote));
 
         assertEquals(PeerState.OBSERVING, four.node.state());
         assertEquals(3, four.node.leader());
         assertArrayEquals(bytes(observerVotes), bytes(four.sent(1)));
-        assertArrayEquals(bytes(dialed("observer-joins-running-4to3-leader")), bytes(four.sent(3)));
+        assertArrayEquals(bytes(votesOfInitiator("observer-joins-running-4to3-leader")), bytes(four.sent(3)));
     }
 
     /** A settled follower reports the established epoch, with the zxid and the round of the election. */
     @Test
     void aSettledFollowerSendsTheSameResponse() throws IOException {
-        List<ElectionNotification> observerVotes = dialed("observer-joins-running-4to1-follower");
-        List<ElectionNotification> answer = answered("observer-joins-running-4to1-follower");
-        Voter one = new Voter(1, answer.get(0), StoredState.empty());
+        List<ElectionNotification> observerVotes = votesOfInitiator("observer-joins-running-4to1-follower");
+        List<ElectionNotification> response = votesOfAcceptor("observer-joins-running-4to1-follower");
+        Voter one = new Voter(1, response.get(0), StoredState.empty());
         one.becomeFollowerOf(3);
         one.node.voteReceived(4, observerVotes.get(0));
 
-        assertArrayEquals(bytes(answer), bytes(one.sent(4)));
+        assertArrayEquals(bytes(response), bytes(one.sent(4)));
     }
 
     /** A peer for which SASL is optional waits for the first bytes. */
     @Test
     void aSettledFollowerSendsItsVoteOnANewLink() throws IOException {
-        List<ElectionNotification> answer = answered("observer-joins-running-4to1-follower");
-        Voter one = new Voter(1, answer.get(0), StoredState.empty());
+        List<ElectionNotification> response = votesOfAcceptor("observer-joins-running-4to1-follower");
+        Voter one = new Voter(1, response.get(0), StoredState.empty());
         one.becomeFollowerOf(3);
         one.node.electionLinkUp(4);
 
-        assertArrayEquals(bytes(answer), bytes(one.sent(4)));
+        assertArrayEquals(bytes(response), bytes(one.sent(4)));
     }
 
-    // ---- captured bytes
-
-    private static List<ElectionNotification> dialed(String name) throws IOException {
+    /** In a capture whose name has "3to1", server 3 is the initiator of the connection and server 1 its acceptor. */
+    private static List<ElectionNotification> votesOfInitiator(String name) throws IOException {
         JuteReader reader = JuteReader.of(captured(name + ".c2s.bin"));
         ElectionGreeting.read(reader);
         return votes(reader);
     }
 
-    private static List<ElectionNotification> answered(String name) throws IOException {
+    private static List<ElectionNotification> votesOfAcceptor(String name) throws IOException {
         return votes(JuteReader.of(captured(name + ".s2c.bin")));
     }
 
@@ -150,7 +149,7 @@ class CapturedVotesTest {
     private static final class Voter extends NoOpEffects {
         private final Map<Long, List<ElectionNotification>> sent = new HashMap<>();
         private final Membership membership;
-        private long saved;
+        private long epochSaves;
         final ZabNode node;
 
         Voter(long id, ElectionNotification withConfig, StoredState stored) {
@@ -177,13 +176,13 @@ class CapturedVotesTest {
             node.epochsSaved(1, 1);
             node.received(-1, new QuorumMessage.UpToDate());
             assertEquals(Phase.BROADCAST, node.phase());
-            assertEquals(2, saved);
+            assertEquals(2, epochSaves);
             assertEquals(Zxid.of(0, 0), node.lastZxid());
         }
 
         @Override
         public void saveEpochs(long acceptedEpoch, long currentEpoch) {
-            saved++;
+            epochSaves++;
         }
 
         @Override

@@ -25,7 +25,8 @@ class MonitoringRulesTest {
     private static final Pattern EXPRESSION_IN_YAML = Pattern.compile("(?m)^ +expr: '([^']*)'$");
     private static final Path CATALOG =
             ROOT.resolve("modules/core/monitoring/src/main/resources/io/zookit/monitoring/metrics/metrics.txt");
-    private static final Pattern MEASURED = Pattern.compile("(?m)^(\\w+)\\S* (\\w+) (?!Always 0|Has no series)(.+)$");
+    private static final Pattern MEASURED_CATALOG_ENTRY =
+            Pattern.compile("(?m)^(\\w+)\\S* (\\w+) (?!Always 0|Has no series)(.+)$");
     private static final String MARKER = "<!-- MonitoringRulesTest generates the next three sections. -->\n";
     private static final Pattern NAME = Pattern.compile("(?<![\\w.])[a-z][a-z0-9_]*");
     /** The calls that register or report a metric. */
@@ -33,25 +34,26 @@ class MonitoringRulesTest {
             "(?:(?:metrics(?:\\(\\))?|measurements)\\s*\\.(?!get)\\w+|\\.measured|new NamespaceCounters)\\(\\s*\"(\\w+)\"");
 
     /** Matches label selectors, durations and label lists. */
-    private static final Pattern NO_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
+    private static final Pattern NOT_METRIC_NAMES = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\\bby \\([^)]*\\)");
     /** PromQL keywords and functions, and the one metric that Prometheus generates itself. */
-    private static final Set<String> WORDS =
+    private static final Set<String> PROMQL_NAMES =
             Set.of("sum", "max", "rate", "increase", "unless", "and", "or", "by", "up", "time");
 
     /** The metrics of kube-state-metrics for the backup job. */
     private static final Set<String> KUBERNETES =
             Set.of("kube_cronjob_status_last_successful_time", "kube_cronjob_created");
 
-    private static Set<String> namesIn(Pattern place, String text) {
+    private static Set<String> namesIn(Pattern expressions, String text) {
         Set<String> names = new TreeSet<>();
-        for (Matcher expression = place.matcher(text); expression.find(); ) {
-            String bare =
-                    NO_NAMES.matcher(expression.group(1).replace("\\\"", "\"")).replaceAll(" ");
-            for (Matcher name = NAME.matcher(bare); name.find(); ) {
+        for (Matcher expression = expressions.matcher(text); expression.find(); ) {
+            String stripped = NOT_METRIC_NAMES
+                    .matcher(expression.group(1).replace("\\\"", "\""))
+                    .replaceAll(" ");
+            for (Matcher name = NAME.matcher(stripped); name.find(); ) {
                 names.add(name.group());
             }
         }
-        names.removeAll(WORDS);
+        names.removeAll(PROMQL_NAMES);
         names.removeAll(KUBERNETES);
         return names;
     }
@@ -88,7 +90,8 @@ class MonitoringRulesTest {
                 .flatMap(module -> module.sources().stream())
                 .map(SourceTree::textOf)
                 .collect(Collectors.joining());
-        List<String> catalog = MEASURED.matcher(SourceTree.textOf(CATALOG))
+        List<String> catalog = MEASURED_CATALOG_ENTRY
+                .matcher(SourceTree.textOf(CATALOG))
                 .results()
                 .map(metric -> metric.group(2))
                 .toList();
@@ -116,15 +119,15 @@ class MonitoringRulesTest {
     /** One Prometheus server may monitor several independent ensembles. */
     @Test
     void noAlertAggregatesAcrossEnsembles() {
-        Pattern together = Pattern.compile("\\b(sum|max|min|avg|count)\\b(?! by \\(job\\))");
+        Pattern ungroupedAggregation = Pattern.compile("\\b(sum|max|min|avg|count)\\b(?! by \\(job\\))");
         Matcher expression = EXPRESSION_IN_YAML.matcher(SourceTree.textOf(FILES.resolve("alerts.yml")));
-        Set<String> wrong = new TreeSet<>();
+        Set<String> violations = new TreeSet<>();
         while (expression.find()) {
-            if (together.matcher(expression.group(1)).find()) {
-                wrong.add(expression.group(1));
+            if (ungroupedAggregation.matcher(expression.group(1)).find()) {
+                violations.add(expression.group(1));
             }
         }
-        assertEquals(Set.of(), wrong);
+        assertEquals(Set.of(), violations);
     }
 
     /** Generates the middle of the metrics page, with a table for each type. */
@@ -132,7 +135,7 @@ class MonitoringRulesTest {
     void thePageMatchesTheCatalog() throws IOException {
         Map<String, String> headings = Map.of("counter", "Counters", "gauge", "Gauges", "summary", "Summaries");
         Map<String, Map<String, String>> tables = new TreeMap<>();
-        for (Matcher metric = MEASURED.matcher(SourceTree.textOf(CATALOG)); metric.find(); ) {
+        for (Matcher metric = MEASURED_CATALOG_ENTRY.matcher(SourceTree.textOf(CATALOG)); metric.find(); ) {
             tables.computeIfAbsent(headings.get(metric.group(1)), absent -> new TreeMap<>())
                     .put(metric.group(2), metric.group(3));
         }

@@ -61,10 +61,7 @@ class ReactorRulesTest {
                 children(children(bom, "dependencyManagement").get(0), "dependencies")) {
             children(dependencies, "dependency").forEach(each -> listed.add(text(each, "artifactId")));
         }
-        Set<String> published = new TreeSet<>();
-        for (SourceModule part : SourceTree.here().all()) {
-            published.add(text(pom(part.folder()), "artifactId"));
-        }
+        Set<String> published = allArtifactIds();
         published.removeAll(UNPUBLISHED);
         published.add("zookit-embedded");
         assertEquals(published, listed);
@@ -92,10 +89,7 @@ class ReactorRulesTest {
                     .filter(name -> poms.containsKey(name) && !transitiveDependencies.contains(name))
                     .forEach(transitiveDependencies::add);
         }
-        Set<String> missing = new TreeSet<>();
-        for (SourceModule part : SourceTree.here().all()) {
-            missing.add(text(pom(part.folder()), "artifactId"));
-        }
+        Set<String> missing = allArtifactIds();
         missing.removeAll(UNPUBLISHED);
         transitiveDependencies.forEach(missing::remove);
         assertEquals(Set.of(), missing, "Add these to the dependencies in assembly/repository/pom.xml");
@@ -104,10 +98,7 @@ class ReactorRulesTest {
     /** Reason: these rules read the classes of every module, and a parallel build orders modules only by dependency. */
     @Test
     void theRulesDependOnEveryModule() throws Exception {
-        Set<String> missing = new TreeSet<>();
-        for (SourceModule part : SourceTree.here().all()) {
-            missing.add(text(pom(part.folder()), "artifactId"));
-        }
+        Set<String> missing = allArtifactIds();
         Element rulesPom = pom(SourceTree.root().resolve("modules/testing/architecture-tests"));
         children(children(rulesPom, "dependencies").get(0), "dependency")
                 .forEach(each -> missing.remove(text(each, "artifactId")));
@@ -180,6 +171,14 @@ class ReactorRulesTest {
             withoutArtifact += makesArtifact(folder, pom(folder)) ? 0 : 1;
         }
         assertTrue(reactor.size() > 35 && withoutArtifact >= 4, reactor + ", without an artifact: " + withoutArtifact);
+    }
+
+    private static Set<String> allArtifactIds() throws Exception {
+        Set<String> ids = new TreeSet<>();
+        for (SourceModule part : SourceTree.here().all()) {
+            ids.add(text(pom(part.folder()), "artifactId"));
+        }
+        return ids;
     }
 
     /** A POM is an artifact itself. A jar needs sources, or dependencies to merge. */

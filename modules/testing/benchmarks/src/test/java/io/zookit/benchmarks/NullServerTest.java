@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NullServerTest {
     private static final Duration WINDOW = Duration.ofMillis(20);
 
-    private final List<ServerResources> sites = new ArrayList<>();
+    private final List<ServerResources> resources = new ArrayList<>();
     private final Map<Integer, Thread> threads = new HashMap<>();
 
     @TempDir
@@ -65,12 +65,12 @@ class NullServerTest {
     void syncsEachSerialWriteAndNoRead() throws Exception {
         start(1);
         try (ClientSocket socket = ClientSocket.open(address(0))) {
-            long before = syncs(0);
+            long before = syncCount(0);
             for (int write = 0; write < 5; write++) {
                 socket.set("/a");
                 socket.exists("/a");
             }
-            assertEquals(before + 5, syncs(0));
+            assertEquals(before + 5, syncCount(0));
         }
     }
 
@@ -79,13 +79,13 @@ class NullServerTest {
         start(3);
         stop(2);
         try (ClientSocket socket = ClientSocket.open(address(1))) {
-            long leader = syncs(0);
-            long follower = syncs(1);
+            long leader = syncCount(0);
+            long follower = syncCount(1);
             for (int write = 0; write < 5; write++) {
                 socket.set("/a");
             }
-            assertEquals(leader + 5, syncs(0));
-            assertEquals(follower + 5, syncs(1));
+            assertEquals(leader + 5, syncCount(0));
+            assertEquals(follower + 5, syncCount(1));
         }
     }
 
@@ -125,16 +125,16 @@ class NullServerTest {
                 selector.selectedKeys().clear();
                 listings += connection.receive(ByteBuffer.allocate(1), 4);
             }
-            assertEquals(3 * (20 + ListedDirectory.bodyBytes(4)), reads);
+            assertEquals(3 * (20 + ListedDirectory.bodyBytes(4)), reads, "one read for each header and body byte");
         }
     }
 
     private void start(int members) throws IOException {
         for (int member = 0; member < members; member++) {
-            sites.add(ServerResources.below(directory));
+            resources.add(ServerResources.below(directory));
         }
         if (members > 1) {
-            ServerResources.join(sites);
+            ServerResources.join(resources);
         }
         for (int member = 0; member < members; member++) {
             launch(member);
@@ -145,7 +145,7 @@ class NullServerTest {
     }
 
     private void launch(int member) throws IOException {
-        NullServer server = new NullServer(sites.get(member).config());
+        NullServer server = new NullServer(resources.get(member).config());
         Thread thread = new Thread(() -> {
             try {
                 server.run();
@@ -181,7 +181,7 @@ class NullServerTest {
         thread.join();
     }
 
-    private long syncs(int member) throws IOException {
+    private long syncCount(int member) throws IOException {
         String status = FourLetterClient.ask(address(member), "srvr").strip();
         return Long.parseLong(status.substring(status.lastIndexOf(' ') + 1));
     }
@@ -194,12 +194,12 @@ class NullServerTest {
     }
 
     private InetSocketAddress address(int member) {
-        return sites.get(member).address();
+        return resources.get(member).address();
     }
 
     private LoadTarget target() {
         return new RunningServers(
-                sites.stream().map(ServerResources::address).toList(),
+                resources.stream().map(ServerResources::address).toList(),
                 List.of(ProcessHandle.current().pid()));
     }
 }

@@ -38,22 +38,22 @@ class DivergenceTest {
 
     private final Znodes znodes = new Znodes();
     private Ensemble ensemble;
-    private Server wrong;
+    private Server diverged;
 
     @BeforeEach
-    void fill() throws IOException {
+    void writeEqualDataAndStop() throws IOException {
         ensemble = new Ensemble(directory, Layout.RECORDS, 3);
-        wrong = ensemble.server(3);
+        diverged = ensemble.server(3);
         ensemble.start(1, 2, 3);
-        znodes.write(wrong, 10);
+        znodes.write(diverged, 10);
         ensemble.awaitStored();
         for (int id = 1; id <= 3; id++) {
             Server server = ensemble.server(id);
-            long zxid = wrong.zxid();
+            long zxid = diverged.zxid();
             Server.await("equal logs", () -> server.zxid() == zxid);
             Server.await("a confirmed copy", () -> !server.command("memb").contains("unconfirmed"));
         }
-        wrong.takeSnapshot();
+        diverged.takeSnapshot();
         // Stopping the leader first would let the others start a later epoch.
         List<Server> followers = IntStream.rangeClosed(1, 3)
                 .mapToObj(ensemble::server)
@@ -90,7 +90,7 @@ class DivergenceTest {
 
     /** Changes the snapshot, which leaves no trace on the server itself. */
     private void alterSnapshot() {
-        rewriteSnapshot(wrong, "/n5", null);
+        rewriteSnapshot(diverged, "/n5", null);
     }
 
     /** Rewrites the newest snapshot with another value of one znode, and with a given digest. */
@@ -130,7 +130,7 @@ class DivergenceTest {
     }
 
     private void assertOnlyTheWrongServerIsRepaired() throws IOException {
-        Server.await("the repair", () -> wrong.hasMetric("data_repair_count", 1));
+        Server.await("the repair", () -> diverged.hasMetric("data_repair_count", 1));
         for (int id = 1; id <= 3; id++) {
             znodes.assertComplete(ensemble.server(id));
             assertEquals(id == 3 ? 1 : 0, ensemble.server(id).setAside().size());
@@ -139,19 +139,19 @@ class DivergenceTest {
 
     @Test
     void mismatchFromRecoveryIsDecidedWithoutAWrite() throws IOException {
-        alterLog(wrong);
-        wrong.tool("verify").expect(1, "does not match the last digest");
+        alterLog(diverged);
+        diverged.tool("verify").expect(1, "does not match the last digest");
         ensemble.start(1, 2);
-        wrong.start();
+        diverged.start();
         assertOnlyTheWrongServerIsRepaired();
     }
 
     @Test
     void snapshotThatDoesNotMatchItsDigestIsOutvoted() throws IOException {
-        keepOnlyAMismatchingSnapshot(wrong, "/n5");
-        wrong.tool("verify").expect(1, "A server would start");
+        keepOnlyAMismatchingSnapshot(diverged, "/n5");
+        diverged.tool("verify").expect(1, "A server would start");
         ensemble.start(1, 2);
-        wrong.start();
+        diverged.start();
         assertOnlyTheWrongServerIsRepaired();
     }
 
@@ -159,16 +159,17 @@ class DivergenceTest {
     void wrongDigestsInTheSnapshotsOfAQuorumDoNotStopTheEnsemble() throws IOException {
         Server other = ensemble.server(1);
         ensemble.start(1, 3);
-        znodes.write(wrong, 1);
-        Server.await("equal logs", () -> other.zxid() == wrong.zxid());
+        znodes.write(diverged, 1);
+        Server.await("equal logs", () -> other.zxid() == diverged.zxid());
         other.takeSnapshot();
-        wrong.takeSnapshot();
+        diverged.takeSnapshot();
         ensemble.stop();
+        // No znode has this path, so only the digests are wrong.
         keepOnlyAMismatchingSnapshot(other, "none");
-        keepOnlyAMismatchingSnapshot(wrong, "none");
+        keepOnlyAMismatchingSnapshot(diverged, "none");
 
         ensemble.start(1, 3);
-        znodes.write(wrong, 1);
+        znodes.write(diverged, 1);
         ensemble.start(2);
         for (int id = 1; id <= 3; id++) {
             znodes.assertComplete(ensemble.server(id));
@@ -180,22 +181,22 @@ class DivergenceTest {
     void wrongLeaderIsOutvotedOnceAQuorumAgrees() throws IOException {
         alterSnapshot();
         ensemble.start(3, 1);
-        assertEquals(Role.LEADING, wrong.role());
+        assertEquals(Role.LEADING, diverged.role());
         znodes.write(ensemble.server(1), 3);
         ensemble.server(1).awaitStatus("digest=mismatch");
-        znodes.write(wrong, 3);
+        znodes.write(diverged, 3);
         ensemble.server(2).start();
         assertOnlyTheWrongServerIsRepaired();
     }
 
     @Test
     void leaderWithAMismatchHandsOverWhileNoQuorumAgrees() throws IOException {
-        alterLog(wrong);
-        wrong.start();
+        alterLog(diverged);
+        diverged.start();
         ensemble.server(1).start().awaitStatus("role=leader");
         znodes.write(ensemble.server(1), 3);
-        wrong.awaitStatus("digest=mismatch");
-        assertEquals(List.of(), wrong.setAside());
+        diverged.awaitStatus("digest=mismatch");
+        assertEquals(List.of(), diverged.setAside());
         ensemble.start(2);
         assertOnlyTheWrongServerIsRepaired();
     }
@@ -221,42 +222,42 @@ class DivergenceTest {
 
     @Test
     void divergedStateSurvivesARestart() throws IOException {
-        alterLog(wrong);
+        alterLog(diverged);
         ensemble.start(1, 2);
-        wrong.set("repair.auto", false).start().awaitStatus("integrity=diverged");
+        diverged.set("repair.auto", false).start().awaitStatus("integrity=diverged");
         ensemble.stop();
-        assertTrue(wrong.set("repair.auto", true).start().command("memb").contains("integrity=diverged"));
+        assertTrue(diverged.set("repair.auto", true).start().command("memb").contains("integrity=diverged"));
         ensemble.start(1, 2);
         assertOnlyTheWrongServerIsRepaired();
     }
 
     @Test
     void observerBehindAnObserverMasterIsRepaired() throws IOException {
-        alterLog(wrong);
+        alterLog(diverged);
         int masterPort = Ports.free();
-        String line = wrong.config().text("server.3").orElseThrow() + ":observer";
+        String line = diverged.config().text("server.3").orElseThrow() + ":observer";
         for (int id = 1; id <= 3; id++) {
             ensemble.server(id).set("reconfigEnabled", false).set("server.3", line);
         }
         ensemble.server(1).set("observerMasterPort", masterPort);
         ensemble.start(1, 2);
-        wrong.set("observerMasterPort", masterPort).start();
+        diverged.set("observerMasterPort", masterPort).start();
         assertOnlyTheWrongServerIsRepaired();
-        assertTrue(wrong.hasMetric("observer_master_id", 1));
+        assertTrue(diverged.hasMetric("observer_master_id", 1));
     }
 
     @Test
     void laggingMemberThatIsKilledAfterCatchingUpFromTheWrongLeaderIsNoEvidence() throws IOException {
         Server good = ensemble.server(1);
         Server lagging = ensemble.server(2);
-        alterLog(wrong);
+        alterLog(diverged);
         // This is what the kill leaves: the wrong transaction, and no record of where it came from.
         alterLog(lagging);
         ensemble.start(2, 3);
         good.start().awaitStatus("role=leader");
         znodes.write(good, 20);
         lagging.awaitStatus("digest=mismatch");
-        wrong.awaitStatus("digest=mismatch");
+        diverged.awaitStatus("digest=mismatch");
 
         ToolRun status = ToolRun.of("status", ensemble.addresses());
         status.expect(1, "it is unknown which copy is correct");
@@ -266,12 +267,12 @@ class DivergenceTest {
 
     @Test
     void divergedMemberServesNobodyAtTheRepairLimit() throws IOException {
-        alterLog(wrong);
-        Path earlier = Files.createDirectory(
-                wrong.dataDir.resolve("data" + SetAsideDirectories.suffix(System.currentTimeMillis())));
+        alterLog(diverged);
+        Path earlierRepair = Files.createDirectory(
+                diverged.dataDir.resolve("data" + SetAsideDirectories.suffix(System.currentTimeMillis())));
         ensemble.start(1, 2);
-        wrong.set("repair.maxPerDay", 1).start().awaitStatus("repair_obstacle=repair.maxPerDay");
-        Files.delete(earlier);
+        diverged.set("repair.maxPerDay", 1).start().awaitStatus("repair_obstacle=repair.maxPerDay");
+        Files.delete(earlierRepair);
         assertOnlyTheWrongServerIsRepaired();
     }
 }

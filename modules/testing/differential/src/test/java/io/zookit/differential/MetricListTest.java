@@ -37,7 +37,7 @@ class MetricListTest {
     Path directory;
 
     /** ZooKeeper's metrics by name, with their types in the notation of the catalog. */
-    private final Map<String, String> theirs = new TreeMap<>();
+    private final Map<String, String> apacheTypes = new TreeMap<>();
 
     @Test
     void everyMetricOfZooKeeperExistsWithTheSameType() throws Exception {
@@ -47,16 +47,16 @@ class MetricListTest {
         } finally {
             ServerMetrics.metricsProviderInitialized(new DefaultMetricsProvider());
         }
-        assertTrue(theirs.size() > 150, theirs::toString);
+        assertTrue(apacheTypes.size() > 150, apacheTypes::toString);
         assertTrue(
-                theirs.keySet().containsAll(List.of("synced_followers", "quota_count_limit_per_namespace")),
-                theirs::toString);
+                apacheTypes.keySet().containsAll(List.of("synced_followers", "quota_count_limit_per_namespace")),
+                apacheTypes::toString);
 
-        Map<String, String> ours = catalog();
+        Map<String, String> zookitTypes = catalog();
         List<String> differences = new ArrayList<>();
-        theirs.forEach((name, type) -> {
-            if (!type.equals(ours.get(name))) {
-                differences.add(name + ": " + type + " in ZooKeeper, " + ours.get(name) + " in Zookit");
+        apacheTypes.forEach((name, type) -> {
+            if (!type.equals(zookitTypes.get(name))) {
+                differences.add(name + ": " + type + " in ZooKeeper, " + zookitTypes.get(name) + " in Zookit");
             }
         });
         assertEquals(List.of(), differences);
@@ -113,7 +113,7 @@ class MetricListTest {
                                     case "getSummarySet" -> "summary,keyed" + percentiles;
                                     default -> throw new AssertionError("unexpected call of " + method);
                                 };
-                        theirs.put((String) arguments[0], type);
+                        apacheTypes.put((String) arguments[0], type);
                         return method.invoke(context, arguments);
                     });
         }

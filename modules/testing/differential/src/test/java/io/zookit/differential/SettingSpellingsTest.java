@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares how both servers interpret common spellings of every boolean and numeric setting. */
 @Tag("slow")
 class SettingSpellingsTest {
-    private static final List<String> WORDS = List.of(
+    private static final List<String> SPELLINGS = List.of(
             "true",
             "false",
             "yes",
@@ -106,7 +105,7 @@ class SettingSpellingsTest {
     @TempDir
     private Path directory;
 
-    private record Trial(String file, Key key, String word) {}
+    private record Trial(String file, Key key, String value) {}
 
     /** The groups of keys that can share a file without one key hiding the results for the others. */
     private enum Family {
@@ -144,36 +143,36 @@ class SettingSpellingsTest {
     @Test
     void bothServersInterpretEachValueTheSame() throws Exception {
         List<Trial> trials = new ArrayList<>();
-        for (int i = 0; i < WORDS.size(); i++) {
-            String word = WORDS.get(i);
+        for (int i = 0; i < SPELLINGS.size(); i++) {
+            String value = SPELLINGS.get(i);
             for (Family family : Family.values()) {
-                for (List<Key> together : family == Family.PARSER ? singly(keys(family)) : List.of(keys(family))) {
-                    String file = family.prefix + i + "-" + together.get(0).name() + ".cfg";
+                for (List<Key> keysOfFile : family == Family.PARSER ? singly(keys(family)) : List.of(keys(family))) {
+                    String file = family.prefix + i + "-" + keysOfFile.get(0).name() + ".cfg";
                     write(
                             file,
-                            together.stream()
-                                    .map(key -> key.name() + "=" + word)
+                            keysOfFile.stream()
+                                    .map(key -> key.name() + "=" + value)
                                     .toList());
-                    together.forEach(key -> trials.add(new Trial(file, key, word)));
+                    keysOfFile.forEach(key -> trials.add(new Trial(file, key, value)));
                 }
             }
         }
-        Map<String, Map<String, String>> theirs = ApacheSettingsMain.run(directory);
+        Map<String, Map<String, String>> apacheByFile = ApacheSettingsMain.run(directory);
         List<String> differing = new ArrayList<>();
         for (Trial trial : trials) {
             String key = trial.key().name();
-            Map<String, String> values = theirs.get(trial.file());
-            String their =
+            Map<String, String> values = apacheByFile.get(trial.file());
+            String apache =
                     values.containsKey(ApacheSettings.REFUSED) ? ApacheSettings.REFUSED : values.getOrDefault(key, "?");
-            String our = new ZookitSettings(directory.resolve(trial.file())).value(key);
-            boolean same = our.equals(their)
+            String zookit = new ZookitSettings(directory.resolve(trial.file())).value(key);
+            boolean acceptable = zookit.equals(apache)
                     || UNREACHABLE.contains(key)
-                    || SettingDeviation.allow(trial.key(), trial.word().strip(), our, their);
-            if (!same) {
-                differing.add(key + "=" + trial.word() + ": here " + our + ", there " + their);
+                    || SettingDeviation.allow(trial.key(), trial.value().strip(), zookit, apache);
+            if (!acceptable) {
+                differing.add(key + "=" + trial.value() + ": Zookit " + zookit + ", Apache " + apache);
             }
         }
-        assertEquals("", differing.stream().collect(Collectors.joining("\n")));
+        assertEquals("", String.join("\n", differing));
     }
 
     private static List<List<Key>> singly(List<Key> keys) {

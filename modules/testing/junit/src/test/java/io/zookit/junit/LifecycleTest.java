@@ -39,7 +39,7 @@ class LifecycleTest {
     private final ZookitExtension disk = ZookitExtension.standalone().onDisk();
 
     @AfterEach
-    void endWhatATestHasLeft() {
+    void stopServers() {
         memory.end("test");
         disk.end("test");
     }
@@ -107,7 +107,7 @@ class LifecycleTest {
     void theServerStopsAfterTheLastClassOrTest() throws Exception {
         begin(memory);
         memory.begin("inner", LifecycleTest.class.getClassLoader());
-        memory.end("never began");
+        memory.end("never started");
         memory.end("inner");
         Client.connect(memory.connectString()).close();
     }
@@ -141,19 +141,19 @@ class LifecycleTest {
 
     @Test
     void testPluginReplacesTheServiceOfTheSameName() {
-        memory.plugin(new Refusing());
+        memory.plugin(new FailingConsensus());
         StartException refused = assertThrows(StartException.class, () -> begin(memory));
-        assertTrue(refused.getMessage().contains("the test's own was chosen"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("the test plugin was selected"), refused.getMessage());
     }
 
     @Test
     void aFailedServerIsNotRunningAndCanBeRestarted() throws Exception {
         AtomicBoolean broken = new AtomicBoolean();
-        memory.plugin(new Breaking(broken));
+        memory.plugin(new BreakableExpiry(broken));
         begin(memory);
         try (Client client = Client.connect(memory.connectString())) {
             broken.set(true);
-            Polling.await(() -> !memory.servers().isRunning(), () -> "the server goes on");
+            Polling.await(() -> !memory.servers().isRunning(), () -> "the server is still running");
             assertThrows(IllegalStateException.class, memory::cutConnections);
             broken.set(false);
             memory.start();
@@ -165,7 +165,7 @@ class LifecycleTest {
     @Test
     void aTlsOnlyServerKeepsItsPortAcrossARestart() throws Exception {
         int port = Ports.free();
-        memory.plugin(new Unencrypted()).set("secureClientPort", port);
+        memory.plugin(new PlaintextOnTlsPort()).set("secureClientPort", port);
         begin(memory);
         assertEquals("127.0.0.1:" + port, memory.connectString());
         memory.restart();
@@ -174,7 +174,7 @@ class LifecycleTest {
     }
 
     /** Accepts plaintext clients on the TLS port. */
-    private static final class Unencrypted implements TransportProvider {
+    private static final class PlaintextOnTlsPort implements TransportProvider {
         private final TransportProvider provider = ServiceLoader.load(
                         TransportProvider.class, LifecycleTest.class.getClassLoader())
                 .findFirst()
@@ -222,7 +222,7 @@ class LifecycleTest {
     }
 
     /** A session expiry that fails on demand, and otherwise expires no session. */
-    private record Breaking(AtomicBoolean broken) implements SessionExpiryProvider {
+    private record BreakableExpiry(AtomicBoolean broken) implements SessionExpiryProvider {
         @Override
         public String id() {
             return "buckets";
@@ -257,7 +257,7 @@ class LifecycleTest {
     }
 
     /** A plugin whose failure shows that it was selected. */
-    private static final class Refusing implements ConsensusProvider {
+    private static final class FailingConsensus implements ConsensusProvider {
         @Override
         public String id() {
             return "single";
@@ -265,7 +265,7 @@ class LifecycleTest {
 
         @Override
         public Consensus create(PluginContext context) {
-            throw new IllegalStateException("the test's own was chosen");
+            throw new IllegalStateException("the test plugin was selected");
         }
     }
 }

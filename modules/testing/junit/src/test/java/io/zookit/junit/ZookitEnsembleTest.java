@@ -74,12 +74,12 @@ class ZookitEnsembleTest {
         try (Client client = Client.connect(ZOOKIT.connectString())) {
             client.create("/mine", CreateMode.EPHEMERAL);
             long session = client.sessionId();
-            try (Client lost = connect(follower)) {
+            try (Client partitioned = connect(follower)) {
                 follower.cut();
-                lost.awaitState(KeeperState.Disconnected);
+                partitioned.awaitState(KeeperState.Disconnected);
                 assertFalse(follower.isLeader());
                 follower.join();
-                lost.awaitState(KeeperState.SyncConnected);
+                partitioned.awaitState(KeeperState.SyncConnected);
             }
             assertTrue(client.exists("/mine"));
             assertEquals(session, client.sessionId());
@@ -125,23 +125,23 @@ class ZookitEnsembleTest {
     @Test
     void anExpiredSessionIsGoneAtAllMembersWhenTheCallReturns() throws Exception {
         for (ZookitMember member : ZOOKIT.members()) {
-            try (Client victim = connect(member)) {
-                victim.create("/here", CreateMode.EPHEMERAL);
+            try (Client expiring = connect(member)) {
+                expiring.create("/here", CreateMode.EPHEMERAL);
                 CountDownLatch fired = new CountDownLatch(1);
                 try (Client watching = connect(ZOOKIT.leader())) {
                     watching.zooKeeper().exists("/here", event -> fired.countDown());
 
-                    ZOOKIT.expireSession(victim.sessionId());
+                    ZOOKIT.expireSession(expiring.sessionId());
 
                     assertTrue(fired.await(30, TimeUnit.SECONDS));
                 }
                 for (ZookitMember other : ZOOKIT.members()) {
                     try (Client reading = connect(other)) {
-                        assertFalse(reading.exists("/here"), "not synced, and gone all the same");
+                        assertFalse(reading.exists("/here"), "deleted even without a sync");
                     }
                 }
-                victim.awaitState(KeeperState.Disconnected);
-                victim.awaitState(KeeperState.Expired);
+                expiring.awaitState(KeeperState.Disconnected);
+                expiring.awaitState(KeeperState.Expired);
             }
         }
     }
@@ -184,7 +184,7 @@ class ZookitEnsembleTest {
             second.start();
             client.awaitState(KeeperState.SyncConnected);
         }
-        assertTrue(first.isCut(), "a restart does not join it");
+        assertTrue(first.isCut(), "a restart does not end the partition");
         assertTrue(first.toString().contains("member 1 (looking, cut off, 127.0.0.1:"), first::toString);
     }
 

@@ -21,16 +21,16 @@ import org.opentest4j.TestAbortedException;
 
 /** Verifies that a contract test ends, and names its rule, if an implementation hangs, returns null or throws. */
 class TimeLimitedContractTest {
-    private static final TimeLimitedContract SHORT = TimeLimitedContract.within(Duration.ofMillis(100));
-    private static final TimeLimitedContract USUAL = TimeLimitedContract.within(Duration.ofMinutes(1));
+    private static final TimeLimitedContract SHORT_LIMIT = TimeLimitedContract.within(Duration.ofMillis(100));
+    private static final TimeLimitedContract LONG_LIMIT = TimeLimitedContract.within(Duration.ofMinutes(1));
     private static final String RULE = "anUnresponsiveServerDoesNotStopTheExporter";
-    private static final String NAMED =
+    private static final String VIOLATION_PREFIX =
             "The rule \"an unresponsive server does not stop the exporter\" of MetricsExporterContract is violated: ";
     private static final String REMEDY = "\nRemedy: "
             + MetricsExporterContract.class.getAnnotation(Remedy.class).value();
 
     /** Exports nothing. */
-    private static final class Silent implements MetricsExporter {
+    private static final class EmptyExporter implements MetricsExporter {
         @Override
         public void start(WatchedServer server) {}
 
@@ -48,7 +48,7 @@ class TimeLimitedContractTest {
         return new MetricsExporterContract() {
             @Override
             protected MetricsExporterProvider provider() {
-                return new SilentProvider();
+                return new EmptyExporterProvider();
             }
 
             @Override
@@ -64,7 +64,7 @@ class TimeLimitedContractTest {
         };
     }
 
-    private static final class SilentProvider implements MetricsExporterProvider {
+    private static final class EmptyExporterProvider implements MetricsExporterProvider {
         @Override
         public String id() {
             return "silent";
@@ -72,11 +72,15 @@ class TimeLimitedContractTest {
 
         @Override
         public MetricsExporter create(io.zookit.spi.PluginContext context) {
-            return new Silent();
+            return new EmptyExporter();
         }
     }
 
-    private static void keep(TimeLimitedContract rules, ExportSource source) throws Throwable {
+    private static AssertionError failureOf(TimeLimitedContract rules, ExportSource source) {
+        return assertThrows(AssertionError.class, () -> runRule(rules, source));
+    }
+
+    private static void runRule(TimeLimitedContract rules, ExportSource source) throws Throwable {
         Method rule = MetricsExporterContract.class.getDeclaredMethod(RULE);
         MetricsExporterContract contract = contract(source);
         rules.keep(rule, () -> {
@@ -91,57 +95,58 @@ class TimeLimitedContractTest {
     @Test
     void hangingTestIsAbandonedAndItsStackTraceReported() {
         CountDownLatch never = new CountDownLatch(1);
-        AssertionError failure = assertThrows(
-                AssertionError.class,
-                () -> keep(SHORT, () -> {
-                    never.await();
-                    return "";
-                }));
+        AssertionError failure = failureOf(SHORT_LIMIT, () -> {
+            never.await();
+            return "";
+        });
         String message = String.valueOf(failure.getMessage());
-        assertTrue(message.startsWith(NAMED + "it did not complete within "), message);
-        assertTrue(failure.getCause().getStackTrace().length > 0, "where it waits");
+        assertTrue(message.startsWith(VIOLATION_PREFIX + "it did not complete within "), message);
+        assertTrue(failure.getCause().getStackTrace().length > 0, "the stack trace of the blocked thread");
     }
 
     @Test
     void nullReturnValueIsReported() {
-        AssertionError failure = assertThrows(AssertionError.class, () -> keep(USUAL, () -> null));
-        assertTrue(String.valueOf(failure.getMessage()).startsWith(NAMED + "a result is null. "), failure.toString());
+        AssertionError failure = failureOf(LONG_LIMIT, () -> null);
+        assertTrue(
+                String.valueOf(failure.getMessage()).startsWith(VIOLATION_PREFIX + "a result is null. "),
+                failure.toString());
     }
 
     @Test
     void anErrorIsNamedWithItsRule() {
-        AssertionError failure = assertThrows(
-                AssertionError.class,
-                () -> keep(USUAL, () -> {
-                    throw new LinkageError("a class is missing");
-                }));
-        assertEquals(NAMED + "it threw java.lang.LinkageError: a class is missing" + REMEDY, failure.getMessage());
+        AssertionError failure = failureOf(LONG_LIMIT, () -> {
+            throw new LinkageError("a class is missing");
+        });
+        assertEquals(
+                VIOLATION_PREFIX + "it threw java.lang.LinkageError: a class is missing" + REMEDY,
+                failure.getMessage());
     }
 
     @Test
     void anAssertionFailureNamesTheRuleAndASkipIsUnchanged() {
-        AssertionError thrown = new AssertionError("said");
-        AssertionError failure = assertThrows(
-                AssertionError.class,
-                () -> keep(USUAL, () -> {
-                    throw thrown;
-                }));
-        assertEquals(NAMED + "said" + REMEDY, failure.getMessage());
+        AssertionError thrown = new AssertionError("original message");
+        AssertionError failure = failureOf(LONG_LIMIT, () -> {
+            throw thrown;
+        });
+        assertEquals(VIOLATION_PREFIX + "original message" + REMEDY, failure.getMessage());
         assertSame(thrown, failure.getCause());
         TestAbortedException skipped = new TestAbortedException("skipped");
         assertSame(
                 skipped,
                 assertThrows(
                         TestAbortedException.class,
-                        () -> keep(USUAL, () -> {
+                        () -> runRule(LONG_LIMIT, () -> {
                             throw skipped;
                         })));
     }
 
     @Test
     void aLongMessageIsShortenedAndNotRepeatedInACause() {
-        AssertionError failure = assertThrows(AssertionError.class, () -> keep(USUAL, () -> "x".repeat(65_000)));
-        assertTrue(failure.toString().contains(NAMED) && failure.toString().length() < 3_100, failure::toString);
+        AssertionError failure = failureOf(LONG_LIMIT, () -> "x".repeat(65_000));
+        assertTrue(
+                failure.toString().contains(VIOLATION_PREFIX)
+                        && failure.toString().length() < 3_100,
+                failure::toString);
         assertNull(failure.getCause());
     }
 
@@ -161,7 +166,7 @@ class TimeLimitedContractTest {
         contract.storage().values().put("acceptedEpoch", new byte[1]);
         AssertionError failure = assertThrows(
                 AssertionError.class,
-                () -> USUAL.keep(ValueStoreContract.class.getDeclaredMethod("anUnwrittenValueIsAbsent"), () -> {
+                () -> LONG_LIMIT.keep(ValueStoreContract.class.getDeclaredMethod("anUnwrittenValueIsAbsent"), () -> {
                     contract.anUnwrittenValueIsAbsent();
                     return null;
                 }));
@@ -173,16 +178,17 @@ class TimeLimitedContractTest {
 
     @Test
     void exporterWithoutExpectedMetricsFails() {
-        AssertionError failure = assertThrows(AssertionError.class, () -> keep(USUAL, () -> "nothing"));
+        AssertionError failure = failureOf(LONG_LIMIT, () -> "nothing");
         assertTrue(
-                String.valueOf(failure.getMessage()).startsWith(NAMED + "first_gauge is not in what was exported"),
-                "why");
+                String.valueOf(failure.getMessage())
+                        .startsWith(VIOLATION_PREFIX + "first_gauge is not in what was exported"),
+                "names the missing metric");
     }
 
     @Test
     void testsAddedByAPluginAuthorAreNotAffected() throws Throwable {
         Thread[] seen = new Thread[1];
-        SHORT.keep(String.class.getMethod("length"), () -> {
+        SHORT_LIMIT.keep(String.class.getMethod("length"), () -> {
             seen[0] = Thread.currentThread();
             return null;
         });

@@ -100,6 +100,11 @@ class ContinuityTest {
         return restore(server.connectString(), options);
     }
 
+    private void assertRestoreRefused(String reason, RestoreOptions options) {
+        BackupException refused = assertThrows(BackupException.class, () -> restore(options));
+        assertTrue(refused.getMessage().contains(reason), refused::getMessage);
+    }
+
     private int sequenceCounter(String path) {
         return SequenceNumbers.counter(znodes.get(path).stat());
     }
@@ -308,8 +313,7 @@ class ContinuityTest {
     @Test
     void aProtectedSubtreeIsNotRestoredBelowAncestorsWithUnknownAcls() throws IOException {
         BackupExport.write(file, 0, 0, List.of(SavedZnode.persistent("/a/config", null, WITHOUT_ADMIN, 0)), Map.of());
-        BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
-        assertOnlyMessageContains("[/a] do not exist", List.of(refused.getMessage()));
+        assertRestoreRefused("[/a] do not exist", DEFAULTS);
         assertEquals(List.of("zookeeper"), znodes.children("/"));
         znodes.create("/a", null, CreateMode.PERSISTENT);
         assertEquals(1, restore(DEFAULTS).created());
@@ -323,18 +327,15 @@ class ContinuityTest {
                 0,
                 List.of(znode("/a/config", 0, 0)),
                 Map.of("/a", List.of(new Acl(Permissions.READ, Id.ANYONE))));
-        BackupException refused = assertThrows(BackupException.class, () -> restore(DEFAULTS));
-        assertOnlyMessageContains("cannot create /a/config", List.of(refused.getMessage()));
+        assertRestoreRefused("cannot create /a/config", DEFAULTS);
         assertEquals(List.of("zookeeper"), znodes.children("/"));
     }
 
     @Test
     void aSubtreeThatTheBackupLacksIsRefused() throws IOException {
         writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
-        BackupException refused = assertThrows(
-                BackupException.class,
-                () -> restore(new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN)));
-        assertOnlyMessageContains("/ap is not in the backup", List.of(refused.getMessage()));
+        assertRestoreRefused(
+                "/ap is not in the backup", new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN));
         assertEquals(0, currentEpoch());
         assertEquals(
                 1,

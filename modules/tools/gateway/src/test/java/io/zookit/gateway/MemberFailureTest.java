@@ -34,10 +34,14 @@ class MemberFailureTest {
         fixture.report(1, 2);
     }
 
-    private List<Peer> handshakes(int member) {
+    private List<Peer> pendingHandshakes(int member) {
         return fixture.links.stream()
                 .filter(link -> link.port == member && link.frozen && !link.closed)
                 .toList();
+    }
+
+    private void disconnectFromMember() {
+        sessions.forEach(session -> session.member().disconnect());
     }
 
     private void complete(Peer link) {
@@ -59,11 +63,11 @@ class MemberFailureTest {
 
     @Test
     void handshakesAreBoundedAndNoneIsRepeated() {
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         for (int round = 0; round < SESSIONS / CONCURRENT_MIN; round++) {
             fixture.pass(700);
-            assertEquals(CONCURRENT_MIN, handshakes(2).size());
-            handshakes(2).forEach(this::complete);
+            assertEquals(CONCURRENT_MIN, pendingHandshakes(2).size());
+            pendingHandshakes(2).forEach(this::complete);
         }
         assertEquals(2 * SESSIONS, fixture.links.size());
         assertAllMoved();
@@ -71,10 +75,10 @@ class MemberFailureTest {
 
     @Test
     void queuedSessionsLeaveAFrozenMemberTogether() {
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         fixture.pass(1_100);
-        while (!handshakes(1).isEmpty()) {
-            handshakes(1).forEach(this::complete);
+        while (!pendingHandshakes(1).isEmpty()) {
+            pendingHandshakes(1).forEach(this::complete);
         }
         assertAllMoved();
     }
@@ -86,21 +90,21 @@ class MemberFailureTest {
         sessions.forEach(session -> session.client().write(GatewayFixture.ping()));
         sessions.subList(0, SESSIONS - 1)
                 .forEach(session -> session.member().write(GatewayFixture.response(Xid.PING, 0)));
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
 
-        complete(handshakes(2).get(0));
-        Peer next = handshakes(2).get(CONCURRENT_MIN - 1);
+        complete(pendingHandshakes(2).get(0));
+        Peer next = pendingHandshakes(2).get(CONCURRENT_MIN - 1);
         complete(next);
 
         idle.client().write(GatewayFixture.ping());
-        assertEquals(List.of(Xid.PING), next.xids);
+        assertEquals(List.of(Xid.PING), next.xids, "the link belongs to that session");
     }
 
     @Test
     void rebalancingHoldsNoRequestBehindOtherHandshakes() {
         fixture.report(2);
         sessions.forEach(session -> session.client().write(GatewayFixture.ping()));
-        assertEquals(CONCURRENT_MIN, handshakes(2).size());
+        assertEquals(CONCURRENT_MIN, pendingHandshakes(2).size());
 
         Session last = sessions.get(SESSIONS - 1);
         last.client().write(GatewayFixture.ping());
@@ -114,11 +118,11 @@ class MemberFailureTest {
         session.member().frozen = true;
         session.client().write(GatewayFixture.ping());
         fixture.pass(GatewayFixture.TIMEOUT_MILLIS / 3);
-        assertEquals(List.of(), handshakes(2));
+        assertEquals(List.of(), pendingHandshakes(2));
 
         session.client().disconnect();
         fixture.pass(100);
-        Peer renewal = handshakes(2).get(0);
+        Peer renewal = pendingHandshakes(2).get(0);
         fixture.respond(renewal);
 
         assertTrue(renewal.closed && session.member().closed);
@@ -126,13 +130,13 @@ class MemberFailureTest {
 
     @Test
     void slowHandshakesWithAnActiveMemberGetMoreTimeButNotForever() {
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         fixture.pass(300);
-        complete(handshakes(2).get(0));
-        List<Peer> slow = handshakes(2);
+        complete(pendingHandshakes(2).get(0));
+        List<Peer> slow = pendingHandshakes(2);
 
         fixture.pass(2_500);
-        assertEquals(slow, handshakes(2));
+        assertEquals(slow, pendingHandshakes(2));
         fixture.pass(1_500);
         assertTrue(slow.stream().allMatch(link -> link.closed));
     }
@@ -141,40 +145,40 @@ class MemberFailureTest {
     void theLimitGrowsWhileOnlyTheNetworkIsSlow() {
         sessions.get(0).member().disconnect();
         fixture.pass(250);
-        complete(handshakes(2).get(0));
-        sessions.forEach(session -> session.member().disconnect());
+        complete(pendingHandshakes(2).get(0));
+        disconnectFromMember();
         fixture.pass(250);
-        handshakes(2).forEach(this::complete);
-        assertEquals(2 * CONCURRENT_MIN, handshakes(2).size());
+        pendingHandshakes(2).forEach(this::complete);
+        assertEquals(2 * CONCURRENT_MIN, pendingHandshakes(2).size());
     }
 
     @Test
     void handshakesThatAreStuckBehindALoadBalancerDoNotCount() {
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         int stuck = CONCURRENT_MIN - 1;
         fixture.pass(50);
-        complete(handshakes(2).get(stuck));
+        complete(pendingHandshakes(2).get(stuck));
         fixture.pass(25);
-        complete(handshakes(2).get(stuck));
-        assertEquals(stuck + CONCURRENT_MIN + 2, handshakes(2).size());
+        complete(pendingHandshakes(2).get(stuck));
+        assertEquals(stuck + CONCURRENT_MIN + 2, pendingHandshakes(2).size());
     }
 
     @Test
     void eachConcurrentHandshakeResumesItsOwnTlsSession() {
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         List<Integer> keys = sessionCacheKeys();
         assertEquals(CONCURRENT_MIN, keys.size());
         fixture.pass(50);
-        complete(handshakes(2).get(0));
+        complete(pendingHandshakes(2).get(0));
         fixture.pass(200);
         keys = sessionCacheKeys();
-        handshakes(2).forEach(this::complete);
+        pendingHandshakes(2).forEach(this::complete);
         assertTrue(keys.containsAll(sessionCacheKeys()));
         assertEquals(CONCURRENT_MIN, sessionCacheKeys().size());
     }
 
     private List<Integer> sessionCacheKeys() {
-        return handshakes(2).stream()
+        return pendingHandshakes(2).stream()
                 .map(link -> link.tls.getPeerPort())
                 .distinct()
                 .toList();
@@ -186,12 +190,12 @@ class MemberFailureTest {
         Session active = sessions.get(SESSIONS - 1);
         active.client().write(GatewayFixture.ping());
         active.member().write(GatewayFixture.response(Xid.PING, 0));
-        sessions.forEach(session -> session.member().disconnect());
+        disconnectFromMember();
         fixture.pass(500);
-        complete(handshakes(2).get(0));
-        Peer next = handshakes(2).get(CONCURRENT_MIN - 1);
+        complete(pendingHandshakes(2).get(0));
+        Peer next = pendingHandshakes(2).get(CONCURRENT_MIN - 1);
         complete(next);
         active.client().write(GatewayFixture.ping());
-        assertEquals(List.of(Xid.PING), next.xids);
+        assertEquals(List.of(Xid.PING), next.xids, "the link belongs to that session");
     }
 }

@@ -20,35 +20,35 @@ final class FakeEnvironment implements Environment {
     private final Set<Endpoint> observers = new HashSet<>();
     private final List<String> answers = new ArrayList<>();
     /** The actions and the messages so far. */
-    final List<String> done = new ArrayList<>();
+    final List<String> actions = new ArrayList<>();
 
     final List<String> printed = new ArrayList<>();
     /** Members whose check does not load the data. */
     final Set<Endpoint> tooLargeToLoad = new HashSet<>();
     /** Members on which Zookit fails to start. */
-    final Set<Endpoint> broken = new HashSet<>();
+    final Set<Endpoint> zookitFailsToStart = new HashSet<>();
     /** Members on which Apache ZooKeeper fails to restart. */
-    final Set<Endpoint> stranded = new HashSet<>();
+    final Set<Endpoint> apacheFailsToStart = new HashSet<>();
     /** Members on which Zookit starts with an error, and does not stop. */
-    final Set<Endpoint> stubborn = new HashSet<>();
+    final Set<Endpoint> failsToStop = new HashSet<>();
     /** Members where Zookit starts as a standalone server. */
     final Set<Endpoint> standalone = new HashSet<>();
     /** The storages other than files. */
     final Map<Endpoint, String> storages = new HashMap<>();
     /** Whether a leader needs all members, as if another one had failed. */
-    boolean needsAll;
+    boolean leaderNeedsAllMembers;
     /** Configured members besides those that run. */
-    final List<Endpoint> others = new ArrayList<>();
+    final List<Endpoint> unlistedMembers = new ArrayList<>();
     /** Former members that the configuration of Apache ZooKeeper still lists. */
     final List<Endpoint> onlyInApacheLines = new ArrayList<>();
     /** Addresses that do not report the membership. */
-    final Set<Endpoint> silent = new HashSet<>();
+    final Set<Endpoint> hidesMembership = new HashSet<>();
     /** Members that serve, but refuse to report their status. */
-    final Set<Endpoint> refusing = new HashSet<>();
+    final Set<Endpoint> refusesStatus = new HashSet<>();
     /** Lines of the configuration for groups and weights. */
     String groups = "";
     /** The number of clients that do not reconnect after a member is stopped. */
-    int leaving;
+    int lostClients;
     /** The zxid that the leader reports. */
     long leaderZxid = ZXID;
 
@@ -90,7 +90,7 @@ final class FakeEnvironment implements Environment {
 
     @Override
     public Optional<SrvrResponse> status(Endpoint address) {
-        return Optional.ofNullable(refusing.contains(address) ? null : running.get(address))
+        return Optional.ofNullable(refusesStatus.contains(address) ? null : running.get(address))
                 .map(kind -> new SrvrResponse("Zookeeper version: %s\nMode: %s\nZxid: 0x%x\nConnections: %s"
                         .formatted(
                                 kind == ServerKind.ZOOKIT ? "3.9.5-zookit" : "3.9.5",
@@ -102,7 +102,7 @@ final class FakeEnvironment implements Environment {
     @Override
     public Optional<MemberIdentity> members(Endpoint address) {
         List<Endpoint> all = new ArrayList<>(running.keySet());
-        all.addAll(others);
+        all.addAll(unlistedMembers);
         if (running.get(address) == ServerKind.APACHE) {
             all.addAll(onlyInApacheLines);
         }
@@ -110,20 +110,20 @@ final class FakeEnvironment implements Environment {
         for (Endpoint each : all) {
             configuration.append("server.%d=%s:2888:3888:participant%n".formatted(all.indexOf(each) + 1, each.host()));
         }
-        return silent.contains(address)
+        return hidesMembership.contains(address)
                 ? Optional.empty()
                 : MemberIdentity.of(all.indexOf(address) + 1L << 56 | 77, configuration + groups + "version=0");
     }
 
     @Override
     public boolean mayNotAnswer(Endpoint address) {
-        return refusing.contains(address);
+        return refusesStatus.contains(address);
     }
 
     private String mode(Endpoint address) {
         if (standalone.contains(address) && running.get(address) == ServerKind.ZOOKIT) {
             return "standalone";
-        } else if (needsAll && running.size() < 3) {
+        } else if (leaderNeedsAllMembers && running.size() < 3) {
             return "follower";
         }
         return observers.contains(address) ? "observer" : address.equals(leader) ? "leader" : "follower";
@@ -131,8 +131,8 @@ final class FakeEnvironment implements Environment {
 
     @Override
     public CheckResult check(Action check, Endpoint address) {
-        done.add(check + " " + ServerKind.ZOOKIT + " " + address.host());
-        if (broken.contains(address)) {
+        actions.add(check + " " + ServerKind.ZOOKIT + " " + address.host());
+        if (zookitFailsToStart.contains(address)) {
             return new CheckResult(2, "a server would not start: 1 error");
         }
         if (check == Action.DERIVED_CHECK) {
@@ -146,18 +146,18 @@ final class FakeEnvironment implements Environment {
 
     @Override
     public int run(Action action, ServerKind kind, Endpoint address) {
-        done.add(action + " " + kind + " " + address.host());
-        if (kind == ServerKind.ZOOKIT && stubborn.contains(address)) {
+        actions.add(action + " " + kind + " " + address.host());
+        if (kind == ServerKind.ZOOKIT && failsToStop.contains(address)) {
             running.put(address, kind);
             return 1;
         }
         if (action == Action.STOP) {
             running.remove(address, kind);
-            clients -= leaving;
+            clients -= lostClients;
             elect();
             return 0;
         }
-        if ((kind == ServerKind.ZOOKIT ? broken : stranded).contains(address)) {
+        if ((kind == ServerKind.ZOOKIT ? zookitFailsToStart : apacheFailsToStart).contains(address)) {
             return 1;
         }
         running.put(address, kind);

@@ -17,6 +17,10 @@ class TakeoverTest {
     private final FakeEnvironment environment = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c");
     private final Takeover takeover = new Takeover(environment.addresses(), environment, TIMEOUT_MILLIS);
 
+    private ServerKind kindOf(Endpoint member) {
+        return ServerKind.of(environment.status(member).orElseThrow());
+    }
+
     private String printed() {
         return String.join("\n", environment.printed);
     }
@@ -32,15 +36,15 @@ class TakeoverTest {
                         "START Zookit c",
                         "STOP Apache ZooKeeper a",
                         "START Zookit a"),
-                environment.done);
+                environment.actions);
         assertTrue(printed().contains("2 of 3 voters keep serving, and the quorum is 2."), printed());
     }
 
     @Test
     void everyConfigurationIsCheckedAndEveryFailureIsNamed() {
         assertTrue(takeover.checkConfigurations(Environment.Action.CHECK));
-        assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), environment.done);
-        environment.broken.addAll(List.of(Endpoint.of("a"), Endpoint.of("b")));
+        assertEquals(List.of("CHECK Zookit b", "CHECK Zookit c", "CHECK Zookit a"), environment.actions);
+        environment.zookitFailsToStart.addAll(List.of(Endpoint.of("a"), Endpoint.of("b")));
         assertFalse(takeover.checkConfigurations(Environment.Action.CHECK));
         assertTrue(printed().contains("failed for b:2181 (exit code 2), a:2181 (exit code 2)."), printed());
     }
@@ -58,7 +62,7 @@ class TakeoverTest {
     void aDerivedCheckStopsTheMigrationOnlyIfItCouldRun() {
         assertTrue(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
         assertTrue(printed().contains("the configuration of a:2181 was not checked"), printed());
-        environment.broken.add(Endpoint.of("b"));
+        environment.zookitFailsToStart.add(Endpoint.of("b"));
         assertFalse(takeover.checkConfigurations(Environment.Action.DERIVED_CHECK));
         assertTrue(printed().contains("failed for b:2181 (exit code 2)."), printed());
     }
@@ -67,7 +71,7 @@ class TakeoverTest {
     void followersMustHaveTheLastWriteButNotTheStartOfAnEpoch() {
         environment.leaderZxid = 0x200000001L;
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), environment.done);
+        assertEquals(List.of(), environment.actions);
         environment.leaderZxid = 0x200000000L;
         assertTrue(takeover.run(ServerKind.ZOOKIT), this::printed);
     }
@@ -78,25 +82,24 @@ class TakeoverTest {
         environment.onlyInApacheLines.add(Endpoint.of("removed"));
         assertFalse(takeover.run(ServerKind.APACHE));
         assertTrue(printed().contains("Put these lines into its configuration: server.1="), printed());
-        assertTrue(environment.addresses().stream()
-                .allMatch(each -> ServerKind.of(environment.status(each).orElseThrow()) == ServerKind.ZOOKIT));
+        assertTrue(environment.addresses().stream().allMatch(each -> kindOf(each) == ServerKind.ZOOKIT));
     }
 
     @Test
     void observersAreMigratedFirst() {
         FakeEnvironment four = new FakeEnvironment(ServerKind.APACHE, "a", "b", "c", "d").observer("d");
         assertTrue(new Takeover(four.addresses(), four, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
-        assertEquals("STOP Apache ZooKeeper d", four.done.get(0));
+        assertEquals("STOP Apache ZooKeeper d", four.actions.get(0));
     }
 
     @Test
     void nothingIsStoppedWhileAMemberIsMissing() {
         List<Endpoint> addresses = environment.addresses();
         environment.run(Environment.Action.STOP, ServerKind.APACHE, addresses.get(2));
-        environment.done.clear();
+        environment.actions.clear();
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), environment.done);
+        assertEquals(List.of(), environment.actions);
         assertTrue(printed().contains("c:2181 is not serving"), printed());
     }
 
@@ -107,7 +110,7 @@ class TakeoverTest {
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("without a:2181 the others have no quorum"), printed());
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertFalse(environment.done.contains("STOP Apache ZooKeeper a"), environment.done::toString);
+        assertFalse(environment.actions.contains("STOP Apache ZooKeeper a"), environment.actions::toString);
     }
 
     @Test
@@ -131,12 +134,12 @@ class TakeoverTest {
     void aMemberThatIsDownIsStartedOnRequest() {
         Endpoint down = Endpoint.of("c");
         environment.run(Environment.Action.STOP, ServerKind.APACHE, down);
-        environment.done.clear();
+        environment.actions.clear();
         assertFalse(takeover.startMissing());
-        assertEquals(List.of(), environment.done, "nothing happens without an answer");
+        assertEquals(List.of(), environment.actions, "nothing happens without an answer");
         environment.answering("zookit");
         assertTrue(takeover.startMissing());
-        assertEquals(ServerKind.ZOOKIT, ServerKind.of(environment.status(down).orElseThrow()));
+        assertEquals(ServerKind.ZOOKIT, kindOf(down));
         assertTrue(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(takeover.run(ServerKind.ZOOKIT));
     }
@@ -144,15 +147,15 @@ class TakeoverTest {
     /** Starting another server there would stop this one. */
     @Test
     void memberThatMayNotRespondIsNotReportedAsDown() {
-        environment.refusing.add(Endpoint.of("c"));
+        environment.refusesStatus.add(Endpoint.of("c"));
         environment.answering("zookit");
         assertFalse(takeover.startMissing());
-        assertEquals(List.of(), environment.done);
+        assertEquals(List.of(), environment.actions);
     }
 
     @Test
     void unlistedMemberIsReported() {
-        environment.others.add(Endpoint.of("d"));
+        environment.unlistedMembers.add(Endpoint.of("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("Add the client address of server.4=d:2888:3888:participant."), printed());
         assertFalse(new Takeover(environment.addresses().subList(0, 2), environment, TIMEOUT_MILLIS)
@@ -162,9 +165,9 @@ class TakeoverTest {
 
     @Test
     void unidentifiedMemberMayBeTheMissingOne() {
-        environment.silent.add(Endpoint.of("b"));
+        environment.hidesMembership.add(Endpoint.of("b"));
         assertTrue(takeover.plan(ServerKind.ZOOKIT), this::printed);
-        environment.others.add(Endpoint.of("d"));
+        environment.unlistedMembers.add(Endpoint.of("d"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(printed().contains("server.2=b:2888:3888:participant and of server.4=d"), printed());
     }
@@ -185,25 +188,21 @@ class TakeoverTest {
     void neitherOfTwoVotersIsStopped() {
         FakeEnvironment two = new FakeEnvironment(ServerKind.APACHE, "a", "b");
         assertFalse(new Takeover(two.addresses(), two, TIMEOUT_MILLIS).run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), two.done);
+        assertEquals(List.of(), two.actions);
     }
 
     @Test
     void aMemberThatDoesNotStartIsRolledBack() {
-        environment.broken.add(Endpoint.of("c"));
+        environment.zookitFailsToStart.add(Endpoint.of("c"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals("START Apache ZooKeeper c", environment.done.get(environment.done.size() - 1));
-        assertEquals(
-                ServerKind.ZOOKIT,
-                ServerKind.of(environment.status(Endpoint.of("b")).orElseThrow()));
-        assertEquals(
-                ServerKind.APACHE,
-                ServerKind.of(environment.status(Endpoint.of("c")).orElseThrow()));
+        assertEquals("START Apache ZooKeeper c", environment.actions.get(environment.actions.size() - 1));
+        assertEquals(ServerKind.ZOOKIT, kindOf(Endpoint.of("b")));
+        assertEquals(ServerKind.APACHE, kindOf(Endpoint.of("c")));
     }
 
     @Test
     void theNewServerStartsEvenIfTheOthersHaveNoLeader() {
-        environment.needsAll = true;
+        environment.leaderNeedsAllMembers = true;
         assertTrue(takeover.run(ServerKind.ZOOKIT), this::printed);
     }
 
@@ -214,7 +213,7 @@ class TakeoverTest {
         assertTrue(printed().contains("b:2181 has started as a standalone server"), printed());
         assertEquals(
                 List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b", "START Apache ZooKeeper b"),
-                environment.done);
+                environment.actions);
     }
 
     @Test
@@ -223,20 +222,20 @@ class TakeoverTest {
         environment.run(Environment.Action.START, ServerKind.ZOOKIT, Endpoint.of("b"));
         assertFalse(takeover.plan(ServerKind.ZOOKIT));
         assertTrue(takeover.startMissing(), printed());
-        assertEquals(List.of("START Zookit b", "STOP Zookit b", "START Apache ZooKeeper b"), environment.done);
+        assertEquals(List.of("START Zookit b", "STOP Zookit b", "START Apache ZooKeeper b"), environment.actions);
     }
 
     @Test
     void aStandaloneServerThatMayBeUnrelatedIsStoppedOnlyOnRequest() {
         environment.standalone.add(Endpoint.of("b"));
-        environment.silent.addAll(environment.addresses());
+        environment.hidesMembership.addAll(environment.addresses());
         environment.run(Environment.Action.START, ServerKind.ZOOKIT, Endpoint.of("b"));
         assertFalse(takeover.startMissing());
         environment.answering("back");
         assertFalse(new Takeover(List.of(Endpoint.of("b")), environment, TIMEOUT_MILLIS).startMissing());
-        assertEquals(List.of("START Zookit b"), environment.done);
+        assertEquals(List.of("START Zookit b"), environment.actions);
         assertTrue(takeover.startMissing(), printed());
-        assertTrue(environment.done.contains("STOP Zookit b"));
+        assertTrue(environment.actions.contains("STOP Zookit b"));
     }
 
     @Test
@@ -250,63 +249,56 @@ class TakeoverTest {
 
     @Test
     void rollbackIncludesAllMembers() {
-        environment.broken.add(Endpoint.of("c"));
+        environment.zookitFailsToStart.add(Endpoint.of("c"));
         environment.answering("again", "back");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
         environment
                 .addresses()
-                .forEach(address -> assertEquals(
-                        ServerKind.APACHE,
-                        ServerKind.of(environment.status(address).orElseThrow()),
-                        address.toString()));
+                .forEach(address -> assertEquals(ServerKind.APACHE, kindOf(address), address.toString()));
     }
 
     @Test
     void failedRollbackIsReportedAsAFailure() {
-        environment.broken.add(Endpoint.of("c"));
-        environment.stranded.add(Endpoint.of("b"));
+        environment.zookitFailsToStart.add(Endpoint.of("c"));
+        environment.apacheFailsToStart.add(Endpoint.of("b"));
         environment.answering("back", "end");
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(
-                ServerKind.ZOOKIT,
-                ServerKind.of(environment.status(Endpoint.of("b")).orElseThrow()));
-        assertEquals(
-                ServerKind.APACHE,
-                ServerKind.of(environment.status(Endpoint.of("c")).orElseThrow()));
+        assertEquals(ServerKind.ZOOKIT, kindOf(Endpoint.of("b")));
+        assertEquals(ServerKind.APACHE, kindOf(Endpoint.of("c")));
     }
 
     @Test
     void noServerIsStartedBesideOneThatDoesNotStop() {
-        environment.stubborn.add(Endpoint.of("b"));
+        environment.failsToStop.add(Endpoint.of("b"));
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b"), environment.done);
+        assertEquals(List.of("STOP Apache ZooKeeper b", "START Zookit b", "STOP Zookit b"), environment.actions);
         assertTrue(printed().contains("b:2181 needs manual recovery"), printed());
     }
 
     @Test
     void takeoverStopsWhenClientsDoNotReconnect() {
-        environment.leaving = 10;
+        environment.lostClients = 10;
         assertFalse(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(2, environment.done.size());
+        assertEquals(2, environment.actions.size());
         assertTrue(printed().contains("Check your clients"), printed());
     }
 
     @Test
     void completedStepsAreNotRepeated() {
         assertTrue(takeover.run(ServerKind.ZOOKIT));
-        environment.done.clear();
+        environment.actions.clear();
         assertTrue(takeover.run(ServerKind.ZOOKIT));
-        assertEquals(List.of(), environment.done);
+        assertEquals(List.of(), environment.actions);
     }
 
     @Test
     void noMemberIsStoppedForAStorageThatZooKeeperCannotRead() {
         environment.addresses().forEach(address -> environment.storages.put(address, "mapdb"));
         assertTrue(takeover.run(ServerKind.ZOOKIT));
-        environment.done.clear();
+        environment.actions.clear();
         assertFalse(takeover.plan(ServerKind.APACHE));
         assertFalse(takeover.run(ServerKind.APACHE));
         assertTrue(printed().contains("b:2181 (mapdb)"), printed());
-        assertEquals(List.of(), environment.done);
+        assertEquals(List.of(), environment.actions);
     }
 }

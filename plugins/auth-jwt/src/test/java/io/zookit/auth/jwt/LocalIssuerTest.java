@@ -51,11 +51,11 @@ class LocalIssuerTest {
     @TempDir
     static Path directory;
 
-    private static SSLContext tls;
+    private static SSLContext issuerTls;
 
     private final TestClock clock = new TestClock(Tokens.NOW);
     private final AtomicInteger requests = new AtomicInteger();
-    private volatile String published = Tokens.jwks(RSA_KEY);
+    private volatile String jwksBody = Tokens.jwks(RSA_KEY);
     private volatile Runnable beforeResponse = () -> {};
     private HttpsServer issuer;
     private Map<String, String> settings;
@@ -84,20 +84,20 @@ class LocalIssuerTest {
                         "-----END CERTIFICATE-----"));
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, PASSWORD.toCharArray());
-        tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
+        issuerTls = SSLContext.getInstance("TLS");
+        issuerTls.init(keys.getKeyManagers(), null, null);
     }
 
     @BeforeEach
     void startIssuer() throws IOException {
         issuer = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        issuer.setHttpsConfigurator(new HttpsConfigurator(tls));
+        issuer.setHttpsConfigurator(new HttpsConfigurator(issuerTls));
         issuer.createContext("/jwks", exchange -> {
             requests.incrementAndGet();
             beforeResponse.run();
-            byte[] body = published.getBytes(UTF_8);
+            byte[] body = jwksBody.getBytes(UTF_8);
             exchange.sendResponseHeaders(
-                    "Bearer own".equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 200 : 403,
+                    "Bearer test-token".equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 200 : 403,
                     body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
@@ -109,7 +109,7 @@ class LocalIssuerTest {
         settings.put("caFile", directory.resolve("ca").toString());
         settings.put(
                 "bearerFile",
-                Files.writeString(directory.resolve("bearer"), "own\n").toString());
+                Files.writeString(directory.resolve("bearer"), "test-token\n").toString());
     }
 
     @AfterEach
@@ -145,7 +145,7 @@ class LocalIssuerTest {
     void aNewKeyIsFetchedWhenATokenNeedsIt() throws Exception {
         create().start();
         AuthStep.Identities old = login(RSA_KEY);
-        published = Tokens.jwks(EC_KEY);
+        jwksBody = Tokens.jwks(EC_KEY);
         assertEquals(List.of("alice"), login(EC_KEY).ids());
         assertTrue(old.lasts().getAsBoolean());
         assertEquals(2, requests.get());
@@ -154,7 +154,7 @@ class LocalIssuerTest {
     @Test
     void aLoginWaitsForTheReadThatAnotherLoginHasStarted() throws Exception {
         create().start();
-        published = Tokens.jwks(EC_KEY);
+        jwksBody = Tokens.jwks(EC_KEY);
         FutureTask<AuthStep.Identities> second = new FutureTask<>(() -> login(EC_KEY));
         beforeResponse = () -> {
             // Setting the clock back extends the wait, so that the test does not depend on the speed of the response.
@@ -187,25 +187,25 @@ class LocalIssuerTest {
     @Test
     void duringAnOutageKnownKeysWorkAndOtherClientsRetry() throws Exception {
         create().start();
-        published = "<html>";
+        jwksBody = "<html>";
         for (int i = 0; i < 3; i++) {
             assertThrows(AuthUnavailableException.class, () -> login(EC_KEY));
         }
-        assertEquals(2, requests.get());
+        assertEquals(2, requests.get(), "failed fetches are rate-limited");
         assertEquals(List.of("alice"), login(RSA_KEY).ids());
-        published = Tokens.jwks(RSA_KEY, EC_KEY);
+        jwksBody = Tokens.jwks(RSA_KEY, EC_KEY);
         clock.forward(Duration.ofSeconds(1));
         assertEquals(List.of("alice"), login(EC_KEY).ids());
     }
 
     @Test
     void theServerIsNotReadyUntilTheIssuerResponds() throws Exception {
-        published = "<html>";
+        jwksBody = "<html>";
         create().start();
         assertFalse(scheme.keys().readinessFailure().isEmpty());
         // Stops the periodic reads, which would compete with the one below.
         scheme.close();
-        published = Tokens.jwks(RSA_KEY);
+        jwksBody = Tokens.jwks(RSA_KEY);
         scheme.keys().refresh();
         assertTrue(scheme.keys().readinessFailure().isEmpty());
     }
@@ -227,12 +227,12 @@ class LocalIssuerTest {
             issuer.createContext("/slow" + excess, exchange -> {
                 clock.forward(delay);
                 exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(published.getBytes(UTF_8));
+                exchange.getResponseBody().write(jwksBody.getBytes(UTF_8));
                 exchange.close();
             });
             settings.put("jwks", "https://127.0.0.1:" + issuer.getAddress().getPort() + "/slow" + excess);
             create().keys().refresh();
-            assertEquals(excess, scheme.keys().failures());
+            assertEquals(excess, scheme.keys().failures(), "only the response after the timeout fails");
         }
     }
 

@@ -31,7 +31,7 @@ final class FilesStorageTest {
         }
     }
 
-    private static long count(FilesStorage storage) {
+    private static long recordCount(FilesStorage storage) {
         long count = 0;
         try (LogReader reader = storage.log().read(0)) {
             while (reader.next()) {
@@ -80,9 +80,13 @@ final class FilesStorageTest {
         write(storage, 0x1_0000_001aL, 0x1_0000_001bL);
         Path file = Storages.logFile(0x1_0000_001aL);
         assertEquals("log.10000001a", file.getFileName().toString());
-        assertEquals(16 + Storages.OPTIONS.growthBytes(), disk.content(file).length, "header and room");
+        assertEquals(
+                LogFormat.HEADER_BYTES + Storages.OPTIONS.growthBytes(),
+                disk.content(file).length,
+                "header and preallocation");
         storage.close();
-        assertEquals(16 + 2 * (12 + 60 + 1), disk.content(file).length, "no room after an orderly end");
+        assertEquals(
+                LogFormat.HEADER_BYTES + 2 * (12 + 60 + 1), disk.content(file).length, "a clean close trims the file");
     }
 
     @Test
@@ -102,23 +106,19 @@ final class FilesStorageTest {
         write(storage, 1, 4);
         int entryBytes = LogFormat.entryBytes(60);
         for (int entry = 0; entry < 4; entry++) {
-            byte[] whole = disk.content(Storages.logFile(1));
-            disk.flip(Storages.logFile(1), 16 + entry * entryBytes + 40);
+            byte[] original = disk.content(Storages.logFile(1));
+            disk.flip(Storages.logFile(1), LogFormat.HEADER_BYTES + entry * entryBytes + 40);
             disk.heal();
-            FilesStorage found = Storages.on(disk);
+            FilesStorage reopened = Storages.on(disk);
             if (entry < 3) {
-                assertThrows(CorruptStorageException.class, found::open, "entry " + entry);
-                found.close();
+                assertThrows(CorruptStorageException.class, reopened::open, "entry " + entry);
             } else {
-                found.open();
-                assertEquals(3, count(found), "the power may have failed while the last was written");
-                assertEquals(1, found.repairs().size());
-                found.close();
-                disk.content(Storages.logFile(1), whole);
+                reopened.open();
+                assertEquals(3, recordCount(reopened), "the power may have failed while the last was written");
+                assertEquals(1, reopened.repairs().size());
             }
-            if (entry < 3) {
-                disk.content(Storages.logFile(1), whole);
-            }
+            reopened.close();
+            disk.content(Storages.logFile(1), original);
         }
     }
 
@@ -128,11 +128,11 @@ final class FilesStorageTest {
             write(storage, 1, 4);
         }
         try (DiskFile file = disk.open(Storages.logFile(1), DiskCalls.Access.WRITE)) {
-            file.truncate(16 + 2L * LogFormat.entryBytes(60));
+            file.truncate(LogFormat.HEADER_BYTES + 2L * LogFormat.entryBytes(60));
             file.force();
         }
         try (FilesStorage storage = Storages.openOn(disk)) {
-            assertEquals(2, count(storage));
+            assertEquals(2, recordCount(storage));
         }
     }
 
@@ -150,9 +150,9 @@ final class FilesStorageTest {
             content.position(end + hole);
             Storages.putEntry(content, ByteBuffer.allocate(60).putLong(12, 2).array());
             disk.content(Storages.logFile(1), content.array());
-            try (FilesStorage found = Storages.on(disk)) {
+            try (FilesStorage reopened = Storages.on(disk)) {
                 CorruptStorageException damage =
-                        assertThrows(CorruptStorageException.class, found::open, "hole of " + hole);
+                        assertThrows(CorruptStorageException.class, reopened::open, "hole of " + hole);
                 String message = String.valueOf(damage.getMessage());
                 assertTrue(message.contains("a valid entry follows at offset " + (end + hole)), message);
             }
@@ -169,8 +169,7 @@ final class FilesStorageTest {
 
     @Test
     void filesInTheWrongOneOfTwoDirectoriesAreRefused() {
-        try (FilesStorage storage =
-                new FilesStorage(disk, Storages.DATA, Storages.DATA, Storages.OPTIONS, "", ServerClock.system())) {
+        try (FilesStorage storage = inOneDirectory()) {
             storage.open();
             write(storage, 1, 2);
         }
@@ -191,9 +190,10 @@ final class FilesStorageTest {
             storage.open();
             write(storage, 1, 2);
         }
-        FilesStorage without = inOneDirectory();
-        String refused = assertThrows(StorageException.class, without::open).getMessage();
-        without.close();
+        FilesStorage withoutLogDir = inOneDirectory();
+        String refused =
+                assertThrows(StorageException.class, withoutLogDir::open).getMessage();
+        withoutLogDir.close();
         assertTrue(refused.contains("Set dataLogDir=" + Storages.LOG + " "), refused);
         try (FilesStorage storage = Storages.on(disk)) {
             storage.open();
@@ -208,10 +208,10 @@ final class FilesStorageTest {
 
     @Test
     void aSnapshotReplacesTheCompressedOneOfItsZxid() throws IOException {
-        try (FilesStorage packing =
+        try (FilesStorage compressing =
                 new FilesStorage(disk, Storages.DATA, Storages.LOG, Storages.OPTIONS, ".gz", ServerClock.system())) {
-            packing.open();
-            try (SnapshotWriter writer = packing.snapshots().write(5)) {
+            compressing.open();
+            try (SnapshotWriter writer = compressing.snapshots().write(5)) {
                 writer.end(1L);
             }
         }

@@ -23,10 +23,10 @@ class LogIndexTest {
     /** A file of about ten megabytes. */
     private static final int RECORDS = 1_000;
     /** The maximum distance between two index entries, plus one read buffer. */
-    private static final int NEAR_BYTES = 2 * MEGABYTE;
+    private static final int SEEK_BYTES_MAX = 2 * MEGABYTE;
 
-    private final SimulatedDisk files = new SimulatedDisk();
-    private final CountingDisk disk = new CountingDisk(files);
+    private final SimulatedDisk simulated = new SimulatedDisk();
+    private final CountingDisk disk = new CountingDisk(simulated);
 
     private static void write(TransactionLog log, long first, long last) {
         for (long zxid = first; zxid <= last; zxid++) {
@@ -52,10 +52,10 @@ class LogIndexTest {
         });
     }
 
-    private void assertNearEverywhere(TransactionLog log) {
+    private void assertEverySeekIsShort(TransactionLog log) {
         for (long after = log.firstZxid() - 1; after < log.lastZxid(); after += 37) {
             long bytes = bytesToFind(log, after);
-            assertTrue(bytes < NEAR_BYTES, bytes + " bytes read to find what follows " + after);
+            assertTrue(bytes < SEEK_BYTES_MAX, bytes + " bytes read to find what follows " + after);
         }
     }
 
@@ -76,13 +76,13 @@ class LogIndexTest {
     void readerSeeksNearItsZxidInAppendedRecords() {
         try (FilesStorage storage = Storages.openOn(disk)) {
             write(storage.log(), 1, RECORDS);
-            assertNearEverywhere(storage.log());
+            assertEverySeekIsShort(storage.log());
             storage.log().roll();
             write(storage.log(), RECORDS + 1, 2 * RECORDS);
-            assertNearEverywhere(storage.log());
+            assertEverySeekIsShort(storage.log());
             storage.log().purgeBefore(RECORDS + 1);
             assertEquals(RECORDS + 1, storage.log().firstZxid());
-            assertNearEverywhere(storage.log());
+            assertEverySeekIsShort(storage.log());
             assertEndsWith(storage.log(), 2 * RECORDS);
         }
     }
@@ -96,10 +96,10 @@ class LogIndexTest {
         }
         try (FilesStorage storage = Storages.openOn(disk)) {
             long newest = bytesToFind(storage.log(), 2 * RECORDS - 1);
-            assertTrue(newest < NEAR_BYTES, newest + " bytes read in the file that the recovery has read");
+            assertTrue(newest < SEEK_BYTES_MAX, newest + " bytes read in the file that the recovery has read");
             long first = bytesToFind(storage.log(), RECORDS - 1);
             assertTrue(first > (long) RECORDS * RECORD_BYTES - MEGABYTE, "an older file is read from its beginning");
-            assertNearEverywhere(storage.log());
+            assertEverySeekIsShort(storage.log());
             assertEndsWith(storage.log(), 2 * RECORDS);
         }
     }
@@ -113,7 +113,7 @@ class LogIndexTest {
         }
         try (FilesStorage storage = Storages.openOn(disk)) {
             assertEquals(1, storage.log().unbrokenFrom());
-            assertNearEverywhere(storage.log());
+            assertEverySeekIsShort(storage.log());
         }
     }
 
@@ -124,15 +124,15 @@ class LogIndexTest {
             TransactionLog log = storage.log();
             write(log, 1, RECORDS);
             assertTrue(early.next());
-            long cut = RECORDS - 5L;
-            long bytes = disk.read(() -> log.truncateAfter(cut));
-            assertTrue(bytes < 2 * NEAR_BYTES, bytes + " bytes read for a cut near the end");
-            assertEndsWith(log, cut);
+            long truncationZxid = RECORDS - 5L;
+            long bytes = disk.read(() -> log.truncateAfter(truncationZxid));
+            assertTrue(bytes < 2 * SEEK_BYTES_MAX, bytes + " bytes read for a truncation near the end");
+            assertEndsWith(log, truncationZxid);
             log.truncateAfter(RECORDS / 2);
             assertEndsWith(log, RECORDS / 2);
             write(log, RECORDS / 2 + 1, RECORDS);
             assertEndsWith(log, RECORDS);
-            assertNearEverywhere(log);
+            assertEverySeekIsShort(log);
         }
     }
 
@@ -143,9 +143,9 @@ class LogIndexTest {
             for (long zxid = RECORDS + 1; zxid <= RECORDS + 2 * SYNC_RECORDS; zxid++) {
                 storage.log().append(zxid, record(zxid));
             }
-            files.failFrom(1);
+            simulated.failFrom(1);
             assertThrows(StorageException.class, storage.log()::sync);
-            files.stopFailing();
+            simulated.stopFailing();
             assertEndsWith(storage.log(), RECORDS);
         }
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MapdbStorageTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
-    private static void write(Storage storage, long zxid) {
+    private static void appendAndSync(Storage storage, long zxid) {
         storage.log().append(zxid, new byte[100]);
         storage.log().sync();
     }
@@ -37,7 +37,7 @@ final class MapdbStorageTest {
         assertTrue(e.getMessage().contains("in use by another server"), e.getMessage());
         assertTrue(e.getMessage().contains(directory.toString()), e.getMessage());
         second.close();
-        write(first, 1);
+        appendAndSync(first, 1);
         first.close();
         try (Storage third = create(directory, directory)) {
             third.open();
@@ -49,7 +49,7 @@ final class MapdbStorageTest {
     void aNewDirectoryUsesBlocksAlsoIfItsFirstSnapshotFollowsARestart(@TempDir Path directory) {
         try (Storage storage = create(directory, directory)) {
             storage.open();
-            write(storage, 1);
+            appendAndSync(storage, 1);
         }
 
         assertTrue(writesBlocks(directory));
@@ -59,7 +59,7 @@ final class MapdbStorageTest {
     void aDirectoryWithALogButNoStoredFormatKeepsRecords(@TempDir Path directory) {
         try (Storage earlier = Storages.inDirectory(directory)) {
             earlier.open();
-            write(earlier, 1);
+            appendAndSync(earlier, 1);
         }
 
         assertFalse(writesBlocks(directory));
@@ -113,7 +113,7 @@ final class MapdbStorageTest {
         Path log = directory.resolve("log");
         try (Storage storage = create(data, log)) {
             storage.open();
-            write(storage, 0x1_0000_0001L);
+            appendAndSync(storage, 0x1_0000_0001L);
             storage.values().put("currentEpoch", new byte[] {1});
             try (SnapshotWriter writer = storage.snapshots().write(0)) {
                 writer.end(null);
@@ -133,11 +133,11 @@ final class MapdbStorageTest {
         Path log = directory.resolve("log");
         try (Storage storage = create(data, data)) {
             storage.open();
-            write(storage, 1);
+            appendAndSync(storage, 1);
             try (SnapshotWriter writer = storage.snapshots().write(1)) {
                 writer.end(null);
             }
-            write(storage, 2);
+            appendAndSync(storage, 2);
         }
         try (Storage storage = create(data, log)) {
             StorageException refused = assertThrows(StorageException.class, storage::open);
@@ -170,7 +170,7 @@ final class MapdbStorageTest {
                 .toRealPath();
         try (Storage storage = create(data, log)) {
             storage.open();
-            write(storage, 1);
+            appendAndSync(storage, 1);
         }
         try (Storage storage = create(data, data)) {
             String refused = assertThrows(StorageException.class, storage::open).getMessage();
@@ -182,17 +182,19 @@ final class MapdbStorageTest {
     void startupFailsWithoutTheSeparateLogDirectory(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectory(directory.resolve("data")).toRealPath();
         Path log = Files.createDirectory(directory.resolve("log")).toRealPath();
-        Path note = data.resolve("mapdb-1/dataLogDir");
+        Path logDirRecord = data.resolve("mapdb-1/dataLogDir");
         try (Storage storage = create(data, log)) {
             storage.open();
-            assertFalse(Files.exists(note), "there is no log yet");
-            write(storage, 1);
+            assertFalse(Files.exists(logDirRecord), "there is no log yet");
+            appendAndSync(storage, 1);
         }
         for (Path elsewhere : List.of(data, directory.resolve("not-mounted"))) {
             try (Storage storage = create(data, elsewhere)) {
                 String refused =
                         assertThrows(StorageException.class, storage::open).getMessage();
-                assertTrue(refused.contains("Set dataLogDir=" + log + " ") && refused.contains(note + " "), refused);
+                assertTrue(
+                        refused.contains("Set dataLogDir=" + log + " ") && refused.contains(logDirRecord + " "),
+                        refused);
             }
         }
         try (Storage storage = create(data, log)) {
@@ -204,7 +206,7 @@ final class MapdbStorageTest {
         try (Storage storage = create(data, data)) {
             storage.open();
             assertEquals(1, storage.log().lastZxid());
-            assertFalse(Files.exists(note), "the log is here now");
+            assertFalse(Files.exists(logDirRecord), "the log is here now");
         }
     }
 
@@ -214,7 +216,7 @@ final class MapdbStorageTest {
         Path log = directory.resolve("log");
         try (Storage storage = create(data, log)) {
             storage.open();
-            write(storage, 1);
+            appendAndSync(storage, 1);
             storage.log().truncateAfter(0);
         }
         try (Storage storage = create(data, data)) {
@@ -222,7 +224,7 @@ final class MapdbStorageTest {
         }
         try (Storage storage = create(data, log)) {
             storage.open();
-            write(storage, 2);
+            appendAndSync(storage, 2);
         }
         Files.delete(data.resolve("mapdb-1/dataLogDir"));
         try (Storage storage = create(data, data)) {
@@ -237,17 +239,17 @@ final class MapdbStorageTest {
         Path link = Files.createSymbolicLink(directory.resolve("link"), real);
         try (Storage storage = create(real, link)) {
             storage.open();
-            write(storage, 1);
+            appendAndSync(storage, 1);
         }
     }
 
     @Test
     void unfinishedFilesAreRemoved() {
         Storages.openOn(disk).close();
-        Path left = Storages.snapshotFile(9).resolveSibling("unfinished.snapshot.0000000000000009");
-        DiskVolume.open(disk, left, DiskCalls.Access.CREATE).close();
+        Path leftover = Storages.snapshotFile(9).resolveSibling("unfinished.snapshot.0000000000000009");
+        DiskVolume.open(disk, leftover, DiskCalls.Access.CREATE).close();
         try (MapdbStorage storage = Storages.openOn(disk)) {
-            assertFalse(disk.files().contains(left));
+            assertFalse(disk.files().contains(leftover));
             assertEquals(0, storage.snapshots().zxids().size());
         }
     }
@@ -263,7 +265,7 @@ final class MapdbStorageTest {
     @Test
     void openingAndClosingDoesNotGrowTheLog() {
         try (MapdbStorage storage = Storages.openOn(disk)) {
-            write(storage, 1);
+            appendAndSync(storage, 1);
         }
         byte[] content = disk.content(Storages.logFile(1));
         Storages.openOn(disk).close();
@@ -274,7 +276,7 @@ final class MapdbStorageTest {
     @Test
     void oneSyncIsOneWriteAndOneForce() {
         try (MapdbStorage storage = Storages.openOn(disk)) {
-            write(storage, 1);
+            appendAndSync(storage, 1);
             int calls = disk.calls();
             int forces = disk.forces();
             for (int zxid = 2; zxid <= 11; zxid++) {
@@ -293,10 +295,10 @@ final class MapdbStorageTest {
         LogOptions options = new LogOptions(Storages.SEGMENT_BYTES, Storages.SEGMENT_BYTES, false, 1_000);
         MapdbStorage storage = Storages.with(disk, options);
         storage.open();
-        write(storage, 1);
+        appendAndSync(storage, 1);
         int forces = disk.forces();
         for (int zxid = 2; zxid <= 20; zxid++) {
-            write(storage, zxid);
+            appendAndSync(storage, zxid);
         }
         assertEquals(forces, disk.forces());
         storage.close();
@@ -317,10 +319,10 @@ final class MapdbStorageTest {
                 storage.log().sync();
             }
             unforced.cutPowerAt(0);
-            SimulatedDisk found = unforced.afterPowerLoss(new java.util.Random(seed));
-            try (MapdbStorage again = Storages.with(found, options)) {
+            SimulatedDisk afterPowerLoss = unforced.afterPowerLoss(new java.util.Random(seed));
+            try (MapdbStorage again = Storages.with(afterPowerLoss, options)) {
                 again.open();
-                write(again, 41);
+                appendAndSync(again, 41);
                 long last = 0;
                 try (var reader = again.log().read(0)) {
                     while (reader.next()) {
@@ -337,7 +339,7 @@ final class MapdbStorageTest {
     void tooLittleSpaceForTheNextLogFileIsReportedBeforeAnythingIsAcknowledged() {
         disk.usableBytes(DiskBlocks.BYTES - 1);
         MapdbStorage storage = Storages.openOn(disk);
-        StorageException e = assertThrows(StorageException.class, () -> write(storage, 1));
+        StorageException e = assertThrows(StorageException.class, () -> appendAndSync(storage, 1));
         assertTrue(e.getMessage().contains("disk space for the next log segment in /log/mapdb-1"), e.getMessage());
         assertEquals(0, storage.log().lastZxid());
         storage.close();

@@ -39,16 +39,17 @@ class LoopCycleEndTest {
             List<Socket> clients = connect(transport, echo, 20);
             batches.set(0);
             CountDownLatch blocked = new CountDownLatch(1);
-            CountDownLatch goOn = new CountDownLatch(1);
+            CountDownLatch unblock = new CountDownLatch(1);
+            // Blocks the event loop, so that all connections become readable in one cycle.
             transport.execute(() -> {
                 blocked.countDown();
-                await(goOn);
+                await(unblock);
             });
             blocked.await();
             for (Socket client : clients) {
                 client.getOutputStream().write('x');
             }
-            goOn.countDown();
+            unblock.countDown();
             for (Socket client : clients) {
                 assertEquals('x', client.getInputStream().read());
             }
@@ -77,27 +78,27 @@ class LoopCycleEndTest {
     @Test
     void silentClientsAreEvictedOnAnIdleLoop() throws Exception {
         AtomicLong nanos = new AtomicLong();
-        InboundBufferBudget room = new InboundBufferBudget(1, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
+        InboundBufferBudget budget = new InboundBufferBudget(1, () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
         CountDownLatch retried = new CountDownLatch(1);
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         SingleThreadEventLoop loop = (SingleThreadEventLoop) group.next();
-        LoopCycleEnd round = new LoopCycleEnd(loop, new Echo(() -> {}), room);
+        LoopCycleEnd cycleEnd = new LoopCycleEnd(loop, new Echo(() -> {}), budget);
         try {
             loop.execute(() -> {
-                room.add(1);
+                budget.add(1);
                 for (int i = 0; i < 5; i++) {
-                    room.mayRead(new Silent(retried));
+                    budget.mayRead(new StalledReader(retried));
                 }
-                round.run();
+                cycleEnd.run();
             });
             retried.await();
         } finally {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
-            round.release();
+            cycleEnd.release();
         }
     }
 
-    private static final class Silent implements InboundBufferBudget.Reader {
+    private static final class StalledReader implements InboundBufferBudget.Reader {
         @Override
         public int heldBytes() {
             return 1 << 20;
@@ -105,7 +106,7 @@ class LoopCycleEndTest {
 
         private final CountDownLatch retried;
 
-        Silent(CountDownLatch retried) {
+        StalledReader(CountDownLatch retried) {
             this.retried = retried;
         }
 

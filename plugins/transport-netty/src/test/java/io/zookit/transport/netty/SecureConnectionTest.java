@@ -139,6 +139,11 @@ class SecureConnectionTest {
         client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
     }
 
+    private static void assertEchoes(Socket client, String text) throws IOException {
+        sendText(client, text);
+        assertEquals(text, readText(client, text.length()));
+    }
+
     private static String readText(Socket client, int length) throws IOException {
         return new String(client.getInputStream().readNBytes(length), StandardCharsets.US_ASCII);
     }
@@ -182,9 +187,7 @@ class SecureConnectionTest {
         }
         // Neither an aborted nor a completed handshake counts against the limit.
         for (int i = 0; i < 2; i++) {
-            SSLSocket client = connect(address);
-            sendText(client, "hello");
-            assertEquals("hello", readText(client, 5));
+            assertEchoes(connect(address), "hello");
         }
     }
 
@@ -268,8 +271,7 @@ class SecureConnectionTest {
                         }
                     },
                     address);
-            sendText(client, "hello");
-            assertEquals("hello", readText(client, 5));
+            assertEchoes(client, "hello");
         }
     }
 
@@ -376,8 +378,7 @@ class SecureConnectionTest {
             }
         };
         SSLSocket client = connectOver(plain, address);
-        sendText(client, "ru");
-        assertEquals("ru", readText(client, 2));
+        assertEchoes(client, "ru");
         buffering.set(true);
         sendText(client, "ok");
         client.shutdownOutput();
@@ -415,8 +416,7 @@ class SecureConnectionTest {
                 .startSecure(ANY_PORT, -1, RespondingPipeline.echo());
         SSLSocket client = connect(address);
         client.setEnabledProtocols(new String[] {"TLSv1.2"});
-        sendText(client, "older");
-        assertEquals("older", readText(client, 5));
+        assertEchoes(client, "older");
         assertEquals("TLSv1.2", client.getSession().getProtocol());
         assertThrows(IOException.class, () -> {
             client.startHandshake();
@@ -478,14 +478,11 @@ class SecureConnectionTest {
     @Test
     void onePortMayAcceptPlaintextAndTls() throws Exception {
         InetSocketAddress address = transport("portUnification", "true").start(ANY_PORT, -1, RespondingPipeline.echo());
-        SSLSocket secure = connect(address);
-        sendText(secure, "by TLS");
-        assertEquals("by TLS", readText(secure, 6));
+        assertEchoes(connect(address), "by TLS");
         try (Socket plain = new Socket()) {
             plain.connect(address);
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            sendText(plain, "without");
-            assertEquals("without", readText(plain, 7));
+            assertEchoes(plain, "without");
         }
     }
 
@@ -503,9 +500,7 @@ class SecureConnectionTest {
                 assertTrue(!response.contains("ruok"), response);
             }
         }
-        SSLSocket client = connect(address);
-        sendText(client, "after them");
-        assertEquals("after them", readText(client, 10));
+        assertEchoes(connect(address), "after them");
     }
 
     @Test
@@ -515,13 +510,11 @@ class SecureConnectionTest {
         RespondingPipeline pipeline = RespondingPipeline.echo();
         InetSocketAddress plain = transport.start(ANY_PORT, -1, pipeline);
         SSLSocket secure = connect(transport.startSecure(ANY_PORT, -1, pipeline));
-        sendText(secure, "one");
-        assertEquals("one", readText(secure, 3));
+        assertEchoes(secure, "one");
         try (Socket other = new Socket()) {
             other.connect(plain);
             other.setSoTimeout(TIMEOUT_MILLIS);
-            sendText(other, "two");
-            assertEquals("two", readText(other, 3));
+            assertEchoes(other, "two");
         }
         assertThrows(IllegalStateException.class, () -> transport.startSecure(ANY_PORT, -1, pipeline));
     }
@@ -556,9 +549,7 @@ class SecureConnectionTest {
         try {
             trust.entered.acquire();
             outbound.get().abort();
-            SSLSocket client = connect(address);
-            sendText(client, "hello");
-            assertEquals("hello", readText(client, 5));
+            assertEchoes(connect(address), "hello");
         } finally {
             trust.released.release();
         }

@@ -28,6 +28,10 @@ class FourLetterCommandsTest {
         return ByteBuffer.wrap(name.getBytes(StandardCharsets.US_ASCII)).getInt();
     }
 
+    private List<String> parts(FourLetterCommand command) {
+        return command.respond(facts, RuntimeFacts.NOT_COLLECTED).toList();
+    }
+
     private String respond(String name) {
         FourLetterCommand command = new FourLetterCommands(any -> true).command(code(name));
         RuntimeFacts runtime = new RuntimeFacts(
@@ -58,18 +62,14 @@ class FourLetterCommandsTest {
                 commands.command(code("ruok"))
                         .respond(facts, RuntimeFacts.NOT_COLLECTED)
                         .collect(Collectors.joining()));
-        assertEquals(
-                List.of("rw"),
-                commands.command(code("isro"))
-                        .respond(facts, RuntimeFacts.NOT_COLLECTED)
-                        .toList());
+        assertEquals(List.of("rw"), parts(commands.command(code("isro"))));
     }
 
     @Test
     void logStallIsReportedOnASeparateLastLine() {
-        String moving = respond("srvr");
+        String withoutStall = respond("srvr");
         facts.logHangsMillis = 3200;
-        assertEquals(moving + "Log hangs for: 3200 ms\n", respond("srvr"));
+        assertEquals(withoutStall + "Log hangs for: 3200 ms\n", respond("srvr"));
     }
 
     @Test
@@ -77,19 +77,15 @@ class FourLetterCommandsTest {
         FourLetterCommands commands = new FourLetterCommands(any -> true);
         FourLetterCommand get = commands.command(code("gtmk"));
         FourLetterCommand set = commands.command(code("stmk"));
-        assertEquals(
-                List.of("306"), get.respond(facts, RuntimeFacts.NOT_COLLECTED).toList());
+        assertEquals(List.of("306"), parts(get));
         assertEquals(8, set.parameterBytes());
-        ByteBuffer wanted = ByteBuffer.allocate(8).putLong(0, 4242);
-        assertEquals(
-                List.of("4242"),
-                set.with(wanted).respond(facts, RuntimeFacts.NOT_COLLECTED).toList());
-        assertEquals(
-                List.of("4242"), get.respond(facts, RuntimeFacts.NOT_COLLECTED).toList());
+        ByteBuffer mask = ByteBuffer.allocate(8).putLong(0, 4242);
+        assertEquals(List.of("4242"), parts(set.with(mask)));
+        assertEquals(List.of("4242"), parts(get));
         assertEquals(
                 0,
                 new FourLetterCommands("srvr"::equals).command(code("stmk")).parameterBytes(),
-                "a refusal waits for nothing");
+                "a refused command reads no parameter");
     }
 
     @Test
@@ -206,10 +202,10 @@ class FourLetterCommandsTest {
         String local = "SessionTracker dump:\nLocal Session Sets (1)/(1):\n1 expire at T:\n\t0x3\n";
         assertEquals(local + "Global Session Sets (1)/(2):\n2 expire at T:\n\t0x1\n\t0x2\n", sessionsInDump());
         facts.mode = "follower";
-        String known = "Global Sessions(2):\n0x1\t4000ms\n0x10a\t30000ms\n";
-        assertEquals(local + known, sessionsInDump());
+        String global = "Global Sessions(2):\n0x1\t4000ms\n0x10a\t30000ms\n";
+        assertEquals(local + global, sessionsInDump());
         facts.localSessions = null;
-        assertEquals("SessionTracker dump:\n" + known, sessionsInDump());
+        assertEquals("SessionTracker dump:\n" + global, sessionsInDump());
     }
 
     @Test

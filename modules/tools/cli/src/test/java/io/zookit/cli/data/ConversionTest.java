@@ -54,135 +54,135 @@ final class ConversionTest {
     @TempDir
     Path directory = Path.of("");
 
-    /** What happens when a snapshot of the target is read. */
-    private Runnable atReading = () -> {};
+    /** Runs when a snapshot of the target is read. */
+    private Runnable onSnapshotRead = () -> {};
 
-    private final ReferenceQueue<byte[]> forgotten = new ReferenceQueue<>();
-    private @Nullable Reference<byte[]> written;
+    private final ReferenceQueue<byte[]> collected = new ReferenceQueue<>();
+    private @Nullable Reference<byte[]> writtenData;
 
     private final PluginSource plugins = PluginSource.instances(new FilesStorageProvider(), new WatchedProvider());
     private final ToolContext tools = TestTools.context(plugins);
 
     /** Wraps the storage {@code mapdb} to observe snapshot reads and the written data. */
     private final class WatchedProvider implements StorageProvider {
-        private final StorageProvider real = new MapdbStorageProvider();
+        private final StorageProvider delegate = new MapdbStorageProvider();
 
         @Override
         public String id() {
-            return real.id();
+            return delegate.id();
         }
 
         @Override
         public List<Setting> settings() {
-            return real.settings();
+            return delegate.settings();
         }
 
         @Override
         public Storage create(PluginContext context) {
-            return new Watched(real.create(context));
+            return new Watched(delegate.create(context));
         }
     }
 
     private final class Watched implements Storage {
-        private final Storage real;
+        private final Storage delegate;
 
-        Watched(Storage real) {
-            this.real = real;
+        Watched(Storage delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void open() {
-            real.open();
+            delegate.open();
         }
 
         @Override
         public List<String> repairs() {
-            return real.repairs();
+            return delegate.repairs();
         }
 
         @Override
         public String location() {
-            return real.location();
+            return delegate.location();
         }
 
         @Override
         public TransactionLog log() {
-            return real.log();
+            return delegate.log();
         }
 
         @Override
         public SnapshotStore snapshots() {
-            return new WatchedSnapshots(real.snapshots());
+            return new WatchedSnapshots(delegate.snapshots());
         }
 
         @Override
         public ValueStore values() {
-            return real.values();
+            return delegate.values();
         }
 
         @Override
         public void close() {
-            real.close();
+            delegate.close();
         }
     }
 
     private final class WatchedSnapshots implements SnapshotStore {
-        private final SnapshotStore real;
+        private final SnapshotStore delegate;
 
-        WatchedSnapshots(SnapshotStore real) {
-            this.real = real;
+        WatchedSnapshots(SnapshotStore delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public List<Long> zxids() {
-            return real.zxids();
+            return delegate.zxids();
         }
 
         @Override
         public SnapshotWriter write(long zxid) {
-            return new WatchedWriter(real.write(zxid));
+            return new WatchedWriter(delegate.write(zxid));
         }
 
         @Override
         public void read(long zxid, SnapshotSink sink) {
-            atReading.run();
-            real.read(zxid, sink);
+            onSnapshotRead.run();
+            delegate.read(zxid, sink);
         }
 
         @Override
         public long retain(int count) {
-            return real.retain(count);
+            return delegate.retain(count);
         }
     }
 
     private final class WatchedWriter implements SnapshotWriter {
-        private final SnapshotWriter real;
+        private final SnapshotWriter delegate;
 
-        WatchedWriter(SnapshotWriter real) {
-            this.real = real;
+        WatchedWriter(SnapshotWriter delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public void session(long id, int timeoutMillis) {
-            real.session(id, timeoutMillis);
+            delegate.session(id, timeoutMillis);
         }
 
         @Override
         public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
             if (data != null && data.remaining() == DATA_BYTES) {
-                written = new WeakReference<>(data.array(), forgotten);
+                writtenData = new WeakReference<>(data.array(), collected);
             }
-            real.node(path, data, acl, stat);
+            delegate.node(path, data, acl, stat);
         }
 
         @Override
         public void end(@Nullable Long digest) {
-            real.end(digest);
+            delegate.end(digest);
         }
 
         @Override
         public void close() {
-            real.close();
+            delegate.close();
         }
     }
 
@@ -194,9 +194,9 @@ final class ConversionTest {
         return text.toString();
     }
 
-    private void write(String place, String path) {
+    private void write(String location, String path) {
         try (Storage storage = Plugins.loadStorage(
-                DataLocation.parse(place, tools).config(), tools.pluginSource(), Surroundings.ofMachine("test"))) {
+                DataLocation.parse(location, tools).config(), tools.pluginSource(), Surroundings.ofMachine("test"))) {
             storage.open();
             Txn txn = new Txn.Create(OpCode.CREATE2, path, new byte[DATA_BYTES], Acl.OPEN_UNSAFE, false, 0, 1);
             JuteWriter record = new JuteWriter(100);
@@ -224,13 +224,13 @@ final class ConversionTest {
         List<String> before = files();
         String from = "files:" + directory.resolve("source");
         String to = "mapdb:" + directory.resolve("target");
-        atReading = () -> {
-            throw new OutOfMemoryError("Java heap space, as a test wants it");
+        onSnapshotRead = () -> {
+            throw new OutOfMemoryError("Java heap space (simulated)");
         };
         String text = run(ExitCodes.NO_DATA_ACCESS, "convert", "--set-aside", from, to);
         assertTrue(text.contains("JVMFLAGS"), text);
         assertEquals(before, files());
-        atReading = () -> {};
+        onSnapshotRead = () -> {};
         run(ExitCodes.NORMAL, "convert", "--set-aside", from, to);
     }
 
@@ -253,21 +253,21 @@ final class ConversionTest {
     /** Two trees of half the memory each would not fit. */
     @Test
     void theSourceTreeIsReleasedBeforeTheCopyIsRead() {
-        atReading = () -> {
-            assertNotNull(written);
-            Reference<?> gone = null;
-            for (int attempt = 0; attempt < 10 && gone == null; attempt++) {
+        onSnapshotRead = () -> {
+            assertNotNull(writtenData);
+            Reference<?> cleared = null;
+            for (int attempt = 0; attempt < 10 && cleared == null; attempt++) {
                 System.gc();
-                gone = removed();
+                cleared = pollCollected();
             }
-            assertNotNull(gone, "the data that was written is still held");
+            assertNotNull(cleared, "the data that was written is still held");
         };
         run(ExitCodes.NORMAL, "convert", "files:" + directory.resolve("source"), "mapdb:" + directory.resolve("new"));
     }
 
-    private @Nullable Reference<?> removed() {
+    private @Nullable Reference<?> pollCollected() {
         try {
-            return forgotten.remove(100);
+            return collected.remove(100);
         } catch (InterruptedException ended) {
             throw new IllegalStateException(ended);
         }

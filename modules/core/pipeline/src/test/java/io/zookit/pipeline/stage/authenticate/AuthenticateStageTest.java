@@ -127,6 +127,13 @@ class AuthenticateStageTest {
         assertEquals(0, memory.accountedBytes());
     }
 
+    private void blockAllThreads(int logins) throws InterruptedException {
+        for (int i = 0; i < logins; i++) {
+            send(client(), "uninterruptible", "x");
+        }
+        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
+    }
+
     private AuthVerdict nextVerdict() throws InterruptedException {
         AuthVerdict verdict = verdicts.poll(WAIT_SECONDS, TimeUnit.SECONDS);
         assertNotNull(verdict, "no verdict");
@@ -168,10 +175,7 @@ class AuthenticateStageTest {
 
     @Test
     void hangingSchemeDoesNotBlockOtherSchemes() throws InterruptedException {
-        for (int i = 0; i < 20; i++) {
-            send(client(), "uninterruptible", "x");
-        }
-        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
+        blockAllThreads(20);
         send(client(), "quick", "alice");
         assertEquals(List.of(new Id("quick", "alice")), nextVerdict().proved());
         assertEquals(
@@ -189,10 +193,7 @@ class AuthenticateStageTest {
         stage.checkPending(TIMEOUT_MILLIS - 1, replies);
         assertFalse(transport.isClosed());
         assertEquals(TIMEOUT_MILLIS, stage.nextDeadlineMillis());
-        for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
-            send(client(), "uninterruptible", "x");
-        }
-        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
+        blockAllThreads(AuthExecutor.THREADS_MAX);
         stage.checkPending(TIMEOUT_MILLIS, replies);
         assertTrue(transport.isClosed());
         assertEquals(0, transport.pendingBytes(), "a response would end the session");
@@ -213,10 +214,7 @@ class AuthenticateStageTest {
     /** A denial would end the session of a client whose credentials may be right. */
     @Test
     void aQueuedLoginThatTimesOutLosesOnlyItsConnection() throws InterruptedException {
-        for (int i = 0; i < AuthExecutor.THREADS_MAX; i++) {
-            send(client(), "uninterruptible", "x");
-        }
-        assertTrue(allThreadsBlocked.await(WAIT_SECONDS, TimeUnit.SECONDS));
+        blockAllThreads(AuthExecutor.THREADS_MAX);
         SilentConnection queued = new SilentConnection();
         send(new ClientConnection(1, queued, replies, List.of(), 0), "uninterruptible", "x");
         stage.checkPending(TIMEOUT_MILLIS, replies);

@@ -26,19 +26,19 @@ class LogQueueLincheckTest {
 
     @Test
     void stagedRecordsWakeTheLogThread() {
-        check(log -> log.stage(1, 2), log -> log.consume(2));
+        checkInterleavings(log -> log.stage(1, 2), log -> log.consume(2));
     }
 
     @Test
     void aFullRingWakesTheLogThread() {
-        check(log -> log.publishQuietly(SLOTS + 1), log -> log.consume(SLOTS + 1));
+        checkInterleavings(log -> log.publishThenWake(SLOTS + 1), log -> log.consume(SLOTS + 1));
     }
 
     /** The producer runs in place of the parked log thread, because a third thread would multiply the interleavings. */
     @Test
     void concurrentWakeupsDoNotCancelEachOther() {
         Lincheck.runConcurrentTest(3 * INTERLEAVINGS, () -> {
-            Log log = new Log();
+            LogFixture log = new LogFixture();
             log.queue.publishNow(1, RECORD);
             log.whileParked = () -> {
                 log.queue.publishNow(2, RECORD);
@@ -51,9 +51,9 @@ class LogQueueLincheckTest {
         });
     }
 
-    private static void check(Consumer<Log> producer, Consumer<Log> consumer) {
+    private static void checkInterleavings(Consumer<LogFixture> producer, Consumer<LogFixture> consumer) {
         Lincheck.runConcurrentTest(INTERLEAVINGS, () -> {
-            Log log = new Log();
+            LogFixture log = new LogFixture();
             Thread thread = new Thread(() -> producer.accept(log));
             thread.start();
             consumer.accept(log);
@@ -61,7 +61,7 @@ class LogQueueLincheckTest {
         });
     }
 
-    private static final class Log {
+    private static final class LogFixture {
         private final Semaphore permit = new Semaphore(0);
         private final Semaphore freedSlots = new Semaphore(0);
         private final LogWaitStrategy wait = new LogWaitStrategy(this::park, this::unpark);
@@ -71,7 +71,7 @@ class LogQueueLincheckTest {
         private final LogQueue queue = new LogQueue(ring, wait, new RecordRing(0), freedSlots::acquireUninterruptibly);
         private Runnable whileParked = () -> {};
 
-        Log() {
+        LogFixture() {
             ring.addGatingSequences(consumed);
         }
 
@@ -82,7 +82,7 @@ class LogQueueLincheckTest {
             }
         }
 
-        void publishQuietly(int records) {
+        void publishThenWake(int records) {
             for (long zxid = 1; zxid <= records; zxid++) {
                 queue.publishNow(zxid, RECORD);
             }

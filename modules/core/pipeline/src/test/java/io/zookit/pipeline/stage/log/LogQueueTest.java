@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,20 +35,16 @@ class LogQueueTest {
 
     @Test
     void syncedSlotsAreFreeBeforeTheConsensusIsNotified() {
-        List<Long> free = new ArrayList<>();
+        List<Long> freeSlotsAtEachSync = new ArrayList<>();
         List<BatchEventProcessor<LogEvent>> processors = new ArrayList<>();
         Consensus consensus = new ListeningConsensus(zxid -> {
-            free.add(ring.remainingCapacity());
+            freeSlotsAtEachSync.add(ring.remainingCapacity());
             if (zxid == SLOTS) {
                 processors.get(0).halt();
             }
         });
-        LogStage stage = new LogStage(
-                new EmptyLog(), consensus, ServerClock.system(), new LogStallTimer(), new MetricRegistry(), records);
-        BatchEventProcessor<LogEvent> processor =
-                new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
+        BatchEventProcessor<LogEvent> processor = logProcessor(consensus);
         processors.add(processor);
-        ring.addGatingSequences(processor.getSequence());
         for (int zxid = 1; zxid <= SLOTS; zxid++) {
             queue.add(zxid, LONG_RECORD);
         }
@@ -55,7 +52,7 @@ class LogQueueTest {
 
         processor.run();
 
-        assertEquals(List.of(1L, 2L, 3L, 4L), free);
+        assertEquals(List.of(1L, 2L, 3L, 4L), freeSlotsAtEachSync);
     }
 
     @Test
@@ -87,16 +84,7 @@ class LogQueueTest {
     @Timeout(60)
     void theLogThreadMissesNoConsensusCycleAndEndsWhenHalted() throws InterruptedException {
         BlockingQueue<Long> synced = new LinkedBlockingQueue<>();
-        LogStage stage = new LogStage(
-                new EmptyLog(),
-                new ListeningConsensus(synced::add),
-                ServerClock.system(),
-                new LogStallTimer(),
-                new MetricRegistry(),
-                records);
-        BatchEventProcessor<LogEvent> processor =
-                new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
-        ring.addGatingSequences(processor.getSequence());
+        BatchEventProcessor<LogEvent> processor = logProcessor(new ListeningConsensus(synced::add));
         Thread log = new Thread(processor);
         log.start();
 
@@ -118,11 +106,16 @@ class LogQueueTest {
         log.join();
     }
 
-    private interface LoggedListener {
-        void logged(long zxid);
+    private BatchEventProcessor<LogEvent> logProcessor(Consensus consensus) {
+        LogStage stage = new LogStage(
+                new EmptyLog(), consensus, ServerClock.system(), new LogStallTimer(), new MetricRegistry(), records);
+        BatchEventProcessor<LogEvent> processor =
+                new BatchEventProcessorBuilder().build(ring, ring.newBarrier(), stage);
+        ring.addGatingSequences(processor.getSequence());
+        return processor;
     }
 
-    private record ListeningConsensus(LoggedListener listener) implements Consensus {
+    private record ListeningConsensus(LongConsumer listener) implements Consensus {
         @Override
         public void start(Replica replica, long lastZxid) {}
 
@@ -131,7 +124,7 @@ class LogQueueTest {
 
         @Override
         public void logged(long zxid) {
-            listener.logged(zxid);
+            listener.accept(zxid);
         }
 
         @Override

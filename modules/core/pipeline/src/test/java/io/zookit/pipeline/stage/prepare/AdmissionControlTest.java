@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 
 class AdmissionControlTest {
     private static final long MILLI = 1_000_000;
+    private static final long ARRIVAL = 5 * MILLI;
     private static final long FLOOR = 1_000;
 
     private final ManualClock clock = new ManualClock(0);
@@ -89,7 +90,7 @@ class AdmissionControlTest {
         JuteWriter bytes = new JuteWriter(64);
         body.accept(bytes);
         Operation<?> operation = Objects.requireNonNull(operations.find(code.code()));
-        return Request.decode(operation, 1, ByteBuffer.wrap(bytes.toByteArray()), 5 * MILLI, false);
+        return Request.decode(operation, 1, ByteBuffer.wrap(bytes.toByteArray()), ARRIVAL, false);
     }
 
     private static void create(JuteWriter body) {
@@ -112,9 +113,9 @@ class AdmissionControlTest {
 
     private boolean isRefused(AdmissionControl admission, OpCode code, long waitedNanos, Consumer<JuteWriter> body) {
         Request request = request(code, body);
-        Request admitted = Objects.requireNonNull(admission.admit(connection, request, 5 * MILLI + waitedNanos));
+        Request admitted = Objects.requireNonNull(admission.admit(connection, request, ARRIVAL + waitedNanos));
         assertEquals(code, admitted.code());
-        return admitted != request;
+        return admitted != request; // A refusal replaces the request.
     }
 
     @Test
@@ -167,13 +168,13 @@ class AdmissionControlTest {
         diskSpace.measure();
         diskSpace.update();
         Request create = request(OpCode.CREATE, AdmissionControlTest::create);
-        for (boolean hasOthers : new boolean[] {false, true}) {
+        for (boolean inEnsemble : new boolean[] {false, true}) {
             AdmissionControl admission =
-                    new AdmissionControl(Limits.none(), diskSpace, hasOthers, violations, rates, replies);
+                    new AdmissionControl(Limits.none(), diskSpace, inEnsemble, violations, rates, replies);
             connection.session(Session.local(1, 1_000));
             assertFalse(refusal(admission, create).endsConnectionAfter(ErrorCode.OK));
             connection.session(new SessionTable<ClientConnection>().add(2, 1_000));
-            assertEquals(hasOthers, refusal(admission, create).endsConnectionAfter(ErrorCode.OK));
+            assertEquals(inEnsemble, refusal(admission, create).endsConnectionAfter(ErrorCode.OK));
         }
     }
 
@@ -190,7 +191,7 @@ class AdmissionControlTest {
     void anyOneOfTheRequiredSchemesSuffices() {
         AdmissionControl admission = admission(0, "digest", "x509");
         authenticate(new Id("ip", "127.0.0.1"));
-        assertTrue(isAdmitted(admission, OpCode.SASL, 0), "a step of proving it is no request for more");
+        assertTrue(isAdmitted(admission, OpCode.SASL, 0), "SASL steps need no identity");
         assertFalse(transport.isClosed());
         assertFalse(isAdmitted(admission, OpCode.CREATE, 0));
         assertTrue(transport.isClosed());
@@ -210,7 +211,7 @@ class AdmissionControlTest {
         assertTrue(isAdmitted(admission, OpCode.CLOSE_SESSION, 0));
         assertNull(admission.admit(connection, request(OpCode.CREATE, malformed -> {}), 0));
         assertEquals(3, violations.count(Limit.STALE));
-        assertTrue(isAdmitted(admission(0), OpCode.CREATE, 0), "it is not switched on");
+        assertTrue(isAdmitted(admission(0), OpCode.CREATE, 0), "the check is disabled");
         assertTrue(isAdmitted(admission(0, new Staleness(false, true)), OpCode.CREATE, 0));
     }
 
@@ -219,10 +220,10 @@ class AdmissionControlTest {
         AdmissionControl admission = admission(0, new Staleness(false, true));
         assertTrue(isAdmitted(admission, OpCode.CREATE, Long.MAX_VALUE), "it has no session yet");
         connection.session(new SessionTable<ClientConnection>().add(7, 20));
-        assertTrue(isAdmitted(admission, OpCode.CREATE, 25 * MILLI));
-        assertFalse(isAdmitted(admission, OpCode.CREATE, 25 * MILLI + 1));
-        assertTrue(isAdmitted(admission, OpCode.CLOSE_SESSION, 25 * MILLI + 1));
-        assertTrue(isAdmitted(admission(0, new Staleness(true, false)), OpCode.CREATE, 25 * MILLI + 1));
+        assertTrue(isAdmitted(admission, OpCode.CREATE, ARRIVAL + 20 * MILLI));
+        assertFalse(isAdmitted(admission, OpCode.CREATE, ARRIVAL + 20 * MILLI + 1));
+        assertTrue(isAdmitted(admission, OpCode.CLOSE_SESSION, ARRIVAL + 20 * MILLI + 1));
+        assertTrue(isAdmitted(admission(0, new Staleness(true, false)), OpCode.CREATE, ARRIVAL + 20 * MILLI + 1));
     }
 
     private void authenticate(Id id) {

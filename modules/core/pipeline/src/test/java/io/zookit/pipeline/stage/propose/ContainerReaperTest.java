@@ -42,10 +42,10 @@ class ContainerReaperTest {
     private final OutstandingProposals proposals =
             new OutstandingProposals(server, Accounts.unlimited(), CREDITS, new LogGrowthCounter(0, 0), 0);
     private final ProposeStage propose =
-            new ProposeStage(server, new DeafConsensus(), proposals, true, new RecordRing(RecordRing.BYTES));
-    private ContainerReaper reaper = step(10_000, 0);
+            new ProposeStage(server, new IgnoringConsensus(), proposals, true, new RecordRing(RecordRing.BYTES));
+    private ContainerReaper reaper = startReaper(10_000, 0);
 
-    private ContainerReaper step(int perMinute, long neverUsedMillis) {
+    private ContainerReaper startReaper(int perMinute, long neverUsedMillis) {
         ContainerReaper reaper =
                 new ContainerReaper(server, proposals, propose, new ReaperPolicy(INTERVAL, perMinute, neverUsedMillis));
         reaper.begin(clock.monotonicMillis());
@@ -59,10 +59,10 @@ class ContainerReaperTest {
     }
 
     private void create(OpCode type, String path, long ttlMillis) {
-        add(new Txn.Create(type, path, null, Acl.OPEN_UNSAFE, false, ttlMillis, -1));
+        proposeTxn(new Txn.Create(type, path, null, Acl.OPEN_UNSAFE, false, ttlMillis, -1));
     }
 
-    private void add(Txn txn) {
+    private void proposeTxn(Txn txn) {
         propose.propose(propose.nextHeader(7, 0), txn);
     }
 
@@ -82,7 +82,7 @@ class ContainerReaperTest {
         return removed;
     }
 
-    private void turn() {
+    private void runReaper() {
         reaper.run(clock.monotonicMillis());
     }
 
@@ -90,11 +90,11 @@ class ContainerReaperTest {
     private List<String> sweepFor(long millis) {
         List<String> removed = new ArrayList<>();
         long end = clock.monotonicMillis() + millis;
-        for (int turns = 0; clock.monotonicMillis() < end; turns++) {
-            assertTrue(turns < 100_000, "turns without end");
+        for (int cycles = 0; clock.monotonicMillis() < end; cycles++) {
+            assertTrue(cycles < 100_000, "the reaper spins");
             long due = Math.min(reaper.nextDeadlineMillis(clock.monotonicMillis()), end);
             clock.forward(Math.max(0, due - clock.monotonicMillis()));
-            turn();
+            runReaper();
             removed.addAll(applyAll());
         }
         return removed;
@@ -103,7 +103,7 @@ class ContainerReaperTest {
     private void emptyContainer(String path) {
         create(OpCode.CREATE_CONTAINER, path, 0);
         create(OpCode.CREATE, path + "/child", 0);
-        add(new Txn.Delete(OpCode.DELETE, path + "/child"));
+        proposeTxn(new Txn.Delete(OpCode.DELETE, path + "/child"));
         applyAll();
     }
 
@@ -129,7 +129,7 @@ class ContainerReaperTest {
     void neverUsedContainerIsDeletedAtTheConfiguredAge() {
         create(OpCode.CREATE_CONTAINER, "/new", 0);
         applyAll();
-        reaper = step(10_000, 2 * INTERVAL);
+        reaper = startReaper(10_000, 2 * INTERVAL);
         assertEquals(List.of(), sweepFor(2 * INTERVAL), "not older than that");
         assertEquals(List.of("/new"), sweepFor(INTERVAL));
     }
@@ -141,8 +141,8 @@ class ContainerReaperTest {
         create(OpCode.CREATE_TTL, "/parent", 1);
         create(OpCode.CREATE, "/parent/child", 0);
         applyAll();
-        assertEquals(List.of(), sweepFor(INTERVAL), "exactly its time is not more than its time");
-        add(new Txn.SetData(OpCode.SET_DATA, "/t", null, 1));
+        assertEquals(List.of(), sweepFor(INTERVAL), "not expired at exactly its TTL");
+        proposeTxn(new Txn.SetData(OpCode.SET_DATA, "/t", null, 1));
         applyAll();
         assertEquals(List.of(), sweepFor(INTERVAL));
         assertEquals(List.of("/t"), sweepFor(INTERVAL));
@@ -156,8 +156,8 @@ class ContainerReaperTest {
         applyAll();
         clock.forward(INTERVAL);
         create(OpCode.CREATE, "/c/again", 0);
-        add(new Txn.SetData(OpCode.SET_DATA, "/t", null, 1));
-        turn();
+        proposeTxn(new Txn.SetData(OpCode.SET_DATA, "/t", null, 1));
+        runReaper();
         assertEquals(List.of(), applyAll());
     }
 
@@ -166,7 +166,7 @@ class ContainerReaperTest {
         for (int i = 0; i < 100; i++) {
             emptyContainer("/c" + i);
         }
-        reaper = step(60, 0);
+        reaper = startReaper(60, 0);
         sweepFor(INTERVAL - 1);
         List<String> first = sweepFor(10_001);
         assertTrue(first.size() >= 10 && first.size() <= 12, first.size() + " in ten seconds at sixty a minute");
@@ -178,26 +178,26 @@ class ContainerReaperTest {
         for (int i = 0; i < 1_000; i++) {
             emptyContainer("/c" + i);
         }
-        reaper = step(6_000, 0);
+        reaper = startReaper(6_000, 0);
         clock.forward(INTERVAL);
-        turn();
+        runReaper();
         applyAll();
         clock.forward(30_000);
-        turn();
-        assertEquals(101, applyAll().size());
+        runReaper();
+        assertEquals(101, applyAll().size(), "one deletion, and a second at 100 a second");
     }
 
     @Test
     void withoutCreditsNothingIsProposedOrScheduled() {
         emptyContainer("/c");
         for (int i = 0; i < CREDITS; i++) {
-            add(new Txn.Rejected(-101));
+            proposeTxn(new Txn.Rejected(-101));
         }
         clock.forward(INTERVAL);
-        turn();
+        runReaper();
         assertEquals(Long.MAX_VALUE, reaper.nextDeadlineMillis(clock.monotonicMillis()));
         assertEquals(List.of(), applyAll());
-        turn();
+        runReaper();
         assertEquals(List.of("/c"), applyAll());
     }
 
@@ -208,15 +208,18 @@ class ContainerReaperTest {
         }
         applyAll();
         clock.forward(INTERVAL);
-        turn();
-        assertEquals(clock.monotonicMillis(), reaper.nextDeadlineMillis(clock.monotonicMillis()), "more to look at");
-        turn();
+        runReaper();
+        assertEquals(
+                clock.monotonicMillis(),
+                reaper.nextDeadlineMillis(clock.monotonicMillis()),
+                "the sweep continues at once");
+        runReaper();
         assertEquals(clock.monotonicMillis() + INTERVAL, reaper.nextDeadlineMillis(clock.monotonicMillis()));
     }
 
     @Test
     void noWakeupIsScheduledWithNothingToSweep() {
-        turn();
+        runReaper();
         assertEquals(Long.MAX_VALUE, reaper.nextDeadlineMillis(clock.monotonicMillis()));
         create(OpCode.CREATE_CONTAINER, "/c", 0);
         applyAll();
@@ -224,7 +227,7 @@ class ContainerReaperTest {
     }
 
     /** Ignores proposals, because the test applies them. */
-    private static final class DeafConsensus implements Consensus {
+    private static final class IgnoringConsensus implements Consensus {
         @Override
         public void start(Replica replica, long lastZxid) {}
 
