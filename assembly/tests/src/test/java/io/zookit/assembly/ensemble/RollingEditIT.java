@@ -63,12 +63,14 @@ class RollingEditIT {
                 .with("reconfigEnabled=true", "standaloneEnabled=false")
                 .startAll()) {
             Member first = ensemble.member(1);
+            // The session is the first write. stored-membership refuses a directory without one.
+            first.connect().close();
             ensemble.member(2).end();
             first.end();
             first.start(without(ensemble.lines(first), ensemble.member(2)));
             first.process().awaitLine("no_previous_quorum");
             ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
-                    .expect(2, "no quorum of the previous voters", "stored-membership --replace CONFIG");
+                    .expect(2, "no quorum of the previous voters", "stored-membership --replace \"$CONFIG\"");
         }
     }
 

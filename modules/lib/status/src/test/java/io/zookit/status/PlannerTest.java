@@ -386,6 +386,13 @@ class PlannerTest {
     }
 
     @Test
+    void anEditBeforeTheFirstWriteCanBeUndone() {
+        lines = lines("1");
+        waiting(1, NO_PREVIOUS_QUORUM).memberIds(Field.PREVIOUS_MEMBER_IDS, THREE).set(Field.ZXID, 0);
+        assertPlans("stop 1, restore_lines 123, start 123");
+    }
+
+    @Test
     void anEditIsNotAppliedIfNoNewVoterHasData() {
         lines = lines("1:observer", "4", "5", "6");
         waiting(1, NO_PREVIOUS_QUORUM);
