@@ -332,9 +332,10 @@ final class Planner {
     /** Returns the plans for members whose edited server lines wait for a quorum of the previous membership. */
     private List<Plan> afterMembershipEdit(EnsembleConfig config, List<Plan> startPlans) {
         // Before the ensemble's first write, members without data have a stored membership too.
-        Optional<EnsembleConfig> previous = (members.withData().isEmpty() ? members.ids() : members.withData()).stream()
-                .flatMap(id -> members.get(id).report().memberIds(Field.PREVIOUS_MEMBER_IDS).stream())
-                .findFirst();
+        Optional<EnsembleConfig> previous = (members.withData().isEmpty() ? members.ids() : members.withData())
+                .stream()
+                        .flatMap(id -> members.get(id).report().memberIds(Field.PREVIOUS_MEMBER_IDS).stream())
+                        .findFirst();
         List<Plan> plans = new ArrayList<>();
         if (previous.isEmpty() || isQuorum(previous.get(), config.voters())) {
             plans.addAll(startPlans);

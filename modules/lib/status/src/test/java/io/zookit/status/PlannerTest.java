@@ -388,7 +388,9 @@ class PlannerTest {
     @Test
     void anEditBeforeTheFirstWriteCanBeUndone() {
         lines = lines("1");
-        waiting(1, NO_PREVIOUS_QUORUM).memberIds(Field.PREVIOUS_MEMBER_IDS, THREE).set(Field.ZXID, 0);
+        waiting(1, NO_PREVIOUS_QUORUM)
+                .memberIds(Field.PREVIOUS_MEMBER_IDS, THREE)
+                .set(Field.ZXID, 0);
         assertPlans("stop 1, restore_lines 123, start 123");
     }
 
