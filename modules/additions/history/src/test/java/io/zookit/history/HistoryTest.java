@@ -63,6 +63,7 @@ final class HistoryTest {
         log.close();
     }
 
+    /** Returns one line per change in a subtree, such as {@code setData /a -old+new}, and {@code gap} for missing transactions. */
     private static List<String> changes(HistoryQueries history, String path) {
         List<String> lines = new ArrayList<>();
         history.changes(path, true, null, null, new HistoryQueries.Listener() {
@@ -118,8 +119,9 @@ final class HistoryTest {
         }
         History indexed = log.history();
         states.forEach((zxid, nodes) -> {
-            String top = List.copyOf(nodes.keySet()).get(random.nextInt(nodes.size()));
-            for (String path : List.of("/a", "/a/a", top.startsWith("/zookeeper") || top.equals("/") ? "/ab" : top)) {
+            String randomPath = List.copyOf(nodes.keySet()).get(random.nextInt(nodes.size()));
+boolean isReserved = randomPath.startsWith("/zookeeper") || randomPath.equals("/");
+            for (String path : List.of("/a", "/a/a", isReserved ? "/ab" : randomPath)) {
                 Map<String, RecordedLog.Node> expected = new TreeMap<>(nodes);
                 expected.keySet().removeIf(each -> !(each + "/").startsWith(path + "/"));
                 Moment moment = random.nextBoolean() ? Moment.ofZxid(zxid) : Moment.ofTime(times.get(zxid));
@@ -132,11 +134,15 @@ final class HistoryTest {
             }
         });
         for (String path : List.of("/", "/a", "/a-b", "/ab/a", "/" + "long".repeat(60), "/none")) {
-            assertEquals(changes(log.history(null, LIMITS), path), changes(indexed, path), "seed " + seed);
+            assertEquals(changes(unindexed(), path), changes(indexed, path), "seed " + seed);
         }
     }
 
-    private RemoteHistory remote(QueryLimits limits, long pageBytes) {
+    private History unindexed() {
+return log.history(null, LIMITS);
+}
+
+private RemoteHistory remote(QueryLimits limits, long pageBytes) {
         return new RemoteHistory(
                 (path, request) -> {
                     ByteArrayOutputStream response = new ByteArrayOutputStream();
@@ -207,6 +213,7 @@ final class HistoryTest {
                 .lastDeletion("/gone", null, 1_000));
     }
 
+    /** Logs one random transaction on a path of depth 1 to 3 whose parent exists and is not ephemeral. */
     private void writeRandomly(Random random) {
         List<String> names = List.of("a", "ab", "a-b", "é", "long".repeat(60));
         StringBuilder text = new StringBuilder();
@@ -274,13 +281,13 @@ final class HistoryTest {
         }
         log.snapshot();
         log.set("/rare", "last");
-        AtomicLong steps = new AtomicLong();
-        QueryLimits counting = new QueryLimits(4_096, "", steps::incrementAndGet);
+        AtomicLong visitedRecords = new AtomicLong();
+        QueryLimits counting = new QueryLimits(4_096, "", visitedRecords::incrementAndGet);
         List<String> expected = changes(log.history(null, counting), "/rare");
         assertEquals(expected, changes(log.history(), "/rare"));
-        steps.set(0);
+        visitedRecords.set(0);
         assertEquals(expected, changes(log.history(log.indexes(), counting), "/rare"));
-        assertTrue(steps.get() < 6_000, steps::toString);
+        assertTrue(visitedRecords.get() < 6_000, visitedRecords::toString);
         assertEquals(
                 59_941, changes(log.history(log.indexes(), counting), "/busy").size(), "in 4 KiB of state");
     }
@@ -299,7 +306,7 @@ final class HistoryTest {
         log.snapshot();
         log.set("/many", "x");
         History indexed = log.history();
-        assertEquals(changes(log.history(null, LIMITS), "/many"), changes(indexed, "/many"));
+        assertEquals(changes(unindexed(), "/many"), changes(indexed, "/many"));
         for (int i = 0; i < 300; i++) {
             assertEquals(2, changes(indexed, "/many/" + i % 50 + "-" + i).size());
         }
@@ -463,18 +470,15 @@ final class HistoryTest {
     void aCorruptSegmentIsAGap(boolean indexed) throws IOException {
         log.create("/a", "1");
         log.storage.log().sync();
-        log.set("/a", "FLIPPED");
-        for (int i = 0; i < 20; i++) {
-            log.set("/a", "2");
-            log.storage.log().sync();
-        }
+log.set("/a", "FLIPPED");
+writeTwentySyncedUpdates();
         log.snapshot();
         log.set("/a", "3");
         Path first = files("", "log.").get(0);
         if (indexed) {
             assertEquals(23, changes(log.history(), "/a").size());
         }
-        corruptKeepingTime(first, "FLIPPED");
+        flipBitKeepingModifiedTime(first, "FLIPPED");
         History history = log.history();
         assertEquals(List.of("create /a +1", "gap", "setData /a -2+3"), changes(history, "/a"));
         assertEquals(1, history.warnings().size());
@@ -484,11 +488,8 @@ final class HistoryTest {
     void damageThatAnIndexHasHiddenDoesNotMakeAnEarlierStateCurrent() throws IOException {
         log.create("/a", "1");
         log.storage.log().sync();
-        log.set("/a", "FLIPPED");
-        for (int i = 0; i < 20; i++) {
-            log.set("/a", "2");
-            log.storage.log().sync();
-        }
+log.set("/a", "FLIPPED");
+writeTwentySyncedUpdates();
         log.snapshot();
         long last = log.set("/a", "3");
         log.storage.log().sync();
@@ -496,9 +497,10 @@ final class HistoryTest {
             Files.delete(snapshot);
         }
         assertEquals(last, log.history().end().zxid());
-        corruptKeepingTime(files("", "log.").get(0), "FLIPPED");
+        flipBitKeepingModifiedTime(files("", "log.").get(0), "FLIPPED");
 
         History history = log.history();
+        // The index hides the corruption until a query reads the record.
         assertEquals(last, history.end().zxid());
         assertThrows(CorruptStorageException.class, () -> history.read("/a", true, null));
         assertTrue(log.history().end().zxid() < last);
@@ -511,10 +513,7 @@ final class HistoryTest {
         long first = log.delete("/a");
         log.storage.log().sync();
         log.create("/a", "FLIPPED");
-        for (int i = 0; i < 20; i++) {
-            log.set("/a", "2");
-            log.storage.log().sync();
-        }
+        writeTwentySyncedUpdates();
         log.delete("/a");
         log.snapshot();
         log.create("/b", "1");
@@ -522,7 +521,7 @@ final class HistoryTest {
         if (indexed) {
             log.history().range();
         }
-        corruptKeepingTime(files("", "log.").get(0), "FLIPPED");
+        flipBitKeepingModifiedTime(files("", "log.").get(0), "FLIPPED");
 
         History history = log.history();
         String refusal = assertThrows(HistoryException.class, () -> history.lastDeletion("/a", null, 0))
@@ -536,7 +535,15 @@ final class HistoryTest {
         assertEquals(later, history.lastDeletion("/b", null, 0).deletion().lastZxid());
     }
 
-    private static void corruptKeepingTime(Path file, String text) throws IOException {
+    private void writeTwentySyncedUpdates() {
+for (int i = 0; i < 20; i++) {
+log.set("/a", "2");
+log.storage.log().sync();
+}
+}
+
+/** Corrupts the record that contains the text. An existing index of the file still appears to be current. */
+private static void flipBitKeepingModifiedTime(Path file, String text) throws IOException {
         FileTime modified = Files.getLastModifiedTime(file);
         byte[] bytes = Files.readAllBytes(file);
         bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
@@ -560,10 +567,12 @@ final class HistoryTest {
         }
         log.delete("/app/old");
         log.timeMillis += 60_000;
+        // The recursive delete starts here, a minute after the unrelated delete of /app/old.
         long first = log.delete("/app/box/1");
         log.session = 0;
         log.write(new Txn.Delete(OpCode.DELETE_CONTAINER, "/app/box"));
         log.session = 0x99;
+        // Another session writes and deletes concurrently. Its delete is not restored.
         log.set("/app/y", "written meanwhile");
         log.delete("/app/consumed");
         log.snapshot();
@@ -703,6 +712,7 @@ final class HistoryTest {
         assertNull(emptied.ancestors().get("/"));
     }
 
+    /** One transaction is written with a clock that is eight hours ahead or behind, so one time matches two states. */
     @ParameterizedTest
     @ValueSource(longs = {28_800_000, -28_800_000})
     void aTimeThatTheLogPassesTwiceIsRefusedWithItsCandidates(long clockError) {
@@ -724,16 +734,17 @@ final class HistoryTest {
         assertEquals(
                 1, log.history().lastDeletion("/other", null, 1_000).deletion().znodes());
 
-        Moment ambiguous = clockError > 0 ? late : early;
-        for (History history : List.of(log.history(), log.history(null, LIMITS))) {
+        boolean clockAhead = clockError > 0;
+Moment ambiguous = clockAhead ? late : early;
+        for (History history : List.of(log.history(), unindexed())) {
             String refusal = assertThrows(HistoryException.class, () -> history.read("/a", true, ambiguous))
                     .getMessage();
-            for (long candidate : clockError > 0 ? List.of(unrelated, good) : List.of(old, wrong)) {
+            for (long candidate : clockAhead ? List.of(unrelated, good) : List.of(old, wrong)) {
                 assertTrue(refusal.contains("after " + Zxid.text(candidate) + " ("), refusal);
             }
             assertEquals(
-                    Map.of("/a", clockError > 0 ? "old" : "good"),
-                    data(history.read("/a", true, clockError > 0 ? early : late)));
+                    Map.of("/a", clockAhead ? "old" : "good"),
+                    data(history.read("/a", true, clockAhead ? early : late)));
         }
     }
 }

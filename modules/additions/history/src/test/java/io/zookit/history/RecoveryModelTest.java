@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 final class RecoveryModelTest {
-    private static final String TOP = "/app";
+    private static final String ROOT = "/app";
 
     /** How often each outcome occurred, so that the test cannot pass by refusing everything. */
     private final Map<String, Integer> outcomes = new TreeMap<>();
@@ -78,34 +78,36 @@ final class RecoveryModelTest {
 
         private final RecordedLog log;
         private final SplittableRandom random;
-        private final boolean faulty;
-        private final boolean busy;
-        private final boolean lags;
+        private final boolean hasLogFaults;
+        private final boolean hasConcurrentWriter;
+        private final boolean logLags;
         private final RecordedSession session;
         private final List<Removal> removals = new ArrayList<>();
         private final Map<Long, NavigableMap<String, RecordedLog.Node>> states = new TreeMap<>();
+        /** The znodes that the operator removed in the most recent recursive delete. */
         private final Map<String, RecordedLog.Node> lastDeletion = new TreeMap<>();
 
         /** The data that other clients have written during the recovery; empty if they have deleted the znode. */
-        private final Map<String, Optional<String>> concurrent = new TreeMap<>();
+        private final Map<String, Optional<String>> concurrentWrites = new TreeMap<>();
 
         private boolean recovering;
+        /** Whether the log has stopped receiving transactions for the rest of the scenario. */
         private boolean stalled;
 
         Scenario(RecordedLog log, int seed) {
             this.log = log;
             this.random = new SplittableRandom(seed);
-            this.faulty = random.nextBoolean();
-            this.busy = random.nextBoolean();
+            this.hasLogFaults = random.nextBoolean();
+            this.hasConcurrentWriter = random.nextBoolean();
             // Rare, because the history waits for a log that lags.
-            this.lags = seed % 300 == 7;
-            this.session = new RecordedSession(log, this::interfere);
+            this.logLags = seed % 300 == 7;
+            this.session = new RecordedSession(log, this::maybeWriteConcurrently);
         }
 
         void run() {
             log.write(new Txn.CreateSession(10_000));
             for (int deletions = 1 + random.nextInt(3); deletions > 0; deletions--) {
-                if (lags && deletions == 1) {
+                if (logLags && deletions == 1) {
                     stalled = true;
                     log.logging = false;
                 }
@@ -121,7 +123,7 @@ final class RecoveryModelTest {
             History history = log.history(null, new QueryLimits(1 << 26, "", () -> {}));
             assertEquals(
                     stalled,
-                    history.awaitLog(null, session.sync(), () -> LiveSubtree.lastChangeZxid(session, TOP))
+                    history.awaitLog(null, session.sync(), () -> LiveSubtree.lastChangeZxid(session, ROOT))
                             .isPresent());
             if (stalled) {
                 count("lag");
@@ -131,7 +133,7 @@ final class RecoveryModelTest {
                 query(history);
             } catch (HistoryException refusal) {
                 assertEquals(HistoryException.Reason.NOT_FOUND, refusal.reason());
-                assertTrue(faulty || refusal.getMessage().contains("zkTool.sh recover"), refusal::getMessage);
+                assertTrue(hasLogFaults || refusal.getMessage().contains("zkTool.sh recover"), refusal::getMessage);
                 count("refused");
             }
         }
@@ -142,7 +144,7 @@ final class RecoveryModelTest {
                 case 0 ->
                     check(
                             "recover",
-                            history.read(TOP, true, Moment.ofZxid(zxid)),
+                            history.read(ROOT, true, Moment.ofZxid(zxid)),
                             SubtreeRecovery.Mode.MIRROR,
                             states.get(zxid));
                 case 1 -> {
@@ -152,48 +154,49 @@ final class RecoveryModelTest {
                             .forEach(each -> lost.putIfAbsent(each.path(), each.node()));
                     check(
                             "deleted-since",
-                            history.deletedSince(TOP, Moment.ofZxid(zxid + 1)).subtree(),
+                            history.deletedSince(ROOT, Moment.ofZxid(zxid + 1)).subtree(),
                             SubtreeRecovery.Mode.CREATE_MISSING,
                             lost);
                 }
                 default -> {
-                    DeletedSubtree deleted = history.lastDeletion(TOP, null, History.PAUSE_MILLIS);
+                    DeletedSubtree deleted = history.lastDeletion(ROOT, null, History.PAUSE_MILLIS);
                     SubtreeRecovery.Mode mode =
                             random.nextBoolean() ? SubtreeRecovery.Mode.CREATE_MISSING : SubtreeRecovery.Mode.OVERWRITE;
                     // A warning that deletes are missing leaves only the concurrent writes to check.
                     boolean warned = deleted.notes().stream().anyMatch(note -> note.startsWith("The history"));
-                    assertTrue(faulty || !warned, deleted.notes()::toString);
+                    assertTrue(hasLogFaults || !warned, deleted.notes()::toString);
                     count(warned ? "warned" : "chosen");
                     check(warned ? "part" : "undelete", deleted.subtree(), mode, warned ? Map.of() : lastDeletion);
                 }
             }
         }
 
+        /** Runs a recovery, and asserts that each znode is restored, is reported as not restored, or was written concurrently. */
         private void check(
-                String command, PastSubtree found, SubtreeRecovery.Mode mode, Map<String, RecordedLog.Node> truth) {
+                String command, PastSubtree found, SubtreeRecovery.Mode mode, Map<String, RecordedLog.Node> expected) {
             Map<String, RecordedLog.Node> before = subtree();
             SubtreeRecovery recovery = new SubtreeRecovery(session, found.source(0), mode);
             recovering = true;
             recovery.run(true, new Report());
-            assertTrue(busy || before.toString().equals(subtree().toString()), "the dry run has changed the tree");
+            assertTrue(hasConcurrentWriter || before.toString().equals(subtree().toString()), "the dry run has changed the tree");
             Map<String, Action> actions = new TreeMap<>();
             List<String> notes = recovery.run(false, new Report((action, path) -> actions.put(path, action)));
 
             Map<String, RecordedLog.Node> after = subtree();
-            concurrent.forEach((path, data) -> data.ifPresent(
+            concurrentWrites.forEach((path, data) -> data.ifPresent(
                     value -> assertEquals(value, text(after.get(path)), "a write to " + path + " was lost")));
-            Set<String> paths = new TreeSet<>(truth.keySet());
+            Set<String> paths = new TreeSet<>(expected.keySet());
             paths.addAll(before.keySet());
-            paths.removeAll(concurrent.keySet());
+            paths.removeAll(concurrentWrites.keySet());
             for (String path : paths) {
                 Action action = actions.getOrDefault(path, Action.KEEP);
                 count(action.name());
                 if (action == Action.CONFLICT || action == Action.DIFFERENT || action == Action.SKIP) {
                     assertFalse(notes.isEmpty(), path);
-                    assertTrue(busy || action == Action.DIFFERENT, path);
+                    assertTrue(hasConcurrentWriter || action == Action.DIFFERENT, path);
                     assertEquals(text(before.get(path)), text(after.get(path)), path);
-                } else if (truth.containsKey(path)) {
-                    assertRestored(path, truth.get(path), after.get(path), action);
+                } else if (expected.containsKey(path)) {
+                    assertRestored(path, expected.get(path), after.get(path), action);
                 } else if (!found.znodes().containsKey(path)) {
                     assertEquals(
                             mode == SubtreeRecovery.Mode.MIRROR ? null : text(before.get(path)),
@@ -216,34 +219,34 @@ final class RecoveryModelTest {
         }
 
         /** Sets, creates, deletes or recreates the znode that the recovery is about to read or write. */
-        private void interfere(String path) {
+        private void maybeWriteConcurrently(String path) {
             if (!recovering
-                    || !busy
+                    || !hasConcurrentWriter
                     || random.nextInt(10) > 0
-                    || !path.matches(TOP + "(/[a-z])*")
+                    || !path.matches(ROOT + "(/[a-z])*")
                     || log.tree.find(ZnodePath.parent(path)) == null) {
                 return;
             }
             log.session = APPLICATION;
-            concurrent
+            concurrentWrites
                     .getOrDefault(path, Optional.empty())
                     .ifPresent(value ->
                             assertEquals(value, text(subtree().get(path)), "a write to " + path + " was lost"));
             if (isLeaf(path) && random.nextBoolean()) {
                 log.delete(path);
-                concurrent.put(path, Optional.empty());
+                concurrentWrites.put(path, Optional.empty());
                 if (random.nextBoolean()) {
                     return;
                 }
             }
-            concurrent.put(path, Optional.of(put(path)));
+            concurrentWrites.put(path, Optional.of(put(path)));
         }
 
         private void applicationWrites(int count) {
             for (int i = 0; i < count; i++) {
                 log.session = APPLICATION;
                 Set<String> paths = subtree().keySet();
-                String path = paths.isEmpty() ? TOP : pick(paths);
+                String path = paths.isEmpty() ? ROOT : pick(paths);
                 switch (paths.isEmpty() ? 0 : random.nextInt(6)) {
                     case 0 -> put(path);
                     case 1 ->
@@ -253,7 +256,7 @@ final class RecoveryModelTest {
                                 log.tree.find(path).aversion() + 1));
                     default -> put(path + "/" + (char) ('a' + random.nextInt(4)));
                 }
-                fault();
+                maybeInjectLogFault();
             }
         }
 
@@ -266,20 +269,20 @@ final class RecoveryModelTest {
                 if (!lastDeletion.isEmpty() && (!isLeaf(path) || (givesUp && random.nextInt(6) == 0))) {
                     return;
                 }
-                boolean consumed = withWorker && !lastDeletion.isEmpty() && !path.equals(TOP) && random.nextInt(5) == 0;
+                boolean consumed = withWorker && !lastDeletion.isEmpty() && !path.equals(ROOT) && random.nextInt(5) == 0;
                 RecordedLog.Node node = subtree().get(path);
                 log.session = consumed ? APPLICATION : operator;
                 removals.add(new Removal(log.delete(path), path, node));
                 if (!consumed) {
                     lastDeletion.put(path, node);
                 }
-                fault();
+                maybeInjectLogFault();
                 applicationWrites(random.nextInt(12) == 0 ? 1 : 0);
             }
         }
 
-        private void fault() {
-            if (!faulty || stalled) {
+        private void maybeInjectLogFault() {
+            if (!hasLogFaults || stalled) {
                 return;
             }
             if (!log.logging) {
@@ -320,7 +323,8 @@ final class RecoveryModelTest {
         }
 
         private NavigableMap<String, RecordedLog.Node> subtree() {
-            return log.nodes().subMap(TOP, true, TOP + "0", false);
+            // '0' is the character after '/', so this range holds the root and its descendants.
+            return log.nodes().subMap(ROOT, true, ROOT + "0", false);
         }
 
         private <T> T pick(Set<T> values) {

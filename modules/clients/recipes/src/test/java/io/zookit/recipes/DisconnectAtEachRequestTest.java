@@ -35,12 +35,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Two clients use a recipe, and one of them loses its connection, or its session with it, at each of its requests in turn. */
 @Tag("slow")
 class DisconnectAtEachRequestTest {
-    private static final int STEPS_MAX = 24;
+    private static final int REQUESTS_MAX = 24;
     /** Only a failing test reaches this timeout. */
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** All runs wait for reconnects most of the time. */
-    private final ExecutorService runs = Executors.newFixedThreadPool(STEPS_MAX);
+    private final ExecutorService executor = Executors.newFixedThreadPool(REQUESTS_MAX);
 
     private LocalServer server;
     private Client other;
@@ -53,87 +53,89 @@ class DisconnectAtEachRequestTest {
 
     @AfterEach
     void stop() {
-        runs.shutdownNow();
+        executor.shutdownNow();
         other.close();
         server.close();
     }
 
     /** The outcome of a persistent write, as reported to its caller. */
-    private enum Made {
-        YES,
-        NO,
-        PERHAPS;
+    private enum Outcome {
+        APPLIED,
+        NOT_APPLIED,
+        UNKNOWN;
 
         /** Asserts that the reported outcome matches the actual one. */
-        void check(boolean isThere) {
-            assertTrue(this == PERHAPS || isThere == (this == YES), () -> this + ", but it is " + isThere);
+        void check(boolean applied) {
+            assertTrue(this == UNKNOWN || applied == (this == APPLIED), () -> this + ", but applied is " + applied);
         }
     }
 
     /** A write that outlives its session. */
     private interface Write {
         /** Returns whether the write took effect. */
-        boolean by(Client client, String path) throws Exception;
+        boolean run(Client client, String path) throws Exception;
     }
 
-    private static Made make(Write write, Client client, String path) throws Exception {
+    private static Outcome attempt(Write write, Client client, String path) throws Exception {
         try {
-            return write.by(client, path) ? Made.YES : Made.NO;
+            return write.run(client, path) ? Outcome.APPLIED : Outcome.NOT_APPLIED;
         } catch (ClientException failure) {
-            return failure.mayHaveHappened() ? Made.PERHAPS : Made.NO;
+            return failure.mayHaveHappened() ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
         }
     }
 
-    /** The actions of the client whose connection breaks. */
-    private interface Use {
-        void by(Client client, String path) throws Exception;
+    
+    private interface ClientAction {
+        void run(Client client, String path) throws Exception;
     }
 
     /**
-     * @param use has to succeed unless the session is lost
-     * @param afterwards what the other client finds then, whatever was lost
+     * Runs an action once per request index, in parallel and on separate paths, with a disconnect at that request.
+     *
+     * @param action must succeed unless the session is lost
+     * @param verification runs afterward with the other client, and must always succeed
      */
-    private void breakEachStep(Loss loss, Use use, Use afterwards) throws Exception {
-        List<Future<Boolean>> ends = new ArrayList<>();
-        for (int i = 0; i < STEPS_MAX; i++) {
-            int step = i;
-            ends.add(runs.submit(() -> {
-                String path = "/step-" + step;
-                try (DisconnectingProxy link = new DisconnectingProxy(server.port(), loss, step)) {
+    private void disconnectAtEachRequest(Loss loss, ClientAction action, ClientAction verification) throws Exception {
+        List<Future<Boolean>> disconnected = new ArrayList<>();
+        for (int i = 0; i < REQUESTS_MAX; i++) {
+            int requestIndex = i;
+            disconnected.add(executor.submit(() -> {
+                String path = "/step-" + requestIndex;
+                try (DisconnectingProxy proxy = new DisconnectingProxy(server.port(), loss, requestIndex)) {
                     try {
-                        use.by(link.client(), path);
+                        action.run(proxy.client(), path);
                     } catch (ClientException failure) {
                         if (!loss.isOfSession() || failure.code() != ErrorCode.SESSION_EXPIRED) {
-                            throw new AssertionError("step " + step, failure);
+                            throw new AssertionError("request " + requestIndex, failure);
                         }
                     }
-                    afterwards.by(other, path);
-                    return link.hasBroken();
+                    verification.run(other, path);
+                    return proxy.hasBroken();
                 } catch (AssertionError failure) {
-                    throw new AssertionError("step " + step, failure);
+                    throw new AssertionError("request " + requestIndex, failure);
                 }
             }));
         }
-        assertTrue(ends.get(0).get());
-        for (Future<Boolean> end : ends) {
-            end.get();
+        assertTrue(disconnected.get(0).get(), "the first run was disconnected");
+        for (Future<Boolean> run : disconnected) {
+            run.get();
         }
-        assertFalse(ends.get(STEPS_MAX - 1).get(), "there are more steps");
+        assertFalse(disconnected.get(REQUESTS_MAX - 1).get(), "the action sends more than REQUESTS_MAX requests");
     }
 
     @ParameterizedTest
     @EnumSource
     void lockIsAcquiredAndReleased(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> Lock.exclusive(client, path).close(),
-                (client, path) -> assertTrue(Lock.exclusive(client, path, LONG).isPresent()));
+                (client, path) -> assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
     }
 
     @ParameterizedTest
     @EnumSource
     void waitForAHeldLockTimesOut(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     try (Lock lock = Lock.exclusive(other, path)) {
@@ -141,13 +143,13 @@ class DisconnectAtEachRequestTest {
                         assertTrue(lock.token() > 0);
                     }
                 },
-                (client, path) -> assertTrue(Lock.exclusive(client, path, LONG).isPresent()));
+                (client, path) -> assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
     }
 
     @ParameterizedTest
     @EnumSource
     void candidatesLeadInSequence(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     try (Election first = Election.join(other, path, "first");
@@ -160,31 +162,31 @@ class DisconnectAtEachRequestTest {
                 },
                 (client, path) -> {
                     try (Election next = Election.join(client, path, "next")) {
-                        assertTrue(next.awaitLead(LONG));
+                        assertTrue(next.awaitLead(TIMEOUT));
                     }
                 });
     }
 
     /**
-     * Like {@link #breakEachStep}, for a write that outlives its session. Its reported outcome must be correct.
+     * Like {@link #disconnectAtEachRequest}, for a write that outlives its session. Its reported outcome must be correct.
      *
-     * @param find checks with the other client whether the write took effect
+     * @param wasApplied checks with the other client whether the write took effect
      */
-    private void writeAtEachStep(Loss loss, Write write, Write find) throws Exception {
-        Map<String, Made> made = new ConcurrentHashMap<>();
-        breakEachStep(
+    private void disconnectWriteAtEachRequest(Loss loss, Write write, Write wasApplied) throws Exception {
+        Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
-                    made.put(path, make(write, client, path));
-                    assertTrue(loss.isOfSession() || made.get(path) == Made.YES, "no session was lost");
+                    outcomes.put(path, attempt(write, client, path));
+                    assertTrue(loss.isOfSession() || outcomes.get(path) == Outcome.APPLIED, "no session was lost");
                 },
-                (client, path) -> made.get(path).check(find.by(client, path)));
+                (client, path) -> outcomes.get(path).check(wasApplied.run(client, path)));
     }
 
     @ParameterizedTest
     @EnumSource
     void anItemIsPutOnce(Loss loss) throws Exception {
-        writeAtEachStep(
+        disconnectWriteAtEachRequest(
                 loss,
                 (client, path) -> {
                     new WorkQueue(client, path).put(new byte[] {1});
@@ -202,7 +204,7 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource
     void anItemIsDoneOnce(Loss loss) throws Exception {
-        writeAtEachStep(
+        disconnectWriteAtEachRequest(
                 loss,
                 (client, path) -> {
                     new WorkQueue(other, path).put(new byte[] {1});
@@ -215,20 +217,20 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource
     void aReleasedItemGoesToTheNextConsumer(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     new WorkQueue(other, path).put(new byte[] {1});
                     new WorkQueue(client, path).take().close();
                 },
                 (client, path) -> assertTrue(
-                        new WorkQueue(client, path).take(LONG).orElseThrow().done()));
+                        new WorkQueue(client, path).take(TIMEOUT).orElseThrow().done()));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
     void memberJoinsAndLeaves(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     Group.Member member =
@@ -241,17 +243,17 @@ class DisconnectAtEachRequestTest {
                     client.blocking().sync("/");
                 },
                 (client, path) -> {
-                    CountDownLatch gone = new CountDownLatch(1);
+                    CountDownLatch emptied = new CountDownLatch(1);
                     try (Group group = Group.follow(
                             client,
                             path,
                             members -> {
                                 if (members.isEmpty()) {
-                                    gone.countDown();
+                                    emptied.countDown();
                                 }
                             },
                             failure -> {})) {
-                        gone.await();
+                        emptied.await();
                         assertTrue(Group.join(client, path, "name", "other").isPresent(), group.toString());
                     }
                 });
@@ -260,16 +262,16 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
     void bothEnterAndLeaveABarrierTogether(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
-                    FutureTask<Boolean> meeting = new FutureTask<>(() -> {
+                    FutureTask<Boolean> otherParty = new FutureTask<>(() -> {
                         Barrier.enter(other, path, 2).leave();
                         return true;
                     });
-                    new Thread(meeting).start();
+                    new Thread(otherParty).start();
                     Barrier.enter(client, path, 2).leave();
-                    assertTrue(meeting.get());
+                    assertTrue(otherParty.get());
                 },
                 (client, path) -> {});
     }
@@ -277,7 +279,7 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource
     void aConfigurationIsPublishedOnce(Loss loss) throws Exception {
-        writeAtEachStep(
+        disconnectWriteAtEachRequest(
                 loss,
                 (client, path) -> {
                     other.blocking().create(path, new byte[] {1}, CreateMode.PERSISTENT);
@@ -293,7 +295,7 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource
     void configurationUpdateIsDelivered(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     other.blocking().create(path, new byte[] {1}, CreateMode.PERSISTENT);
@@ -309,7 +311,7 @@ class DisconnectAtEachRequestTest {
     @ParameterizedTest
     @EnumSource(names = {"REQUEST", "ANSWER"})
     void numbersIncrease(Loss loss) throws Exception {
-        breakEachStep(
+        disconnectAtEachRequest(
                 loss,
                 (client, path) -> {
                     int first = Numbers.next(other, path);

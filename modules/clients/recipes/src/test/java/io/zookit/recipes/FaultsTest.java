@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class FaultsTest {
     /** Only a failing test reaches this timeout. */
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private LocalServer server;
     private FaultyLink link;
@@ -97,8 +97,8 @@ class FaultsTest {
         item.close();
         link.heal();
         parents.forEach(parent -> other.blocking().setAccessList(parent, Acl.OPEN_UNSAFE, Client.ANY_VERSION));
-        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent());
-        assertTrue(queue.take(LONG).isPresent());
+        assertTrue(Lock.exclusive(other, "/lock", TIMEOUT).isPresent());
+        assertTrue(queue.take(TIMEOUT).isPresent());
         left.await();
     }
 
@@ -112,9 +112,7 @@ class FaultsTest {
         BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
         Group.follow(link.client(), "/group", seen::add, seen::add);
         assertEquals(Map.of("a", "old"), seen.take());
-        link.loseTheAnswerTo(OpCode.SYNC);
-        var unused = link.client().sync("/");
-        link.awaitLoss();
+        disconnect();
         restarted.close();
         Group.join(other, "/group", "a", "new");
         link.heal();
@@ -170,6 +168,7 @@ class FaultsTest {
         other.blocking().create("/counter", new byte[] {0}, CreateMode.PERSISTENT);
         link.loseTheAnswerTo(OpCode.SET_DATA);
         FutureTask<Integer> publish = new FutureTask<>(() -> Configuration.publish(link.client(), "/counter", old -> {
+            // The other client writes the same value first, so this update fails, but its error response is lost.
             if (old[0] == 0) {
                 other.blocking().set("/counter", new byte[] {1}, 0);
             }
@@ -229,7 +228,7 @@ class FaultsTest {
                 .blocking()
                 .delete("/lock/" + link.client().blocking().children("/lock").get(0), Client.ANY_VERSION);
         lock.close();
-        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent());
+        assertTrue(Lock.exclusive(other, "/lock", TIMEOUT).isPresent());
     }
 
     @Test
@@ -257,9 +256,9 @@ class FaultsTest {
         assertTrue(item.done());
 
         queue.put(new byte[] {3});
-        try (FaultyLink own = new FaultyLink(server.port())) {
-            WorkQueue.Item taken = new WorkQueue(own.client(), "/queue").take();
-            assertMayHaveHappened(own, OpCode.MULTI, client -> taken.done());
+        try (FaultyLink faultyLink = new FaultyLink(server.port())) {
+            WorkQueue.Item taken = new WorkQueue(faultyLink.client(), "/queue").take();
+            assertMayHaveHappened(faultyLink, OpCode.MULTI, client -> taken.done());
         }
         assertEquals(Optional.empty(), queue.take(Duration.ZERO));
 
@@ -273,25 +272,32 @@ class FaultsTest {
         assertEquals(2, Numbers.next(other, "/numbers"));
     }
 
-    private interface Write {
+    private void disconnect() throws Exception {
+link.loseTheAnswerTo(OpCode.SYNC);
+var unused = link.client().sync("/");
+link.awaitLoss();
+}
+
+private interface Write {
         void by(Client client) throws Exception;
     }
 
     private void assertMayHaveHappened(OpCode lost, Write write) throws Exception {
-        try (FaultyLink own = new FaultyLink(server.port())) {
-            assertMayHaveHappened(own, lost, write);
+        try (FaultyLink faultyLink = new FaultyLink(server.port())) {
+            assertMayHaveHappened(faultyLink, lost, write);
         }
     }
 
-    private static void assertMayHaveHappened(FaultyLink own, OpCode lost, Write write) throws Exception {
-        own.loseTheAnswerTo(lost);
+    /** Drops the response to a request and then expires the session. The write must report an unknown outcome. */
+    private static void assertMayHaveHappened(FaultyLink faultyLink, OpCode lost, Write write) throws Exception {
+        faultyLink.loseTheAnswerTo(lost);
         FutureTask<Boolean> writing = new FutureTask<>(() -> {
-            write.by(own.client());
+            write.by(faultyLink.client());
             return true;
         });
         new Thread(writing).start();
-        own.awaitLoss();
-        own.healWithoutSession();
+        faultyLink.awaitLoss();
+        faultyLink.healWithoutSession();
         ExecutionException end = assertThrows(ExecutionException.class, writing::get);
         assertTrue(((ClientException) end.getCause()).mayHaveHappened(), end::toString);
     }
@@ -299,7 +305,7 @@ class FaultsTest {
     @Test
     void interruptWhileEnqueuingLeavesNoLockNode() throws Exception {
         interruptAt(OpCode.GET_DATA, () -> Lock.exclusive(link.client(), "/lock"));
-        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent(), "there is a place that is no one's");
+        assertTrue(Lock.exclusive(other, "/lock", TIMEOUT).isPresent(), "an orphaned lock znode remains");
     }
 
     @Test
@@ -307,9 +313,10 @@ class FaultsTest {
         WorkQueue queue = new WorkQueue(other, "/queue");
         queue.put(new byte[] {1});
         interruptAt(OpCode.MULTI, () -> new WorkQueue(link.client(), "/queue").take());
-        assertTrue(queue.take(LONG).isPresent(), "there is a claim that is no one's");
+        assertTrue(queue.take(TIMEOUT).isPresent(), "an orphaned claim remains");
     }
 
+    /** Interrupts the work while it waits for the response to a request. */
     private void interruptAt(OpCode request, Callable<?> work) throws Exception {
         link.holdTheAnswerTo(request);
         FutureTask<?> task = new FutureTask<>(work);
@@ -328,15 +335,13 @@ class FaultsTest {
         Lock lock = Lock.exclusive(link.client(), "/lock");
         link.refuse(OpCode.MULTI);
         lock.close();
-        assertTrue(Lock.exclusive(other, "/lock", LONG).isPresent(), "its place is still there");
+        assertTrue(Lock.exclusive(other, "/lock", TIMEOUT).isPresent(), "the lock znode remains");
     }
 
     /** Without a server, neither a response nor an event can end the wait. */
     @Test
     void timeoutExpiresWithoutAServer() throws Exception {
-        link.loseTheAnswerTo(OpCode.SYNC);
-        var unused = link.client().sync("/");
-        link.awaitLoss();
+        disconnect();
         assertEquals(Optional.empty(), Lock.exclusive(link.client(), "/lock", Duration.ZERO));
     }
 
@@ -360,8 +365,8 @@ class FaultsTest {
     /** The recipes create missing ancestors, but cannot create the chroot. */
     @Test
     void missingChrootFailsWithoutRetries() {
-        try (Client below = Client.connect(ClientOptions.of(server.connectString() + "/missing"))) {
-            ClientException failure = assertThrows(ClientException.class, () -> Group.join(below, "/", "name", "text"));
+        try (Client chrooted = Client.connect(ClientOptions.of(server.connectString() + "/missing"))) {
+            ClientException failure = assertThrows(ClientException.class, () -> Group.join(chrooted, "/", "name", "text"));
             assertEquals(ErrorCode.NO_NODE, failure.code());
             assertEquals(Optional.empty(), other.blocking().stat("/missing", null));
         }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(ints = {100, 1_000, 10_000})
 class RecipeCostTest {
     private static final String PATH = "/recipe";
-    private static final String ID = new UUID(0, 0) + "-";
+    private static final String UUID_PREFIX = new UUID(0, 0) + "-";
     private static final int BATCH = 100;
 
     @Parameter
@@ -64,6 +64,7 @@ class RecipeCostTest {
         server.close();
     }
 
+    /** Creates {@link #size} sequential children of the recipe's znode. */
     private void populate(IntFunction<String> name) {
         for (int first = 0; first < size; first += BATCH) {
             others.blocking()
@@ -82,10 +83,10 @@ class RecipeCostTest {
         populate(i -> prefix);
     }
 
-    private void assertCost(String operation, long requestsMax, long bytesMax, Executable use) throws Throwable {
+    private void assertCost(String operation, long requestsMax, long bytesMax, Executable action) throws Throwable {
         long requestsBefore = link.requests();
         long bytesBefore = link.bytes();
-        use.execute();
+        action.execute();
         // This request follows those that the recipe has sent in the background.
         client.blocking().sync("/");
         long requests = link.requests() - requestsBefore - 1;
@@ -149,13 +150,13 @@ class RecipeCostTest {
             member.close();
             assertEquals(size, sizes.take());
         });
-        Client twoMembers = Client.connect(ClientOptions.of(server.connectString()));
+        Client sessionWithTwoMembers = Client.connect(ClientOptions.of(server.connectString()));
         for (int i = 1; i <= 2; i++) {
-            Group.join(twoMembers, PATH, "name" + i, "address");
+            Group.join(sessionWithTwoMembers, PATH, "name" + i, "address");
             assertEquals(size + i, sizes.take());
         }
         assertCost("observe the end of a session", 2, 500, () -> {
-            twoMembers.close();
+            sessionWithTwoMembers.close();
             for (Object seen = sizes.take(); !seen.equals(size); seen = sizes.take()) {
                 assertEquals(size + 1, seen);
             }
@@ -167,7 +168,7 @@ class RecipeCostTest {
 
     @Test
     void lock() throws Throwable {
-        List.of("lock-", "__rlock__", "__READ__").forEach(suffix -> populate("read-" + ID + suffix));
+        List.of("lock-", "__rlock__", "__READ__").forEach(suffix -> populate("read-" + UUID_PREFIX + suffix));
         assertCost("shared lock", 6, 2_500 + 190L * size, () -> Lock.shared(client, PATH)
                 .close());
         assertCost(
@@ -179,7 +180,7 @@ class RecipeCostTest {
 
     @Test
     void election() throws Throwable {
-        populate("candidate-" + ID);
+        populate("candidate-" + UUID_PREFIX);
         assertCost("candidacy", 7, 1_500 + 61L * size, () -> {
             try (Election candidate = Election.join(client, PATH, "name")) {
                 assertFalse(candidate.awaitLead(Duration.ZERO));
@@ -189,8 +190,8 @@ class RecipeCostTest {
 
     @Test
     void barrier() throws Throwable {
-        populate("in-" + ID);
-        populate(i -> "out-in-%s%010d-%s".formatted(ID, i, ID));
+        populate("in-" + UUID_PREFIX);
+        populate(i -> "out-in-%s%010d-%s".formatted(UUID_PREFIX, i, UUID_PREFIX));
         assertCost("last to enter and leave", 13, 3_000 + 375L * size, () -> Barrier.enter(client, PATH, size + 1)
                 .leave());
     }

@@ -52,9 +52,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTest {
     private static final long OLDER = Zxid.of(4, 7);
     /** The zxid of a snapshot from the leader of a new epoch. It covers the whole previous epoch. */
-    private static final long EPOCH_BEGINS = Zxid.of(5, 0);
+    private static final long NEWEST = Zxid.of(5, 0);
 
-    private static final StorageException DAMAGED = new CorruptStorageException("a bit has changed");
+    private static final StorageException CORRUPT = new CorruptStorageException("a bit has changed");
     private static final StorageException UNREADABLE =
             new StorageException("the disk does not give it", new IOException("Input/output error"));
 
@@ -65,36 +65,37 @@ class RecoveryTest {
     /** The content of the newest snapshot, if reading it does not fail. */
     private Consumer<SnapshotSink> newestContent = sink -> {};
 
-    private List<Long> stored = List.of(EPOCH_BEGINS, OLDER);
+    private List<Long> snapshotZxids = List.of(NEWEST, OLDER);
 
     /**
      * Recovers from both snapshots and a log.
      *
-     * @param newest the failure of reading the newest snapshot
+     * @param newestFailure the failure of reading the newest snapshot
      * @return the last recovered zxid
      */
-    private long recovered(StorageException newest, long... logged) {
+    private long recoverLastZxid(StorageException newestFailure, long... logged) {
         log.clear();
         for (long zxid : logged) {
             log.add(zxid);
         }
-        return recover(storage(newest)).lastZxid();
+        return recover(storage(newestFailure)).lastZxid();
     }
 
     @Test
     void corruptSnapshotFallsBackToTheOlderSnapshotAndLog() {
-        assertEquals(Zxid.of(5, 1), recovered(DAMAGED, Zxid.of(4, 8), Zxid.of(4, 9), Zxid.of(5, 1)));
+        assertEquals(Zxid.of(5, 1), recoverLastZxid(CORRUPT, Zxid.of(4, 8), Zxid.of(4, 9), Zxid.of(5, 1)));
     }
 
+    /** The time of each transaction in this log is the counter of its zxid. */
     @Test
     void theFirstTransactionAfterTheSnapshotDatesIt() {
         log.addAll(List.of(Zxid.of(4, 8), Zxid.of(4, 9), Zxid.of(5, 1)));
-        assertEquals(8, recover(storage(DAMAGED)).firstReplayedMillis());
+        assertEquals(8, recover(storage(CORRUPT)).firstReplayedMillis());
     }
 
     @Test
     void logStartingAfterACorruptSnapshotCannotReplaceIt() {
-        StorageException refusal = assertThrows(StorageException.class, () -> recovered(DAMAGED, Zxid.of(5, 1)));
+        StorageException refusal = assertThrows(StorageException.class, () -> recoverLastZxid(CORRUPT, Zxid.of(5, 1)));
         assertTrue(
                 String.valueOf(refusal.getMessage()).contains("the transactions in between are missing"),
                 refusal::getMessage);
@@ -102,8 +103,8 @@ class RecoveryTest {
 
     @Test
     void unreadableSnapshotWithPossibleDataLossFailsStartupWithItsCause() {
-        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(5, 1))));
-        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recovered(UNREADABLE, Zxid.of(4, 8))));
+        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recoverLastZxid(UNREADABLE, Zxid.of(5, 1))));
+        assertSame(UNREADABLE, assertThrows(StorageException.class, () -> recoverLastZxid(UNREADABLE, Zxid.of(4, 8))));
     }
 
     @Test
@@ -111,7 +112,7 @@ class RecoveryTest {
         znodes = RecoveryApplier.CHANGES_AT_ONCE + 20_000;
         LongStream.rangeClosed(1, znodes).forEach(counter -> log.add(OLDER + counter));
 
-        DataTree tree = recover(storage(DAMAGED)).tree();
+        DataTree tree = recover(storage(CORRUPT)).tree();
 
         assertEquals(OLDER + znodes, tree.lastZxid());
         for (int number = 0; number < znodes; number++) {
@@ -139,10 +140,11 @@ class RecoveryTest {
         newestContent = sink -> writeWrongDigest(sink, ofLeaf);
         log.add(Zxid.of(5, 1));
         Recovery.Recovered<Sessions> used = recover(storage(null));
-        assertEquals(EPOCH_BEGINS, used.snapshotZxid());
-        assertEquals(EPOCH_BEGINS, used.mismatchZxid());
+        assertEquals(NEWEST, used.snapshotZxid());
+        assertEquals(NEWEST, used.mismatchZxid());
         assertNotNull(used.tree().find("/a"));
 
+        // Now the log continues the older snapshot, which can therefore replace the newest.
         log.add(OLDER + 1);
         Recovery.Recovered<Sessions> replaced = recover(storage(null));
         assertEquals(OLDER, replaced.snapshotZxid());
@@ -161,9 +163,9 @@ class RecoveryTest {
     @ParameterizedTest
     @EnumSource
     void onlyACompletePreloadReplacesReadingTheSnapshot(Transfer transfer) {
-        stored = List.of();
+        snapshotZxids = List.of();
         List<Thread> threads = new CopyOnWriteArrayList<>();
-        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), task -> {
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(CORRUPT), new TreeOptions(true, true), task -> {
             Thread thread = new Thread(task);
             threads.add(thread);
             return thread;
@@ -187,11 +189,12 @@ class RecoveryTest {
             }
         }
         threads.forEach(thread -> assertDoesNotThrow(() -> thread.join()));
-        stored = List.of(OLDER);
+        snapshotZxids = List.of(OLDER);
 
-        Recovery.Recovered<Sessions> first = recover(storage(DAMAGED), preloader);
-        Recovery.Recovered<Sessions> second = recover(storage(DAMAGED), preloader);
+        Recovery.Recovered<Sessions> first = recover(storage(CORRUPT), preloader);
+        Recovery.Recovered<Sessions> second = recover(storage(CORRUPT), preloader);
 
+        // The preloaded root has many children; the stored snapshot has only /zookeeper. A preload is used once.
         boolean isUsed = transfer == Transfer.COMPLETE;
         assertEquals(isUsed ? count : 1, first.tree().find("/").childCount());
         assertEquals(1, second.tree().find("/").childCount());
@@ -201,11 +204,11 @@ class RecoveryTest {
 
     @Test
     void aMemberWithDataDoesNotPreload() {
-        SnapshotPreloader preloader = new SnapshotPreloader(storage(DAMAGED), new TreeOptions(true, true), Thread::new);
-        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
-        stored = List.of();
+        SnapshotPreloader preloader = new SnapshotPreloader(storage(CORRUPT), new TreeOptions(true, true), Thread::new);
+        assertTrue(preloader.begin(NEWEST).isEmpty());
+        snapshotZxids = List.of();
         log.add(1L);
-        assertTrue(preloader.begin(EPOCH_BEGINS).isEmpty());
+        assertTrue(preloader.begin(NEWEST).isEmpty());
     }
 
     private static Recovery.Recovered<Sessions> recover(Storage storage) {
@@ -238,40 +241,41 @@ class RecoveryTest {
         }
     }
 
-    private static <T> T of(Class<T> type, InvocationHandler answers) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
+    private static <T> T stub(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private Storage storage(StorageException newest) {
-        SnapshotStore snapshots = of(SnapshotStore.class, (proxy, method, arguments) -> {
+    /** Returns a storage with the snapshots and the log of this test. Reading the newest snapshot throws the failure, if there is one. */
+    private Storage storage(StorageException newestFailure) {
+        SnapshotStore snapshots = stub(SnapshotStore.class, (proxy, method, arguments) -> {
             if (method.getName().equals("zxids")) {
-                return stored;
+                return snapshotZxids;
             }
-            if (arguments[0].equals(EPOCH_BEGINS)) {
-                if (newest != null) {
-                    throw newest;
+            if (arguments[0].equals(NEWEST)) {
+                if (newestFailure != null) {
+                    throw newestFailure;
                 }
                 newestContent.accept((SnapshotSink) arguments[1]);
                 return null;
             }
-            writeTo((SnapshotSink) arguments[1]);
+            writeOlderSnapshot((SnapshotSink) arguments[1]);
             return null;
         });
-        TransactionLog transactions = of(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
+        TransactionLog transactions = stub(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "firstZxid" -> log.isEmpty() ? 0 : log.first();
             case "precedingZxid" -> 0L;
             case "lastZxid" -> log.isEmpty() ? 0 : log.last();
             default -> new Reader(log.tailSet((Long) arguments[0], false));
         });
-        return of(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
+        return stub(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "log" -> transactions;
             case "snapshots" -> snapshots;
-            case "values" -> of(ValueStore.class, (values, get, name) -> null);
+            case "values" -> stub(ValueStore.class, (values, get, name) -> null);
             default -> "here";
         });
     }
 
-    private void writeTo(SnapshotSink sink) {
+    private void writeOlderSnapshot(SnapshotSink sink) {
         PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
         for (String path : List.of("/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota")) {
             sink.node(path, ByteBuffer.allocate(0), Acl.OPEN_UNSAFE, stat);
@@ -285,16 +289,16 @@ class RecoveryTest {
 
     /** A transaction for each zxid, which changes nothing. */
     private static final class Reader implements LogReader {
-        private final NavigableSet<Long> left;
+        private final NavigableSet<Long> remaining;
         private long zxid;
 
-        Reader(NavigableSet<Long> left) {
-            this.left = new TreeSet<>(left);
+        Reader(NavigableSet<Long> remaining) {
+            this.remaining = new TreeSet<>(remaining);
         }
 
         @Override
         public boolean next() {
-            Long first = left.pollFirst();
+            Long first = remaining.pollFirst();
             zxid = first == null ? zxid : first;
             return first != null;
         }

@@ -23,17 +23,15 @@ class InProcessTransportTest {
     private static final PeerFacts PEER = new PeerFacts(ADDRESS, ADDRESS, List.of());
 
     /** The events so far, in order. */
-    private final List<String> seen = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    /** Consumes only complete lines. */
-    private final Lines server = new Lines("server");
-
-    private final Lines client = new Lines("client");
-    private final InProcessTransport door = new InProcessTransport(new Steps());
+    private final LineReceiver server = new LineReceiver("server");
+    private final LineReceiver client = new LineReceiver("client");
+    private final InProcessTransport transport = new InProcessTransport(new ManualTransport());
 
     /** A transport that runs on the test's thread. */
-    private final class Steps implements Transport {
+    private final class ManualTransport implements Transport {
         @Override
         public InetSocketAddress start(InetSocketAddress address, int backlog, ConnectionHandler handler) {
             return address;
@@ -57,53 +55,56 @@ class InProcessTransportTest {
         @Override
         public ByteReceiver opened(Connection opened) {
             connection = opened;
-            seen.add("opened");
+            events.add("opened");
             return server;
         }
 
         @Override
         public void batchEnded() {
-            seen.add("batch");
+            events.add("batch ended");
         }
     }
 
-    private final class Lines implements ByteReceiver {
+    /** Consumes complete lines and records their first 20 characters. If it is not reading, it consumes nothing and pauses. */
+    private final class LineReceiver implements ByteReceiver {
         private final String name;
-        private boolean takes = true;
+        private boolean reading = true;
 
-        Lines(String name) {
+        LineReceiver(String name) {
             this.name = name;
         }
 
         @Override
         public boolean received(ByteBuffer bytes) {
             String text = StandardCharsets.US_ASCII.decode(bytes.duplicate()).toString();
-            int end = takes ? text.lastIndexOf('\n') + 1 : 0;
-            seen.add((name + " " + text.substring(0, Math.min(end, 20))).strip());
-            bytes.position(bytes.position() + end);
-            return takes;
+            int consumed = reading ? text.lastIndexOf('\n') + 1 : 0;
+            String excerpt = text.substring(0, Math.min(consumed, 20)).strip();
+            events.add(name + (reading ? " read " + excerpt : " paused"));
+            bytes.position(bytes.position() + consumed);
+            return reading;
         }
 
         @Override
         public void taken() {
-            seen.add(name + " is taken from");
+            events.add(name + " output drained");
         }
 
         @Override
         public void closed() {
-            seen.add(name + " closed");
+            events.add(name + " closed");
         }
     }
 
     private final Pipeline pipeline = new Pipeline();
 
-    private List<String> run() {
+    /** Runs the queued tasks, and returns the events since the previous call. */
+    private List<String> runTasks() {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
-        List<String> now = List.copyOf(seen);
-        seen.clear();
-        return now;
+        List<String> recorded = List.copyOf(events);
+events.clear();
+return recorded;
     }
 
     private static ByteBuffer bytes(String text) {
@@ -111,71 +112,71 @@ class InProcessTransportTest {
     }
 
     private Connection connect() {
-        door.start(ADDRESS, -1, pipeline);
-        return door.connect(PEER, client);
+        transport.start(ADDRESS, -1, pipeline);
+        return transport.connect(PEER, client);
     }
 
     @Test
     void connectBeforeStartupFails() {
-        assertThrows(ServerBusyException.class, () -> door.connect(PEER, client));
+        assertThrows(ServerBusyException.class, () -> transport.connect(PEER, client));
     }
 
     @Test
     void messagesArriveCompleteAndInOrder() {
-        Connection end = connect();
-        end.send(bytes("one\ntw"));
-        assertEquals(List.of("opened", "server one", "batch"), run());
-        assertEquals(2, end.pendingBytes());
-        end.send(bytes("o\n"));
-        pipeline.connection.send(bytes("answer\n"));
-        assertEquals(List.of("server two", "batch", "client answer"), run());
-        assertEquals(0, end.pendingBytes());
+        Connection clientEnd = connect();
+        clientEnd.send(bytes("one\ntw"));
+        assertEquals(List.of("opened", "server read one", "batch ended"), runTasks());
+        assertEquals(2, clientEnd.pendingBytes());
+        clientEnd.send(bytes("o\n"));
+        pipeline.connection.send(bytes("response\n"));
+        assertEquals(List.of("server read two", "batch ended", "client read response"), runTasks());
+        assertEquals(0, clientEnd.pendingBytes());
         assertEquals(PEER, pipeline.connection.peer());
     }
 
     @Test
     void pausedEndReceivesRemainingDataOnResume() {
-        Connection end = connect();
-        server.takes = false;
-        end.send(bytes("one\n"));
-        assertEquals(List.of("opened", "server", "batch"), run());
-        end.send(bytes("two\n"));
-        assertEquals(List.of(), run());
-        server.takes = true;
+        Connection clientEnd = connect();
+        server.reading = false;
+        clientEnd.send(bytes("one\n"));
+        assertEquals(List.of("opened", "server paused", "batch ended"), runTasks());
+        clientEnd.send(bytes("two\n"));
+        assertEquals(List.of(), runTasks());
+        server.reading = true;
         pipeline.connection.resumeReading();
-        assertEquals(List.of("server one\ntwo", "batch"), run());
+        assertEquals(List.of("server read one\ntwo", "batch ended"), runTasks());
     }
 
     @Test
     void clientThatReadsNoResponsesIsPaused() {
-        Connection end = connect();
-        run();
-        client.takes = false;
+        Connection clientEnd = connect();
+        runTasks();
+        client.reading = false;
         pipeline.connection.send(bytes("x".repeat(100_000) + "\n"));
-        end.send(bytes("more\n"));
-        assertEquals(List.of("client"), run());
-        client.takes = true;
-        end.resumeReading();
-        assertEquals(List.of("client xxxxxxxxxxxxxxxxxxxx", "server is taken from", "server more", "batch"), run());
+        clientEnd.send(bytes("more\n"));
+        assertEquals(List.of("client paused"), runTasks());
+        client.reading = true;
+        clientEnd.resumeReading();
+        assertEquals(List.of("client read xxxxxxxxxxxxxxxxxxxx", "server output drained", "server read more", "batch ended"), runTasks());
     }
 
     @Test
     void dataSentBeforeCloseIsDelivered() {
-        Connection end = connect();
-        run();
+        Connection clientEnd = connect();
+        runTasks();
         pipeline.connection.send(bytes("last\n"));
         pipeline.connection.close();
         pipeline.connection.send(bytes("too late\n"));
-        assertEquals(List.of("client last", "server closed", "client closed"), run());
-        end.send(bytes("more\n"));
-        end.close();
-        assertEquals(List.of(), run());
+        assertEquals(List.of("client read last", "server closed", "client closed"), runTasks());
+        clientEnd.send(bytes("more\n"));
+        clientEnd.close();
+        assertEquals(List.of(), runTasks());
     }
 
     @Test
     void throwingReceiverClosesItsConnection() {
-        door.start(ADDRESS, -1, pipeline);
-        Connection end = door.connect(PEER, new ByteReceiver() {
+        transport.start(ADDRESS, -1, pipeline);
+        Connection clientEnd = transport.connect(PEER, new ByteReceiver() {
             @Override
             public boolean received(ByteBuffer bytes) {
                 throw new IllegalStateException("a bug");
@@ -183,22 +184,22 @@ class InProcessTransportTest {
 
             @Override
             public void closed() {
-                seen.add("closed");
+                events.add("closed");
             }
         });
-        run();
-        pipeline.connection.send(bytes("answer\n"));
-        assertEquals(List.of("server closed", "closed"), run());
-        assertEquals(0, end.pendingBytes());
+        runTasks();
+        pipeline.connection.send(bytes("response\n"));
+        assertEquals(List.of("server closed", "closed"), runTasks());
+        assertEquals(0, clientEnd.pendingBytes());
     }
 
     @Test
     void bothEndsAreNotifiedWhenTheTransportCloses() {
-        Connection end = connect();
-        run();
-        end.send(bytes("never taken\n"));
-        door.close();
-        assertEquals(List.of("server closed", "client closed"), run());
-        assertThrows(ServerBusyException.class, () -> door.connect(PEER, client));
+        Connection clientEnd = connect();
+        runTasks();
+        clientEnd.send(bytes("never read\n"));
+        transport.close();
+        assertEquals(List.of("server closed", "client closed"), runTasks());
+        assertThrows(ServerBusyException.class, () -> transport.connect(PEER, client));
     }
 }

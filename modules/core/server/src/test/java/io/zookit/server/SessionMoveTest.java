@@ -1,5 +1,6 @@
 package io.zookit.server;
 
+import io.zookit.model.ErrorCode;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,8 +39,9 @@ class SessionMoveTest {
     private final List<RawClient> clients = new ArrayList<>();
     private RawClient relay;
     private ConnectResponse session;
+    /** The zxid of the first heartbeat. After a move, the new member replays the events that follow it. */
     private long cursor;
-    private int firstPlace;
+    private int initialMember;
     private int protocolVersion;
 
     @BeforeAll
@@ -61,10 +63,10 @@ class SessionMoveTest {
 
     @BeforeEach
     void open() {
-        firstPlace = ensemble.follower();
-        relay = connect(firstPlace);
+        initialMember = ensemble.follower();
+        relay = connect(initialMember);
         session = relay.handshake(RelayConnect.ABILITY, 0, TIMEOUT_MILLIS, 0, new byte[16]);
-        RelayNotice first = notice(relay);
+        RelayNotice first = readNotice(relay);
         assertEquals(RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS | RelayNotice.REPLAYS_ALL_READS, first.flags());
         cursor = first.zxid();
     }
@@ -95,22 +97,22 @@ class SessionMoveTest {
         List<String> original = framesThrough(4);
         assertEquals(10, original.size(), original::toString);
 
-        for (int place = 0; place < 3; place++) {
-            move(place, place + 1);
+        for (int member = 0; member < 3; member++) {
+            move(member, member + 1);
             setWatches(Xid.RELAY_WATCHES, watches);
             writes.run();
             assertEquals(original, framesThrough(4));
         }
         create(5, OpCode.CREATE, "/a/y/new");
-        assertEquals("/a/y/new", eventPath(next()));
-        assertEquals(0, next().error());
+        assertEquals("/a/y/new", eventPath(nextFrame()));
+        assertEquals(0, nextFrame().error());
         create(6, OpCode.CREATE, "/a/x");
-        assertEquals("/a", eventPath(next()), "the one-time watch has fired");
+        assertEquals("/a", eventPath(nextFrame()), "the one-time watch has fired");
     }
 
     @Test
     void missedEventsAreCheckedAgainstTheAclOfTheirTime() {
-        RawClient other = plain(ensemble.leader());
+        RawClient other = openPlainSession(ensemble.leader());
         other.create("/b", "", 0);
         setPermissions(other, Permissions.ALL & ~Permissions.READ);
         other.setData("/b", "hidden", -1);
@@ -121,16 +123,16 @@ class SessionMoveTest {
         move(ensemble.otherFollower(), 1);
         setWatches(Xid.RELAY_WATCHES, List.of(List.of(), List.of(), List.of(), List.of("/b"), List.of()));
         relay.request(OpCode.PING, body -> {});
-        assertEquals(cursor, next().zxid(), "a ping must not skip the missed events");
+        assertEquals(cursor, nextFrame().zxid(), "a ping must not skip the missed events");
         create(1, OpCode.CREATE, "/b2");
-        assertEquals("/b", eventPath(next()));
-        assertEquals(visible, next().zxid());
-        assertEquals(1, next().xid());
+        assertEquals("/b", eventPath(nextFrame()));
+        assertEquals(visible, nextFrame().zxid());
+        assertEquals(1, nextFrame().xid());
     }
 
     @Test
     void anExpiredTokenAheadOfItsRenewalDoesNotDisturbTheReplay() {
-        plain(ensemble.leader()).call(OpCode.CREATE, body -> {
+        openPlainSession(ensemble.leader()).call(OpCode.CREATE, body -> {
             body.writeString("/token");
             body.writeBuffer(null);
             body.writeAcls(List.of(new Acl(Permissions.ALL, new Id("token", "alice"))));
@@ -143,11 +145,11 @@ class SessionMoveTest {
         }
         setWatches(Xid.RELAY_WATCHES, List.of(List.of("/token"), List.of(), List.of(), List.of(), List.of()));
         create(1, OpCode.CREATE, "/token/child");
-        assertEquals("/token", eventPath(next()));
-        assertEquals(0, next().error());
+        assertEquals("/token", eventPath(nextFrame()));
+        assertEquals(0, nextFrame().error());
         assertEquals(
                 RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS | RelayNotice.REPLAYS_ALL_READS,
-                notice(relay).flags());
+                readNotice(relay).flags());
     }
 
     @Test
@@ -156,7 +158,7 @@ class SessionMoveTest {
         assertEquals(0, authenticate("alice").zxid());
 
         protocolVersion = RelayConnect.ABILITY;
-        move(firstPlace, 2);
+        move(initialMember, 2);
         assertTrue(authenticate("alice").zxid() < 0);
     }
 
@@ -164,9 +166,9 @@ class SessionMoveTest {
     void aMoveNeverTakesTheSessionFromANewerConnection() {
         RawClient newer = connect(ensemble.otherFollower());
         newer.handshake(0, TIMEOUT_MILLIS, session.sessionId(), session.password());
-        assertEquals(Kind.CLOSE, lastNotice(relay));
-        for (int place = 0; place < 3; place++) {
-            assertEquals(Kind.CLOSE, lastNotice(attempt(place, place + 1)));
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
+        for (int member = 0; member < 3; member++) {
+            assertEquals(Kind.CLOSE, nextNonHeartbeat(attemptMove(member, member + 1)));
         }
         assertEquals(0, newer.create("/c", "", 0).error());
     }
@@ -174,55 +176,55 @@ class SessionMoveTest {
     @Test
     void aDelayedAttemptDoesNotUndoALaterOne() {
         move(ensemble.leader(), 2);
-        assertEquals(Kind.CLOSE, lastNotice(attempt(firstPlace, 1)));
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(attemptMove(initialMember, 1)));
         create(1, OpCode.CREATE, "/d");
-        assertEquals(0, next().error());
+        assertEquals(0, nextFrame().error());
     }
 
     @Test
     void aWriteIsNotExecutedAfterALaterOne() {
         create(2, OpCode.CREATE, "/e");
-        next();
+        nextFrame();
         move(ensemble.leader(), 1);
         create(1, OpCode.CREATE, "/e/late");
-        assertEquals(Kind.CLOSE, lastNotice(relay));
-        assertEquals(-101, plain(firstPlace).exists("/e/late", false).error());
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
+        assertEquals(ErrorCode.NO_NODE.code(), openPlainSession(initialMember).exists("/e/late", false).error());
     }
 
     @Test
     void aDifferentRequestUnderTheSameXidOnlyClosesItsConnection() {
         create(1, OpCode.CREATE, "/f");
-        next();
-        move(firstPlace, 1);
+        nextFrame();
+        move(initialMember, 1);
         send(1, OpCode.RECONFIG, body -> body.writeRaw(new byte[20], 0, 20));
-        assertEquals(Kind.CLOSE, lastNotice(relay));
-        assertEquals(0, plain(firstPlace).exists("/f", false).error());
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
+        assertEquals(0, openPlainSession(initialMember).exists("/f", false).error());
     }
 
     @Test
     void aStoppingMemberAsksToLeaveAndRecoversTheOutcomes() {
         create(1, OpCode.CREATE2, "/g");
-        Frame original = next();
-        ensemble.stop(firstPlace);
-        ensemble.start(firstPlace);
+        Frame original = nextFrame();
+        ensemble.stop(initialMember);
+        ensemble.start(initialMember);
         ensemble.awaitServing();
-        assertEquals(Kind.LEAVE, lastNotice(relay));
-        move(firstPlace, 1);
+        assertEquals(Kind.LEAVE, nextNonHeartbeat(relay));
+        move(initialMember, 1);
         create(1, OpCode.CREATE2, "/g");
-        assertArrayEquals(original.body(), next().body());
+        assertArrayEquals(original.body(), nextFrame().body());
 
         create(2, OpCode.CREATE, "/g/new");
-        assertEquals(0, next().error());
-        assertEquals(Kind.CLOSE, lastNotice(attempt(firstPlace, 1)));
+        assertEquals(0, nextFrame().error());
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(attemptMove(initialMember, 1)));
         for (String metric : List.of("session_moves", "session_moves_refused", "session_move_recovered_writes")) {
-            ensemble.awaitAnswer(firstPlace, "mntr", "zk_" + metric + "\t1\n");
+            ensemble.awaitAnswer(initialMember, "mntr", "zk_" + metric + "\t1\n");
         }
     }
 
     @Test
     void heartbeatsAdvanceTheCursorOfAnIdleSession() {
-        long zxid = plain(firstPlace).create("/h", "", 0).zxid();
-        for (int i = 0; notice(relay).zxid() < zxid; i++) {
+        long zxid = openPlainSession(initialMember).create("/h", "", 0).zxid();
+        for (int i = 0; readNotice(relay).zxid() < zxid; i++) {
             assertTrue(i < 10);
         }
     }
@@ -230,59 +232,60 @@ class SessionMoveTest {
     @Test
     void aMemberThatIsBehindRefusesWithoutEndingTheSession() {
         cursor += 1_000;
-        assertEquals(Kind.LEAVE, lastNotice(attempt(firstPlace, 1)));
+        assertEquals(Kind.LEAVE, nextNonHeartbeat(attemptMove(initialMember, 1)));
         create(1, OpCode.CREATE, "/i");
-        assertEquals(0, next().error());
+        assertEquals(0, nextFrame().error());
     }
 
     @Test
     void anOversizedFrameIsADeliberateClose() {
         relay.sendBytes(new byte[] {0x7F, 0, 0, 0});
-        assertEquals(Kind.CLOSE, lastNotice(relay));
+        assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
     }
 
-    private RawClient connect(int place) {
-        RawClient client = RawClient.connect(ensemble.address(place));
+    private RawClient connect(int member) {
+        RawClient client = RawClient.connect(ensemble.address(member));
         clients.add(client);
         return client;
     }
 
-    private RawClient plain(int place) {
-        RawClient client = connect(place);
+    private RawClient openPlainSession(int member) {
+        RawClient client = connect(member);
         client.handshake(0, TIMEOUT_MILLIS, 0, new byte[16]);
         return client;
     }
 
-    private RawClient attempt(int place, int number) {
+    private RawClient attemptMove(int member, int attemptNumber) {
         // Opening a session brings the member up to date.
-        plain(place);
-        RawClient client = connect(place);
+        openPlainSession(member);
+        RawClient client = connect(member);
         ConnectRequest request = new ConnectRequest(
                 protocolVersion, 0, TIMEOUT_MILLIS, session.sessionId(), session.password(), false, true);
         JuteWriter frame = new JuteWriter(256);
-        new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(cursor, number, 0, true, true))
+        new RelayConnect(request, 50, null, new byte[0], new RelayConnect.Move(cursor, attemptNumber, 0, true, true))
                 .write(frame);
         client.sendBytes(frame.toByteArray());
         return client;
     }
 
-    private void move(int place, int number) {
-        relay = attempt(place, number);
+    /** Moves the session to a member, and continues on the new connection. */
+    private void move(int member, int attemptNumber) {
+        relay = attemptMove(member, attemptNumber);
         JuteReader response = JuteReader.of(relay.readAfterHeartbeats());
         assertEquals(protocolVersion, response.readInt());
         assertEquals(TIMEOUT_MILLIS, response.readInt());
-        assertEquals(cursor, notice(relay).zxid());
+        assertEquals(cursor, readNotice(relay).zxid());
     }
 
-    private static RelayNotice notice(RawClient client) {
+    private static RelayNotice readNotice(RawClient client) {
         byte[] frame = client.readFrame();
         assertEquals(Xid.RELAY_NOTICE, JuteReader.of(frame).readInt());
         return RelayNotice.read(JuteReader.of(frame));
     }
 
-    private static Kind lastNotice(RawClient client) {
-        Kind kind = notice(client).kind();
-        return kind == Kind.HEARTBEAT ? lastNotice(client) : kind;
+    private static Kind nextNonHeartbeat(RawClient client) {
+        Kind kind = readNotice(client).kind();
+        return kind == Kind.HEARTBEAT ? nextNonHeartbeat(client) : kind;
     }
 
     private Frame authenticate(String token) {
@@ -291,19 +294,19 @@ class SessionMoveTest {
             body.writeString("token");
             body.writeString(token);
         });
-        return next();
+        return nextFrame();
     }
 
-    private Frame next() {
+    private Frame nextFrame() {
         Frame frame = relay.read();
-        return frame.xid() == Xid.RELAY_NOTICE ? next() : frame;
+        return frame.xid() == Xid.RELAY_NOTICE ? nextFrame() : frame;
     }
 
     private List<String> framesThrough(int xid) {
         List<String> frames = new ArrayList<>();
         Frame frame;
         do {
-            frame = next();
+            frame = nextFrame();
             frames.add(frame.xid() + " " + frame.zxid() + " " + frame.error() + " " + Arrays.toString(frame.body()));
         } while (frame.xid() != xid);
         return frames;
@@ -324,12 +327,13 @@ class SessionMoveTest {
         });
     }
 
+    /** Sets the data, exists, child, persistent and persistent recursive watches, in this order. */
     private void setWatches(int xid, List<List<String>> watches) {
         send(xid, OpCode.SET_WATCHES2, body -> {
             body.writeLong(cursor);
             watches.forEach(body::writeStrings);
         });
-        assertEquals(xid, next().xid());
+        assertEquals(xid, nextFrame().xid());
     }
 
     private void create(int xid, OpCode code, String path) {

@@ -1,5 +1,6 @@
 package io.zookit.tree;
 
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -23,8 +24,8 @@ class ChildTableTest {
     private static final PersistedStat STAT = new PersistedStat(1, 1, 0, 0, 0, 0, 0, 0, 1);
 
     private final AclTable acls = new AclTable();
-    private final NameHash names = new NameHash(7);
-    private final ChildTable table = new ChildTable(null, new LeafStore(names, acls, false));
+    private final NameHash nameHash = new NameHash(7);
+    private final ChildTable table = new ChildTable(null, new LeafStore(nameHash, acls, false));
     private final HeapUsage usage = new HeapUsage();
 
     private int slotCount() {
@@ -40,7 +41,7 @@ class ChildTableTest {
     }
 
     private int hash(String name) {
-        return names.of(name, 0, name.length());
+        return nameHash.of(name, 0, name.length());
     }
 
     private Znode find(String name) {
@@ -57,7 +58,13 @@ class ChildTableTest {
         return listed;
     }
 
-    private void add(Znode child) {
+    private List<Znode> addChildren(int count) {
+List<Znode> children = IntStream.range(0, count).mapToObj(i -> node("child-" + i)).toList();
+children.forEach(this::add);
+return children;
+}
+
+private void add(Znode child) {
         table.add(child, hash(child.name()), usage);
     }
 
@@ -96,12 +103,7 @@ class ChildTableTest {
 
     @Test
     void releasesItsPagesAsItIsEmptied() {
-        List<Znode> children = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) {
-            Znode child = node("child-" + i);
-            children.add(child);
-            add(child);
-        }
+        List<Znode> children = addChildren(20_000);
         assertTrue(slotCount() >= 20_000, "slots: " + slotCount());
         assertTrue(slotCount() <= 60_000, "slots: " + slotCount());
         for (Znode child : children.subList(0, 19_990)) {
@@ -115,12 +117,7 @@ class ChildTableTest {
 
     @Test
     void completesDeferredShrinking() {
-        List<Znode> children = new ArrayList<>();
-        for (int i = 0; i < 5000; i++) {
-            Znode child = node("child-" + i);
-            children.add(child);
-            add(child);
-        }
+        List<Znode> children = addChildren(5000);
         int grown = slotCount();
         for (Znode child : children.subList(0, 3000)) {
             remove(child, false);
@@ -138,27 +135,28 @@ class ChildTableTest {
         for (int i = 0; i < 50_000; i++) {
             add(node(String.format("lock-%010d", i)));
         }
-        int fewest = Integer.MAX_VALUE;
+        int smallestPageSize = Integer.MAX_VALUE;
         for (long position = 0; position < ChildTable.END; position = table.after(position)) {
-            fewest = Math.min(fewest, table.page(position).size());
+            smallestPageSize = Math.min(smallestPageSize, table.page(position).size());
         }
-        assertTrue(fewest >= 100, "children of the emptiest page: " + fewest);
+        assertTrue(smallestPageSize >= 100, "children of the emptiest page: " + smallestPageSize);
     }
 
     @Test
     void namesWithCollidingHashesAreDistinguished() {
+int collidingHash = 77;
         List<Znode> children = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             Znode child = node("n" + i);
             children.add(child);
-            table.add(child, 77, usage);
+            table.add(child, collidingHash, usage);
         }
         for (Znode child : children) {
             String name = child.name();
-            assertEquals(child, table.find(name, 0, name.length(), 77));
+            assertEquals(child, table.find(name, 0, name.length(), collidingHash));
         }
         for (Znode child : children) {
-            table.remove(child, 77, true, usage);
+            table.remove(child, collidingHash, true, usage);
         }
         assertEquals(0, table.size());
         assertEquals(Set.of(), listed());
@@ -169,18 +167,18 @@ class ChildTableTest {
         Random random = new Random(5);
         for (int round = 0; round < 10; round++) {
             String prefix = "round-" + round + "-";
-            Set<String> staying = new HashSet<>();
-            List<Znode> going = new ArrayList<>();
+            Set<String> stable = new HashSet<>();
+            List<Znode> toRemove = new ArrayList<>();
             for (int i = 0; i < 1500; i++) {
                 Znode child = node(prefix + i);
                 add(child);
                 if (random.nextBoolean()) {
-                    staying.add(child.name());
+                    stable.add(child.name());
                 } else {
-                    going.add(child);
+                    toRemove.add(child);
                 }
             }
-            Set<String> met = new HashSet<>();
+            Set<String> visited = new HashSet<>();
             int added = 0;
             for (long position = 0; position < ChildTable.END; ) {
                 ChildPage page = table.page(position);
@@ -188,17 +186,17 @@ class ChildTableTest {
                 for (int slot = 0; slot < page.slots(); slot++) {
                     Znode child = page.slot(slot, table.leaves);
                     if (child != null) {
-                        assertTrue(met.add(child.name()), "twice: " + child.name());
+                        assertTrue(visited.add(child.name()), "twice: " + child.name());
                     }
                 }
                 for (int i = 0; i < 60; i++) {
                     add(node(prefix + "later-" + added++));
                 }
-                for (int i = 0; i < 20 && !going.isEmpty(); i++) {
-                    remove(going.remove(going.size() - 1), false);
+                for (int i = 0; i < 20 && !toRemove.isEmpty(); i++) {
+                    remove(toRemove.remove(toRemove.size() - 1), false);
                 }
             }
-            assertTrue(met.containsAll(staying));
+            assertTrue(visited.containsAll(stable));
         }
     }
 
@@ -216,7 +214,7 @@ class ChildTableTest {
     @Test
     void removingAnUnknownChildThrows() {
         add(node("a"));
-        Znode stranger = node("a");
-        assertThrows(IllegalStateException.class, () -> remove(stranger, true));
+        Znode unknown = node("a");
+        assertThrows(IllegalStateException.class, () -> remove(unknown, true));
     }
 }

@@ -38,13 +38,13 @@ class PackedLeafTest extends DataTreeFixture {
     private record Proposal(TxnHeader header, Txn txn) {}
 
     /** A snapshot in progress, whose blocks are loaded into another tree. */
-    private static final class Copy {
+    private static final class SnapshotCopy {
         final DataTree tree;
         final TreeLoader loader;
         final BlockEncoder blocks;
         final SnapshotWalk walk;
 
-        Copy(DataTree source, TreeOptions options) {
+        SnapshotCopy(DataTree source, TreeOptions options) {
             tree = new DataTree(options);
             loader = tree.startLoad();
             blocks = new BlockEncoder(source.hashSalt(), new BlockDecoder(loader)::decode);
@@ -61,8 +61,8 @@ class PackedLeafTest extends DataTreeFixture {
         }
     }
 
-    private void add(String path, int bytes, List<Acl> acl) {
-        apply(++zxid, new Txn.Create(OpCode.CREATE, path, new byte[bytes], acl, false, 0, -1));
+    private void add(String path, int dataBytes, List<Acl> acl) {
+        apply(++zxid, new Txn.Create(OpCode.CREATE, path, new byte[dataBytes], acl, false, 0, -1));
     }
 
     private static List<Acl> aclOf(int user) {
@@ -74,6 +74,7 @@ class PackedLeafTest extends DataTreeFixture {
         assertEquals(HeapUsageTest.recount(tree), tree.heapBytes(HeapUsageTest.WIDE));
     }
 
+    /** Each round applies 6,000 random transactions during a snapshot. The tree must match the model, and the snapshot its initial state. */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {51, 52, 53})
     void wideDirectoriesAndTheirSnapshotsFollowTheModel(long seed) {
@@ -84,22 +85,22 @@ class PackedLeafTest extends DataTreeFixture {
             TreeModel model = atStart.copy();
             PendingTree pending = new PendingTree(current);
             Deque<Proposal> inFlight = new ArrayDeque<>();
-            Copy copy = new Copy(current, new TreeOptions(true, true, 99));
-            for (int left = 6_000; left > 0 || !inFlight.isEmpty(); left--) {
-                if (left > 0) {
+            SnapshotCopy copy = new SnapshotCopy(current, new TreeOptions(true, true, 99));
+            for (int txnsLeft = 6_000; txnsLeft > 0 || !inFlight.isEmpty(); txnsLeft--) {
+                if (txnsLeft > 0) {
                     zxid++;
                     Proposal next =
-                            new Proposal(new TxnHeader(SESSION, 0, zxid, zxid), change(random, pending, round % 4 < 2));
+                            new Proposal(new TxnHeader(SESSION, 0, zxid, zxid), randomTxn(random, pending, round % 4 < 2));
                     pending.add(next.header, next.txn);
                     model.apply(next.header, next.txn);
                     inFlight.add(next);
                 }
-                if (left <= 0 || inFlight.size() > 20) {
+                if (txnsLeft <= 0 || inFlight.size() > 20) {
                     Proposal next = inFlight.remove();
                     pending.apply(next.header, next.txn, TreeListener.NONE);
                     pending.applied(next.header.zxid());
                 }
-                if (left % 40 == 0) {
+                if (txnsLeft % 40 == 0) {
                     copy.walk.step(10);
                     for (String path : pending.changedPaths()) {
                         PendingZnode predicted = pending.find(path);
@@ -110,11 +111,12 @@ class PackedLeafTest extends DataTreeFixture {
             assertMatches(model, current);
             assertMatches(atStart, copy.finish());
             assertEquals(seed, copy.tree.hashSalt());
+            // Every third round continues with the loaded snapshot.
             current = round % 3 == 2 ? copy.tree : current;
         }
     }
 
-    private static Txn change(Random random, PendingTree pending, boolean growing) {
+    private static Txn randomTxn(Random random, PendingTree pending, boolean growing) {
         String directory = "/d" + random.nextInt(2);
         String leaf = directory + "/" + random.nextInt(random.nextInt(4) == 0 ? 8 : 1_200);
         String path = pending.find(directory) == null ? directory : random.nextInt(25) == 0 ? leaf + "/c" : leaf;
@@ -160,7 +162,7 @@ class PackedLeafTest extends DataTreeFixture {
             }
         }
         TreeModel atStart = TreeModel.of(tree);
-        Copy copy = new Copy(tree, tree.options());
+        SnapshotCopy copy = new SnapshotCopy(tree, tree.options());
         copy.walk.step(10);
         apply(++zxid, delete("/gone"));
         assertMatches(atStart, copy.finish());
@@ -179,13 +181,14 @@ class PackedLeafTest extends DataTreeFixture {
         "a, 1, 0, -1, false",
         "é, 1, 0, 0, false"
     })
-    void aZnodeBeyondTheLimitsOfARecordIsAnObject(String letter, int letters, int bytes, long time, boolean packed) {
-        String path = "/" + letter.repeat(letters);
-        byte[] data = new byte[bytes];
+    /** The first row has the largest name, data and time that a packed record holds. Each other row violates one limit. */
+    void aZnodeBeyondTheLimitsOfARecordIsAnObject(String letter, int nameLength, int dataBytes, long time, boolean packed) {
+        String path = "/" + letter.repeat(nameLength);
+        byte[] data = new byte[dataBytes];
         new Random(1).nextBytes(data);
         add(path, 0, OPEN);
         tree.apply(new TxnHeader(1, 0, -2, time), new Txn.SetData(OpCode.SET_DATA, path, data, -3), heard);
-        for (DataTree each : List.of(tree, new Copy(tree, tree.options()).finish())) {
+        for (DataTree each : List.of(tree, new SnapshotCopy(tree, tree.options()).finish())) {
             Znode node = each.find(path);
             assertEquals(packed, node instanceof PackedLeaf);
             assertEquals(new PersistedStat(1, -2, 1001, time, -3, 0, 0, 0, 1), node.persistedStat());
@@ -200,7 +203,7 @@ class PackedLeafTest extends DataTreeFixture {
             add("/" + i, 0, aclOf(i));
         }
         assertInstanceOf(ZnodeObject.class, tree.find("/" + (count - 1)));
-        DataTree copy = new Copy(tree, tree.options()).finish();
+        DataTree copy = new SnapshotCopy(tree, tree.options()).finish();
         for (int i = 0; i < count; i++) {
             assertEquals(aclOf(i), copy.find("/" + i).acl());
         }
@@ -210,9 +213,9 @@ class PackedLeafTest extends DataTreeFixture {
     @Test
     void digestsCanBeDisabledAndEnabledBetweenSnapshots() {
         add("/a", 10, OPEN);
-        DataTree without = new Copy(tree, new TreeOptions(false, true)).finish();
+        DataTree without = new SnapshotCopy(tree, new TreeOptions(false, true)).finish();
         assertEquals(0, without.digest());
-        assertEquals(tree.digest(), new Copy(without, tree.options()).finish().digest());
+        assertEquals(tree.digest(), new SnapshotCopy(without, tree.options()).finish().digest());
     }
 
     @Test
@@ -220,7 +223,7 @@ class PackedLeafTest extends DataTreeFixture {
         for (int i = 0; i < 50_000; i++) {
             add("/" + i, 100, OPEN);
         }
-        DataTree copy = new Copy(tree, tree.options()).finish();
+        DataTree copy = new SnapshotCopy(tree, tree.options()).finish();
         assertMatches(TreeModel.of(tree), copy);
         assertEquals(tree.heapBytes(HeapLayout.COMPACT), copy.heapBytes(HeapLayout.COMPACT));
     }
@@ -246,7 +249,7 @@ class PackedLeafTest extends DataTreeFixture {
 
     @Test
     void blocksWithoutASaltLeaveTheSaltOfTheTree() {
-        assertEquals(7, new Copy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
+        assertEquals(7, new SnapshotCopy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
     }
 
     @ParameterizedTest

@@ -36,12 +36,17 @@ class StoredMembershipTest {
     private static final Membership EDITED = Membership.parse("server.1=a:1:2\nserver.5=e:1:2");
     private static final Membership LAST = Membership.parse("server.3=c:1:2\nserver.4=d:1:2");
 
+    /** The reconfiguration in every test's log. Recovery that starts from another membership returns it only if it reads that record. */
+    private static final Membership LOGGED = NEXT.withVersion(Zxid.of(1, 2));
+    /** The configured membership, with the version that the first leader gives it. */
+    private static final Membership FIRST = CONFIGURED.withVersion(Zxid.of(1, 0));
+
     private final Storage storage =
             PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), Path.of("membership"), Path.of("membership"));
     private StoredMembership stored;
 
     @BeforeEach
-    void reconfigured() {
+    void logAReconfiguration() {
         storage.open();
         stored = open(CONFIGURED, true);
         storage.log().append(Zxid.of(1, 1), new byte[64]);
@@ -67,13 +72,13 @@ class StoredMembershipTest {
     void membershipNotInASnapshotIsUncommitted() {
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 1));
         assertEquals(CONFIGURED, recovered.committed());
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.undecided());
+        assertEquals(LOGGED, recovered.undecided());
     }
 
     @Test
     void membershipInASnapshotIsCommittedEvenIfNotSaved() {
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.committed());
+        assertEquals(LOGGED, recovered.committed());
         assertNull(recovered.undecided());
     }
 
@@ -82,7 +87,8 @@ class StoredMembershipTest {
     void membershipInASnapshotSurvivesLogPurge() {
         stored.recover(CONFIGURED, Zxid.of(1, 3));
         storage.log().truncateAfter(0);
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
+assertEquals(LOGGED, saved());
+assertEquals(LOGGED, open(CONFIGURED, true).start().active());
     }
 
     @Test
@@ -96,7 +102,7 @@ class StoredMembershipTest {
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 1));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), recovered.committed());
+        assertEquals(LOGGED, recovered.committed());
         assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
@@ -105,15 +111,16 @@ class StoredMembershipTest {
     void logBeforeSnapshotIsScannedOnce() {
         snapshot(Zxid.of(1, 3));
         stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
+        assertEquals(LOGGED, saved());
         append(Zxid.of(1, 4), LAST);
         storage.log().sync();
-        // Passes the membership that was stored then, so that only the log shows the first change.
+        // Starts from the outdated CONFIGURED again. A second scan would find LOGGED, as the first one did.
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
-        assertEquals(CONFIGURED, recovered.committed());
-        assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
+        assertEquals(CONFIGURED, recovered.committed(), "the log before the snapshot is skipped");
+assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
+    /** {@code settle} marks the log up to the snapshot as scanned, so recovery does not find {@link #LOGGED}. */
     @Test
     void newerSnapshotDoesNotCauseEarlierRecordsToBeRead() {
         snapshot(Zxid.of(1, 3));
@@ -136,23 +143,29 @@ class StoredMembershipTest {
         assertEquals(new StoredMembership.Recovered(committed, null), stored.recover(CONFIGURED, Zxid.of(2, 5)));
     }
 
-    /** The reconfiguration in the log would apply if that part were read. */
     @Test
-    void anOldLogIsSkippedOnlyIfTheSnapshotHasTheKnownMembership() {
-        Membership first = CONFIGURED.withVersion(Zxid.of(1, 0));
+    void anOldLogIsSkippedIfTheSnapshotHasTheKnownMembership() {
+        writeThreeSnapshotsEndingWith(FIRST);
+        assertEquals(FIRST, stored.recover(FIRST, Zxid.of(2, 5)).committed(), "a scan would find LOGGED");
+    }
+
+    @Test
+    void anOldLogIsScannedIfTheSnapshotHasAnotherMembership() {
+        writeThreeSnapshotsEndingWith(FIRST);
+        assertEquals(LOGGED, stored.recover(FIRST.withVersion(1), Zxid.of(2, 5)).committed());
+    }
+
+    /** Makes {@link #LOGGED} old enough to be purged. The newest snapshot is at zxid (2, 5). */
+    private void writeThreeSnapshotsEndingWith(Membership members) {
         for (int counter = 1; counter <= 5; counter++) {
             storage.log().append(Zxid.of(2, counter), new byte[64]);
         }
         snapshot(Zxid.of(2, 3));
         snapshot(Zxid.of(2, 4));
-        receiveSnapshot(first);
-        assertEquals(first, stored.recover(first, Zxid.of(2, 5)).committed());
-        storage.values().put("membershipSettled", new byte[] {'0'});
-        assertEquals(
-                NEXT.withVersion(Zxid.of(1, 2)),
-                stored.recover(first.withVersion(1), Zxid.of(2, 5)).committed());
+        receiveSnapshot(members);
     }
 
+    /** Stores a snapshot at zxid (2, 5) and logs the next transaction, like a follower after a SNAP sync. */
     private void receiveSnapshot(Membership members) {
         try (SnapshotWriter writer = storage.snapshots().write(Zxid.of(2, 5))) {
             PersistedStat stat = new PersistedStat(0, 0, 0, 0, 0, 0, 0, 0, 0);
@@ -174,8 +187,8 @@ class StoredMembershipTest {
     @Test
     void savedMembershipIsReloaded() {
         assertEquals(CONFIGURED, saved());
-        activate(stored, NEXT.withVersion(Zxid.of(1, 2)));
-        assertEquals(NEXT.withVersion(Zxid.of(1, 2)), saved());
+        activate(stored, LOGGED);
+        assertEquals(LOGGED, saved());
     }
 
     @Test
@@ -186,53 +199,48 @@ class StoredMembershipTest {
 
     @Test
     void unchangedLinesKeepALoggedReconfigurationAndEditedOnesNeedItsQuorum() {
-        Membership first = CONFIGURED.withVersion(Zxid.of(1, 0));
-        Membership logged = NEXT.withVersion(Zxid.of(1, 2));
-        activate(stored, first);
+        activate(stored, FIRST);
         assertEquals(
-                new StoredMembership.Startup(first, logged, KnownMemberships.of(first.toText())),
+                new StoredMembership.Startup(FIRST, LOGGED, KnownMemberships.of(FIRST.toText())),
                 open(CONFIGURED, true).start());
         assertEquals(
                 new StoredMembership.Startup(
-                        EDITED, null, KnownMemberships.of(first.toText()).withUndecided(logged.toText())),
+                        EDITED, null, KnownMemberships.of(FIRST.toText()).withUndecided(LOGGED.toText())),
                 open(EDITED, true).start());
     }
 
     @Test
     void aReconfigurationIsFoundAfterACrashBeforeTheFirstActivation() {
         stored.save(
-                KnownMemberships.NONE.withUndecided(
-                        CONFIGURED.withVersion(Zxid.of(1, 0)).toText()),
+                KnownMemberships.NONE.withUndecided(FIRST.toText()),
                 CONFIGURED);
         assertEquals(
-                NEXT.withVersion(Zxid.of(1, 2)), open(CONFIGURED, true).start().undecided());
+                LOGGED, open(CONFIGURED, true).start().undecided());
     }
 
     @Test
     void anEditThatARollingRestartIgnoredAppliesAtTheNextStart() {
-        Membership running = NEXT.withVersion(Zxid.of(1, 2));
-        activate(stored, running);
+        activate(stored, LOGGED);
         StoredMembership rolled = open(EDITED, true);
         rolled.start();
-        activate(rolled, running);
+        activate(rolled, LOGGED);
         assertEquals(EDITED, open(EDITED, true).start().active());
-        assertEquals(running, open(CONFIGURED, true).start().active());
+        assertEquals(LOGGED, open(CONFIGURED, true).start().active());
     }
 
     @Test
     void dataWithoutAHashKeepsItsReconfigurationAndThenAcceptsEdits() {
-        Membership running = NEXT.withVersion(Zxid.of(1, 2));
-        storage.values().put(StoredValue.MEMBERSHIP.key(), running.text().getBytes(StandardCharsets.UTF_8));
+        storage.values().put(StoredValue.MEMBERSHIP.key(), LOGGED.text().getBytes(StandardCharsets.UTF_8));
         StoredMembership upgraded = open(CONFIGURED, true);
-        assertEquals(running, upgraded.start().active());
-        activate(upgraded, running);
-        assertEquals(running, open(CONFIGURED, true).start().active());
+        assertEquals(LOGGED, upgraded.start().active());
+        activate(upgraded, LOGGED);
+        assertEquals(LOGGED, open(CONFIGURED, true).start().active());
         assertEquals(EDITED, open(EDITED, true).start().active());
     }
 
     @Test
     void enablingReconfigurationAgainRevivesNoOldMembership() {
-        activate(stored, NEXT.withVersion(Zxid.of(1, 2)));
+        activate(stored, LOGGED);
         StoredMembership disabled = open(CONFIGURED, false);
         activate(disabled, disabled.start().active());
         assertEquals(
@@ -250,22 +258,24 @@ class StoredMembershipTest {
         assertEquals(1, open(CONFIGURED, true).start().active().voters().size());
     }
 
+    /** After {@code force-quorum}, neither the single line that it wrote nor the previous lines override the stored membership. */
     @Test
     void neitherTheForcedLineNorTheOldLinesAreAnEdit() {
-        Membership line = Membership.parse("server.1=a:1:2");
-        Membership forced = line.withVersion(Zxid.of(7, 1));
+        Membership forcedLine = Membership.parse("server.1=a:1:2");
+        Membership forced = forcedLine.withVersion(Zxid.of(7, 1));
         String value = MembershipRules.linesComment(CONFIGURED.toText()) + forced.text();
         storage.values().put(StoredValue.MEMBERSHIP.key(), value.getBytes(StandardCharsets.UTF_8));
         new StoredHistory(storage).saveCommitted(forced.version(), ForcedOrigin.of(7, 42));
-        StoredMembership survivor = open(line, true);
+        StoredMembership survivor = open(forcedLine, true);
         activate(survivor, survivor.start().active());
         assertEquals(forced, open(CONFIGURED, true).start().active());
 
         Membership grown = NEXT.withVersion(Zxid.of(8, 5));
         activate(survivor, grown);
         assertEquals(grown, open(CONFIGURED, true).start().active());
-        assertEquals(grown, open(line, true).start().active());
+        assertEquals(grown, open(forcedLine, true).start().active());
 
+        // Other lines are an edit. Once it has been applied, a return to the previous lines is an edit too.
         StoredMembership edited = open(EDITED, true);
         assertEquals(EDITED, edited.start().active());
         activate(edited, EDITED.withVersion(Zxid.of(9, 5)));
@@ -280,14 +290,15 @@ class StoredMembershipTest {
         assertEquals(Membership.parse("server.1=a:1:2"), saved());
     }
 
+    /** Simulates a restart with the given {@code server.N} lines in the configuration file. */
     private StoredMembership open(Membership lines, boolean reconfigEnabled) {
         return new StoredMembership(
                 storage,
                 new MemberSettings(ZabSettings.of(1, 100, 10, 5).withReconfig(reconfigEnabled), lines, false, true));
     }
 
-    private static void activate(StoredMembership in, Membership members) {
-        in.save(KnownMemberships.of(members.toText()), members);
+    private static void activate(StoredMembership target, Membership members) {
+        target.save(KnownMemberships.of(members.toText()), members);
     }
 
     private Membership saved() {

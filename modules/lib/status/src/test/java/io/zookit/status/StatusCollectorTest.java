@@ -36,7 +36,7 @@ class StatusCollectorTest {
     /** Refuses connections to every address without a server. */
     private static final class FakeNetwork implements Network {
         final Map<String, Server> servers = new ConcurrentHashMap<>();
-        final Set<String> lostHosts = ConcurrentHashMap.newKeySet();
+        final Set<String> unreachableHosts = ConcurrentHashMap.newKeySet();
         final Set<String> commands = ConcurrentHashMap.newKeySet();
 
         @Override
@@ -48,7 +48,7 @@ class StatusCollectorTest {
 
         @Override
         public void connect(Endpoint server) throws ProbeException {
-            if (lostHosts.contains(server.host())) {
+            if (unreachableHosts.contains(server.host())) {
                 throw new ProbeException(Kind.NO_CONNECTION, "no connection");
             }
             if (!servers.containsKey(server.toString())) {
@@ -89,13 +89,14 @@ class StatusCollectorTest {
         return leaderless(id).set(Field.STATE, "serving").set(Field.ROLE, role).set(Field.EPOCH, 5);
     }
 
-    private void zookit(String address, MemberStatus.Builder builder) {
+    /** Puts a server with the given status at an address, replacing any server that is there. */
+    private void addZookit(String address, MemberStatus.Builder builder) {
         MemberStatus status = builder.build();
         String srvr = status.text(Field.ROLE) == null ? NOT_SERVING : "Zookeeper version: 3.9.6-zookit-1, built on\n";
         network.servers.put(address, command -> command.equals("srvr") ? srvr : status.format());
     }
 
-    private void apache(int id, String mode, String zxid) {
+    private void addApache(int id, String mode, String zxid) {
         String srvr =
                 "Zookeeper version: 3.9.6-abc, built on\nConnections: 4\nZxid: " + zxid + "\nMode: " + mode + "\n";
         network.servers.put(
@@ -106,16 +107,16 @@ class StatusCollectorTest {
         sessions.put(new Endpoint("zk" + id, 2181), new MembershipLookup.Identity(id, CLASSIC));
     }
 
-    private void healthy() {
-        zookit("zk1:2181", serving(1, "follower"));
-        zookit("zk2:2181", serving(2, "leader"));
-        zookit("zk3:2181", serving(3, "follower"));
+    private void addHealthyEnsemble() {
+        addZookit("zk1:2181", serving(1, "follower"));
+        addZookit("zk2:2181", serving(2, "leader"));
+        addZookit("zk3:2181", serving(3, "follower"));
     }
 
     @Test
     void anUndersizedVoterIsReportedAndDoesNotCountTowardTheFaultTolerance() throws InterruptedException {
-        healthy();
-        zookit("zk2:2181", serving(2, "leader").peer(3, MemberStatus.PeerField.UNDERSIZED, true));
+        addHealthyEnsemble();
+        addZookit("zk2:2181", serving(2, "leader").peer(3, MemberStatus.PeerField.UNDERSIZED, true));
         EnsembleStatus status = collect("zk1:2181");
         assertEquals(EnsembleStatus.Health.DEGRADED, status.health());
         assertEquals(0, status.faultTolerance());
@@ -127,8 +128,8 @@ class StatusCollectorTest {
 
     @Test
     void expiredAndExpiringCertificatesAreReported() throws InterruptedException {
-        healthy();
-        zookit(
+        addHealthyEnsemble();
+        addZookit(
                 "zk1:2181",
                 serving(1, "follower")
                         .set(Field.CERTIFICATE_SECONDS, 3 * 86_400)
@@ -137,29 +138,29 @@ class StatusCollectorTest {
                 List.of("Server 1 has a certificate that expires in 3 days."),
                 collect("zk1").problems());
         assertEquals(1, collect("zk1").faultTolerance());
-        zookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
+        addZookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
         assertEquals(Health.DEGRADED, collect("zk1").health());
         assertEquals(0, collect("zk1").faultTolerance());
     }
 
     @Test
     void onlyARejectedCertificateInUseLowersTheFaultTolerance() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         MemberStatus.Builder member =
                 serving(1, "follower").set(Field.CERTIFICATE_PROBLEM, true).set(Field.PLUGIN_WARNINGS, "the cause");
-        zookit("zk1:2181", member);
+        addZookit("zk1:2181", member);
         assertEquals(
                 List.of("Server 1 has a certificate problem: the cause."),
                 collect("zk1").problems());
         assertEquals(1, collect("zk1").faultTolerance());
-        zookit("zk1:2181", member.set(Field.QUORUM_CERTIFICATE_REJECTED, true));
+        addZookit("zk1:2181", member.set(Field.QUORUM_CERTIFICATE_REJECTED, true));
         assertEquals(0, collect("zk1").faultTolerance());
         assertTrue(collect("zk1").electionLosesMember());
     }
 
     @Test
     void aMemberThatCannotCompleteAWriteDoesNotCount() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         EnsembleStatus status = collector.collect(
                 Endpoint.parseAll("zk1"),
                 (server, id) -> id == 3 ? WriteCheck.Result.TIMED_OUT : WriteCheck.Result.COMPLETED);
@@ -169,35 +170,35 @@ class StatusCollectorTest {
 
     @Test
     void slowLogsDegradeAndAStalledQuorumIsUnavailable() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", serving(1, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
-        zookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 3_000));
+        addHealthyEnsemble();
+        addZookit("zk1:2181", serving(1, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
+        addZookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 3_000));
         assertEquals(Health.DEGRADED, collect("zk1").health());
-        zookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
+        addZookit("zk3:2181", serving(3, "follower").set(Field.LOG_STALL_MILLIS, 60_000));
         assertEquals(Health.UNAVAILABLE, collect("zk1").health());
     }
 
     @Test
     void silentFollowersThatTheLeaderIsConnectedToAreOnlySlow() throws InterruptedException {
-        network.lostHosts.addAll(List.of("zk1", "zk3"));
-        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, true));
+        network.unreachableHosts.addAll(List.of("zk1", "zk3"));
+        addZookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, true));
         assertEquals(Health.DEGRADED, collect("zk2").health());
         assertEquals(0, collect("zk2").faultTolerance());
-        zookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, false));
+        addZookit("zk2:2181", serving(2, "leader").peer(1, PeerField.CONNECTED, false));
         assertEquals(Health.UNAVAILABLE, collect("zk2").health());
     }
 
     @Test
     void theLeaderHasDivergedOnlyIfAMajorityAgreesAgainstIt() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
-        zookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
+        addHealthyEnsemble();
+        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
+        addZookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
         assertEquals(
                 List.of(true, false, true),
                 collect("zk1").members().stream()
                         .map(EnsembleStatus.Member::diverged)
                         .toList());
-        zookit(
+        addZookit(
                 "zk2:2181",
                 serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
         assertEquals(
@@ -211,6 +212,7 @@ class StatusCollectorTest {
         return collector.collect(Endpoint.parseAll(servers));
     }
 
+    /** Returns {@code id:state} for each member. */
     private static String states(EnsembleStatus status) {
         return status.members().stream()
                 .map(member -> member.id() + ":" + member.state().text())
@@ -219,8 +221,8 @@ class StatusCollectorTest {
 
     @Test
     void aCloneAtAGivenAddressIsListedBesideTheMember() throws InterruptedException {
-        healthy();
-        zookit("clone:2181", leaderless(3).set(Field.WAIT_REASON, "cannot_join"));
+        addHealthyEnsemble();
+        addZookit("clone:2181", leaderless(3).set(Field.WAIT_REASON, "cannot_join"));
         EnsembleStatus status = collect("zk1,clone");
         assertEquals("1:serving 2:serving 3:serving null:leaderless", states(status));
         assertEquals(List.of("clone:2181"), status.plans().get(0).steps().get(0).lines());
@@ -228,19 +230,19 @@ class StatusCollectorTest {
 
     @Test
     void theWildcardInAMembersOwnLineDoesNotReplaceAGivenAddress() throws InterruptedException {
-        MemberStatus.Builder alone = MemberStatus.builder()
+        MemberStatus.Builder singleMember = MemberStatus.builder()
                 .set(Field.ID, 1)
                 .set(Field.STATE, "serving")
                 .set(Field.ROLE, "leader")
                 .config("server.1=0.0.0.0:2888:3888");
-        zookit("zk2:2181", alone);
-        zookit("0.0.0.0:2181", alone);
+        addZookit("zk2:2181", singleMember);
+        addZookit("0.0.0.0:2181", singleMember);
         assertEquals("zk2:2181", collect("zk2").members().get(0).address().toString());
     }
 
     @Test
     void oneAddressFindsAllMembers() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:serving", states(status));
         assertEquals(Health.HEALTHY, status.health());
@@ -258,8 +260,8 @@ class StatusCollectorTest {
 
     @Test
     void aGatewaysAddressIsReplacedWithTheMembersOwn() throws InterruptedException {
-        healthy();
-        zookit("localhost:2180", serving(3, "follower").peer(3, PeerField.ADDRESS, "0.0.0.0:2181"));
+        addHealthyEnsemble();
+        addZookit("localhost:2180", serving(3, "follower").peer(3, PeerField.ADDRESS, "0.0.0.0:2181"));
         EnsembleStatus status = collect("localhost:2180");
         assertEquals("1:serving 2:serving 3:serving", states(status));
         assertEquals(Endpoint.of("zk3"), addressOf(3, status));
@@ -270,11 +272,11 @@ class StatusCollectorTest {
 
     @Test
     void aForwardedPortIsKeptUnlessTheSameMemberRespondsAtItsOwnAddress() throws InterruptedException {
-        zookit("localhost:2181", serving(2, "leader"));
+        addZookit("localhost:2181", serving(2, "leader"));
         assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
-        zookit("zk2:2181", serving(3, "follower"));
+        addZookit("zk2:2181", serving(3, "follower"));
         assertEquals(Endpoint.of("localhost"), addressOf(2, collect("localhost")));
-        zookit(
+        addZookit(
                 "zk2:2181",
                 MemberStatus.builder()
                         .set(Field.ID, 2)
@@ -285,29 +287,29 @@ class StatusCollectorTest {
 
     @Test
     void anotherNameOfTheMembersOwnPortIsKept() throws InterruptedException {
-        healthy();
-        zookit("10.0.0.3:2181", serving(3, "follower"));
+        addHealthyEnsemble();
+        addZookit("10.0.0.3:2181", serving(3, "follower"));
         assertEquals(Endpoint.of("10.0.0.3"), addressOf(3, collect("10.0.0.3")));
-        zookit("localhost:2181", serving(1, "follower"));
+        addZookit("localhost:2181", serving(1, "follower"));
         assertEquals(Endpoint.of("localhost"), addressOf(1, collect("localhost")));
 
         // A gateway can use this port if the member listens on one address only.
-        zookit("localhost:2181", serving(1, "follower").peer(1, PeerField.ADDRESS, "zk1:2181"));
+        addZookit("localhost:2181", serving(1, "follower").peer(1, PeerField.ADDRESS, "zk1:2181"));
         assertEquals(Endpoint.of("zk1"), addressOf(1, collect("localhost")));
     }
 
     @Test
     void aPreferredAddressIsReplacedOnceItHasLedToTwoMembers() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         StatusCollector preferring = collector(AddressPolicy.PREFER_GIVEN);
         StatusCollector keeping = collector(AddressPolicy.KEEP_GIVEN);
         List<Endpoint> given = Endpoint.parseAll("balancer");
-        zookit("balancer:2181", serving(2, "leader"));
+        addZookit("balancer:2181", serving(2, "leader"));
         assertEquals(given.get(0), addressOf(2, preferring.collect(given)));
         assertEquals(given.get(0), addressOf(2, keeping.collect(given)));
         assertFalse(keeping.isShared(given.get(0)));
 
-        zookit("balancer:2181", serving(3, "follower"));
+        addZookit("balancer:2181", serving(3, "follower"));
         assertEquals(Endpoint.of("zk3"), addressOf(3, preferring.collect(given)));
         assertEquals(given.get(0), addressOf(3, keeping.collect(given)));
         assertTrue(keeping.isShared(given.get(0)));
@@ -315,10 +317,10 @@ class StatusCollectorTest {
 
     @Test
     void aMemberThatHasLeftTheGivenAddressIsFoundAtItsNewOne() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         StatusCollector preferring = collector(AddressPolicy.PREFER_GIVEN);
         List<Endpoint> given = Endpoint.parseAll("10.9.9.9");
-        zookit("10.9.9.9:2181", serving(3, "follower"));
+        addZookit("10.9.9.9:2181", serving(3, "follower"));
         preferring.collect(given);
         network.servers.remove("10.9.9.9:2181");
         assertEquals("1:serving 2:serving 3:serving", states(preferring.collect(given)));
@@ -326,10 +328,10 @@ class StatusCollectorTest {
 
     @Test
     void publishedAddressesFindMembersOnOtherPorts() throws InterruptedException {
-        zookit(
+        addZookit(
                 "zk1:2181",
                 serving(1, "leader").peer(2, PeerField.ADDRESS, "0.0.0.0:2182").peer(3, PeerField.ADDRESS, "zk3:2183"));
-        zookit("zk2:2182", serving(2, "follower"));
+        addZookit("zk2:2182", serving(2, "follower"));
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:down", states(status));
         assertEquals(List.of("Server 3 is down (connection refused)."), status.problems());
@@ -338,8 +340,8 @@ class StatusCollectorTest {
 
     @Test
     void downUnreachableAndLeaderlessAreDistinct() throws InterruptedException {
-        zookit("zk1:2181", leaderless(1).elections(List.of(new Election(1, 3, "lost the leader", null))));
-        network.lostHosts.add("zk3");
+        addZookit("zk1:2181", leaderless(1).elections(List.of(new Election(1, 3, "lost the leader", null))));
+        network.unreachableHosts.add("zk3");
         EnsembleStatus status = collect("zk1");
         assertEquals("1:leaderless 2:down 3:unreachable", states(status));
         assertEquals(Health.UNAVAILABLE, status.health());
@@ -349,8 +351,8 @@ class StatusCollectorTest {
 
     @Test
     void aFrozenMemberIsUnreachableWhileTheLeaderStillCountsIt() throws InterruptedException {
-        healthy();
-        zookit("zk2:2181", serving(2, "leader").peer(3, PeerField.CONNECTED, true));
+        addHealthyEnsemble();
+        addZookit("zk2:2181", serving(2, "leader").peer(3, PeerField.CONNECTED, true));
         network.servers.put("zk3:2181", command -> {
             throw new ProbeException(Kind.NO_RESPONSE, "no response");
         });
@@ -359,15 +361,15 @@ class StatusCollectorTest {
 
     @Test
     void followersOfAFrozenLeaderAreUnavailable() throws InterruptedException {
-        healthy();
-        network.lostHosts.add("zk2");
+        addHealthyEnsemble();
+        network.unreachableHosts.add("zk2");
         assertEquals(Health.UNAVAILABLE, collect("zk1").health());
     }
 
     @Test
     void aDeposedLeaderIsNotCounted() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", serving(1, "leader").set(Field.EPOCH, 4));
+        addHealthyEnsemble();
+        addZookit("zk1:2181", serving(1, "leader").set(Field.EPOCH, 4));
         EnsembleStatus status = collect("zk1");
         assertEquals(2L, status.leader().orElseThrow().id());
         assertFalse(status.splitBrain());
@@ -377,14 +379,14 @@ class StatusCollectorTest {
 
     @Test
     void anAddressThatIsDownIsAssignedByItsResolvedHost() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         network.servers.remove("zk3:2181");
         assertEquals("1:serving 2:serving 3:down", states(collect("10.0.0.3,zk1")));
     }
 
     @Test
     void theEnsembleIsRememberedWhenTheGivenAddressFails() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         collect("zk1");
         network.servers.remove("zk1:2181");
         assertEquals("1:down 2:serving 3:serving", states(collect("zk1")));
@@ -397,7 +399,7 @@ class StatusCollectorTest {
 
     @Test
     void aRunningMemberWithAnUnknownPortIsNotReportedAsDown() throws InterruptedException {
-        zookit("zk1:2181", serving(1, "follower"));
+        addZookit("zk1:2181", serving(1, "follower"));
         network.servers.put("zk2:3888", command -> "");
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:unknown 3:down", states(status));
@@ -406,12 +408,12 @@ class StatusCollectorTest {
 
     @Test
     void aMemberUsesTheLeadersViewOfTlsOnlyPeers() throws InterruptedException {
-        MemberStatus.Builder own = serving(1, "follower").set(Field.LEADER, 2);
+        MemberStatus.Builder localStatus = serving(1, "follower").set(Field.LEADER, 2);
         for (long id = 2; id <= 3; id++) {
-            own.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281").peer(id, PeerField.CONNECTED, true);
+            localStatus.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281").peer(id, PeerField.CONNECTED, true);
         }
         network.servers.put("zk2:2281", command -> "");
-        EnsembleStatus status = collector.collect(new Endpoint("0.0.0.0", 2281), own::build);
+        EnsembleStatus status = collector.collect(new Endpoint("0.0.0.0", 2281), localStatus::build);
         assertEquals("1:serving 2:serving 3:down", states(status));
         assertEquals(2L, status.leader().orElseThrow().id());
         assertEquals(Set.of(), network.commands);
@@ -419,8 +421,8 @@ class StatusCollectorTest {
 
     @Test
     void apacheMembersAreIdentifiedByASession() throws InterruptedException {
-        apache(1, "follower", "0x500000007");
-        apache(2, "leader", "0x500000010");
+        addApache(1, "follower", "0x500000007");
+        addApache(2, "leader", "0x500000010");
         network.servers.put("zk3:2181", command -> command.equals("srvr") ? NOT_SERVING : "");
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:leaderless", states(status));
@@ -430,16 +432,16 @@ class StatusCollectorTest {
 
     @Test
     void servingApacheMembersReceiveNoUnknownCommand() throws InterruptedException {
-        apache(1, "follower", "0x400000007");
-        apache(2, "leader", "0x500000000");
-        apache(3, "follower", "0x400000007");
+        addApache(1, "follower", "0x400000007");
+        addApache(2, "leader", "0x500000000");
+        addApache(3, "follower", "0x400000007");
         assertEquals(0, collect("zk3").member(3).orElseThrow().lag());
         assertFalse(network.commands.contains(MemberStatus.COMMAND));
     }
 
     @Test
     void aServerThatLoadsItsDataIsStarting() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         network.servers.put("zk3:2181", command -> NOT_SERVING + "loading\u001b[2J 40%\n");
         assertEquals(
                 List.of("Server 3 is starting (loading?[2J 40%)."),
@@ -448,9 +450,9 @@ class StatusCollectorTest {
 
     @Test
     void resourceProblemsDegradeTheHealth() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch").set(Field.DISK_HEADROOM_BYTES, 0));
-        zookit(
+        addHealthyEnsemble();
+        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit(
                 "zk3:2181",
                 serving(3, "follower").set(Field.HEAP_HEADROOM_BYTES, 9).set(Field.HEAP_LIMIT_BYTES, 100));
         EnsembleStatus status = collect("zk1");
@@ -465,14 +467,14 @@ class StatusCollectorTest {
 
     @Test
     void theSummaryShowsWhenEveryDiskIsFull() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
-        zookit("zk2:2181", serving(2, "leader").set(Field.DISK_HEADROOM_BYTES, 0));
+        addHealthyEnsemble();
+        addZookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk2:2181", serving(2, "leader").set(Field.DISK_HEADROOM_BYTES, 0));
         assertEquals(
                 "3 of 3 voters are serving. The ensemble tolerates no further failure.",
                 collect("zk1").summary());
 
-        zookit("zk3:2181", serving(3, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk3:2181", serving(3, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
         assertEquals("Writes that add data are rejected: every serving member has a full disk.", status.summary());
@@ -480,12 +482,12 @@ class StatusCollectorTest {
 
     @Test
     void eachElectionIsListedOnceWithItsWinner() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         Election first = new Election(1, 10, "startup", new Election.Result(5, 4, false));
         Election rejoin = new Election(1, 900, "lost the connection", new Election.Result(5, 5, false));
         Election won = new Election(2, 100, "transfer, as requested", new Election.Result(20, 5, true));
-        zookit("zk1:2181", serving(1, "follower").elections(List.of(first, rejoin)));
-        zookit("zk2:2181", serving(2, "leader").elections(List.of(won)));
+        addZookit("zk1:2181", serving(1, "follower").elections(List.of(first, rejoin)));
+        addZookit("zk2:2181", serving(2, "leader").elections(List.of(won)));
         assertEquals(List.of(won), collect("zk1").elections());
     }
 
@@ -500,7 +502,7 @@ class StatusCollectorTest {
 
     @Test
     void withheldFiguresCauseTheSameFindings() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         for (Field field : List.of(
                 Field.DISK_HEADROOM_BYTES,
                 Field.HEAP_HEADROOM_BYTES,
@@ -510,9 +512,9 @@ class StatusCollectorTest {
             for (long value : List.of(0L, 1L, 1L << 40)) {
                 MemberStatus.Builder details =
                         serving(3, "follower").set(Field.HEAP_LIMIT_BYTES, 100).set(field, value);
-                zookit("zk3:2181", details);
+                addZookit("zk3:2181", details);
                 EnsembleStatus open = collect("zk1");
-                zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+                addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
                 EnsembleStatus withheld = collect("zk1");
                 assertFalse(value == 0 && withheld.health() == Health.HEALTHY, field.name());
                 assertEquals(open.problems(), withheld.problems());
@@ -524,17 +526,17 @@ class StatusCollectorTest {
 
     @Test
     void unknownValuesAreNotHealthy() throws InterruptedException {
-        zookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
-        zookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
+        addZookit("zk1:2181", restricted(1, "follower").set(Field.ALARMS, ""));
+        addZookit("zk2:2181", restricted(2, "leader").set(Field.ALARMS, ""));
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
 
-        healthy();
-        zookit("zk3:2181", restricted(3, "follower"));
+        addHealthyEnsemble();
+        addZookit("zk3:2181", restricted(3, "follower"));
         assertEquals(Health.UNKNOWN, collect("zk1").health());
-        zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
+        addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
         assertEquals(
                 List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
-        zookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
+        addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
         assertEquals(Health.DEGRADED, collect("zk1").health());
         assertEquals(
                 List.of("Server 3 fails a readiness check; see its /readyz."),
@@ -543,8 +545,8 @@ class StatusCollectorTest {
 
     @Test
     void twoLeadersWithAQuorumEachAreASplitBrain() throws InterruptedException {
-        healthy();
-        zookit("zk1:2181", restricted(1, "leader").set(Field.EPOCH, 1005).config("server.1=zk1:2888:3888"));
+        addHealthyEnsemble();
+        addZookit("zk1:2181", restricted(1, "leader").set(Field.EPOCH, 1005).config("server.1=zk1:2888:3888"));
         for (String servers : List.of("zk1,zk2,zk3", "zk1,zk2", "zk1,zk3", "zk2", "zk3")) {
             EnsembleStatus status = collect(servers);
             assertEquals(Health.UNAVAILABLE, status.health(), servers);
@@ -556,7 +558,7 @@ class StatusCollectorTest {
                             "Server 2 leads the servers [2, 3] in epoch 5."),
                     status.problems());
         }
-        network.lostHosts.add("zk3");
+        network.unreachableHosts.add("zk3");
         assertFalse(collect("zk2").splitBrain());
         assertEquals(
                 Health.UNAVAILABLE,
@@ -567,8 +569,8 @@ class StatusCollectorTest {
 
     @Test
     void onlyAMemberRequestsWithheldDetailsThroughTheOthers() throws InterruptedException {
-        healthy();
-        zookit("zk3:2181", restricted(3, "follower"));
+        addHealthyEnsemble();
+        addZookit("zk3:2181", restricted(3, "follower"));
         Set<Long> requested = ConcurrentHashMap.newKeySet();
         MembershipLookup lookup = new MembershipLookup() {
             @Override
@@ -593,23 +595,23 @@ class StatusCollectorTest {
 
     @Test
     void settingsThatDifferAreAProblemEvenIfTheirNamesAreWithheld() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         MemberStatus.Builder details = serving(3, "follower").set(Field.DIFFERING_SETTINGS, "skipACL (server 1)");
-        zookit("zk3:2181", details);
+        addZookit("zk3:2181", details);
         assertEquals(
                 List.of("Server 3 differs from other members in skipACL (server 1)."),
                 collect("zk1").problems());
 
-        zookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
+        addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
         assertEquals(Health.DEGRADED, collect("zk1").health());
     }
 
     @Test
     void failingPurgeIsAProblemEvenIfTheDetailsAreWithheld() throws InterruptedException {
-        healthy();
+        addHealthyEnsemble();
         MemberStatus details =
                 serving(3, "follower").set(Field.PURGE_FAILING, true).build();
-        zookit("zk3:2181", restricted(3, "follower").conditions(details));
+        addZookit("zk3:2181", restricted(3, "follower").conditions(details));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
         assertTrue(status.problems().get(0).startsWith("Server 3 cannot purge"), status.problems()::toString);
@@ -617,7 +619,7 @@ class StatusCollectorTest {
 
     @Test
     void withoutTheMembershipOnlyThreeAddressesShowAnOutage() throws InterruptedException {
-        zookit("zk1:2181", restricted(1, null).set(Field.STATE, "leaderless").set(Field.ALARMS, ""));
+        addZookit("zk1:2181", restricted(1, null).set(Field.STATE, "leaderless").set(Field.ALARMS, ""));
         assertEquals(Health.UNKNOWN, collect("zk1").health());
         assertEquals(Health.UNKNOWN, collect("zk1,zk2").health());
         assertEquals(Health.UNAVAILABLE, collect("zk1,zk2,zk3").health());
@@ -628,7 +630,7 @@ class StatusCollectorTest {
 
     @Test
     void aLeaderWithoutTheMembershipIsNotMistakenForTheEnsemble() throws InterruptedException {
-        zookit("zk1:2181", restricted(1, "leader").set(Field.ALARMS, ""));
+        addZookit("zk1:2181", restricted(1, "leader").set(Field.ALARMS, ""));
         EnsembleStatus status =
                 collector.collect(Endpoint.parseAll("zk1"), (server, id) -> WriteCheck.Result.TIMED_OUT);
         assertEquals(Health.UNKNOWN, status.health());
@@ -637,23 +639,23 @@ class StatusCollectorTest {
 
     @Test
     void aLeaderlessMemberReportsNoOutageWhileItsTlsOnlyPeersMayServe() throws InterruptedException {
-        MemberStatus.Builder own = leaderless(1);
+        MemberStatus.Builder localStatus = leaderless(1);
         for (long id = 2; id <= 3; id++) {
-            own.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281");
+            localStatus.peer(id, PeerField.SECURE_ADDRESS, "0.0.0.0:2281");
             network.servers.put("zk" + id + ":2281", command -> "");
         }
         Endpoint address = new Endpoint("0.0.0.0", 2281);
-        assertEquals(Health.UNKNOWN, collector.collect(address, own::build).health());
+        assertEquals(Health.UNKNOWN, collector.collect(address, localStatus::build).health());
         network.servers.remove("zk3:2281");
-        assertEquals(Health.UNAVAILABLE, collector.collect(address, own::build).health());
+        assertEquals(Health.UNAVAILABLE, collector.collect(address, localStatus::build).health());
     }
 
     @Test
     void aChangeReliesOnUnreliableVotersOnlyIfTheQuorumAlreadyDoes() throws InterruptedException {
-        healthy();
-        zookit("zk2:2181", serving(2, "leader").peer(3, PeerField.UNDERSIZED, true));
+        addHealthyEnsemble();
+        addZookit("zk2:2181", serving(2, "leader").peer(3, PeerField.UNDERSIZED, true));
         assertEquals(Set.of(1L, 2L), collect("zk1").dependable());
-        zookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
         assertEquals(Set.of(1L, 2L, 3L), collect("zk1").dependable());
     }
 }

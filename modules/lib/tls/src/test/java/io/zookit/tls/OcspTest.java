@@ -1,5 +1,7 @@
 package io.zookit.tls;
 
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLEngine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,20 +37,32 @@ class OcspTest {
                                 "ssl.trustStore.location", directory.toString(),
                                 "ssl.ocsp", "true")),
                 ServerClock.system());
-        X509Bundle silent;
+        X509Bundle unverifiable;
         try (OcspResponder responder = new OcspResponder(authority)) {
-            silent = responder.issue("silent");
+            unverifiable = responder.issue("unverifiable");
             X509Bundle good = responder.issue("good");
             assertEquals(good.getCertificate(), connect(server, authority, good));
-            X509Bundle gone = responder.issue("gone");
-            responder.revoke(gone);
-            SSLException refused = assertThrows(SSLException.class, () -> connect(server, authority, gone));
+            X509Bundle revoked = responder.issue("revoked");
+            responder.revoke(revoked);
+            SSLException refused = assertThrows(SSLException.class, () -> connect(server, authority, revoked));
             assertEquals("the client's certificate was revoked", HandshakeFailure.reason(refused));
         }
-        SSLException unknown = assertThrows(SSLException.class, () -> connect(server, authority, silent));
+        // The responder has stopped, and this certificate has not been checked before.
+        SSLException unknown = assertThrows(SSLException.class, () -> connect(server, authority, unverifiable));
         assertEquals(
                 "cannot determine whether the client's certificate was revoked; see docs/operate/tls.md#revocation",
                 HandshakeFailure.reason(unknown).replaceFirst(" \\(.*", ""));
+    }
+
+    /** The control for the next test: with the same setup but no revocation checks, the second handshake resumes the session. */
+    @Test
+    void aSessionIsResumedWithoutRevocationChecks() throws Exception {
+        X509Bundle authority = KeyFiles.authority("authority");
+        KeyFiles.secret(directory, KeyFiles.issued("shared", authority), authority);
+        ServerTls server = ServerTls.open(settings(ServerTls.settings("ssl."), false), ServerClock.system());
+        ClientTls client = ClientTls.open(settings(ClientTls.settings("ssl."), false), "ssl.");
+        handshake(client, server).putValue("marker", "first session");
+        assertEquals("first session", handshake(client, server).getValue("marker"));
     }
 
     @ParameterizedTest
@@ -56,33 +70,35 @@ class OcspTest {
     void aRevocationAppliesToAPeerThatCouldResumeItsSession(boolean serverChecks) throws Exception {
         X509Bundle authority = KeyFiles.authority("authority");
         try (OcspResponder responder = new OcspResponder(authority)) {
-            X509Bundle both = responder.issue("both");
-            KeyFiles.secret(directory, both, authority);
+            X509Bundle shared = responder.issue("shared");
+            KeyFiles.secret(directory, shared, authority);
             ServerTls server = ServerTls.open(settings(ServerTls.settings("ssl."), serverChecks), ServerClock.system());
             ClientTls client = ClientTls.open(settings(ClientTls.settings("ssl."), !serverChecks), "ssl.");
-            Handshake.run(client.engine("localhost", 1), server.engine(KeyFiles.ANYWHERE));
+            handshake(client, server);
 
-            responder.revoke(both);
+            responder.revoke(shared);
 
             SSLException refused = assertThrows(
                     SSLException.class,
-                    () -> Handshake.run(client.engine("localhost", 1), server.engine(KeyFiles.ANYWHERE)));
+                    () -> handshake(client, server));
             assertTrue(HandshakeFailure.reason(refused).endsWith("was revoked"));
         }
     }
 
-    private Settings settings(List<Setting> declared, boolean checks) {
+    private static SSLSession handshake(ClientTls client, ServerTls server) throws SSLException {
+        SSLEngine engine = client.engine("localhost", 1);
+        Handshake.run(engine, server.engine(KeyFiles.ANYWHERE));
+        return engine.getSession();
+    }
+
+    private Settings settings(List<Setting> declared, boolean ocsp) {
         return PluginUnderTest.settings(
                 declared,
                 Map.of(
-                        "ssl.keyStore.location",
-                        directory.toString(),
-                        "ssl.trustStore.location",
-                        directory.toString(),
-                        "ssl.hostnameVerification",
-                        "false",
-                        "ssl.ocsp",
-                        Boolean.toString(checks)));
+                        "ssl.keyStore.location", directory.toString(),
+                        "ssl.trustStore.location", directory.toString(),
+                        "ssl.hostnameVerification", "false",
+                        "ssl.ocsp", Boolean.toString(ocsp)));
     }
 
     private static Object connect(ServerTls server, X509Bundle authority, X509Bundle client) throws Exception {

@@ -34,94 +34,99 @@ import org.junit.jupiter.api.Test;
 class CapturedExchangeTest {
     private static final byte[] SNAPSHOT_END = "\0\0\0\nBenWasHere".getBytes(StandardCharsets.ISO_8859_1);
     private static final long LEADER = 3;
+    /** The link of the follower that completes the leader's quorum. */
+    private static final long FIRST_FOLLOWER_LINK = 5;
+    /** The link of the learner whose captured messages are replayed. */
+    private static final long LEARNER_LINK = 77;
 
     // ---- as a learner
 
     @Test
     void aFollowerAppliesADiff() throws IOException {
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        Played played = asLearner("follower-diff-15txns", 2, new StoredState(1, 1, history), false);
-        assertEquals(Zxid.of(2, 15), played.node.committedZxid());
-        assertEquals(15, played.appended.size());
+        RecordingServer server = replayAsLearner("follower-diff-15txns", 2, new StoredState(1, 1, history), false);
+        assertEquals(Zxid.of(2, 15), server.node.committedZxid());
+        assertEquals(15, server.appended.size());
     }
 
     @Test
     void aFollowerAppliesAnEmptyDiffThenBroadcastAndReconfigurations() throws IOException {
-        Played played = asLearner("follower-emptydiff-then-broadcast-and-reconfig", 2, StoredState.empty(), true);
-        assertEquals(Zxid.of(1, 7), played.node.committedZxid());
-        assertEquals(Zxid.of(1, 6), played.node.membership().version());
-        assertEquals(List.of("0x100000000", "0x100000002", "0x100000004", "0x100000006"), played.membershipVersions);
+        RecordingServer server = replayAsLearner("follower-emptydiff-then-broadcast-and-reconfig", 2, StoredState.empty(), true);
+        assertEquals(Zxid.of(1, 7), server.node.committedZxid());
+        assertEquals(Zxid.of(1, 6), server.node.membership().version());
+        assertEquals(List.of("0x100000000", "0x100000002", "0x100000004", "0x100000006"), server.membershipVersions);
     }
 
     @Test
     void followerTruncatesItsLog() throws IOException {
         History history = new History(0, Zxid.of(2, 16), List.of(Zxid.of(1, 13), Zxid.of(2, 16)));
-        Played played = asLearner("follower-trunc", 2, new StoredState(2, 1, history), false);
-        assertEquals(Zxid.of(2, 15), played.node.lastZxid());
+        RecordingServer server = replayAsLearner("follower-trunc", 2, new StoredState(2, 1, history), false);
+        assertEquals(Zxid.of(2, 15), server.node.lastZxid());
     }
 
     @Test
     void anEmptyFollowerInstallsASnapshot() throws IOException {
-        Played played = asLearner("follower-snap", 1, StoredState.empty(), false);
-        assertEquals(Zxid.of(2, 15), played.node.committedZxid());
+        RecordingServer server = replayAsLearner("follower-snap", 1, StoredState.empty(), false);
+        assertEquals(Zxid.of(2, 15), server.node.committedZxid());
     }
 
     @Test
     void aFollowerForwardsRequestsAndGetsResponses() throws IOException {
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        Played played =
-                asLearner("follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
-        assertEquals(Zxid.of(2, 15), played.node.committedZxid());
-        assertEquals(1, played.synced);
-        assertEquals(List.of("1000011519d7777 false"), played.revalidated);
+        RecordingServer server =
+                replayAsLearner("follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
+        assertEquals(Zxid.of(2, 15), server.node.committedZxid());
+        assertEquals(1, server.synced);
+        assertEquals(List.of("1000011519d7777 false"), server.revalidated);
     }
 
     @Test
     void observerAppliesADiffAndReceivesCommits() throws IOException {
         History history = new History(0, Zxid.of(1, 6), List.of(Zxid.of(1, 6)));
-        Played played = asLearner("observer-diff-inform-revalidate", 4, new StoredState(1, 1, history), false);
-        assertEquals(Zxid.of(2, 15), played.node.committedZxid());
-        assertEquals(PeerState.OBSERVING, played.node.state());
-        assertEquals(1, played.synced);
-        assertEquals(List.of("1000011519d0001 true"), played.revalidated);
+        RecordingServer server = replayAsLearner("observer-diff-inform-revalidate", 4, new StoredState(1, 1, history), false);
+        assertEquals(Zxid.of(2, 15), server.node.committedZxid());
+        assertEquals(PeerState.OBSERVING, server.node.state());
+        assertEquals(1, server.synced);
+        assertEquals(List.of("1000011519d0001 true"), server.revalidated);
     }
 
     @Test
     void observerReceivesAReconfiguration() throws IOException {
         History history = History.startingAt(Zxid.of(1, 2));
-        Played played = asLearner("observer-inform-informandactivate", 4, new StoredState(1, 1, history), true);
-        assertEquals(Zxid.of(1, 4), played.node.membership().version());
+        RecordingServer server = replayAsLearner("observer-inform-informandactivate", 4, new StoredState(1, 1, history), true);
+        assertEquals(Zxid.of(1, 4), server.node.membership().version());
     }
 
     @Test
     void aFollowerLeavesALeaderOfALowerEpoch() throws IOException {
-        Played played = new Played(false);
-        played.begin(2, membershipOf("follower-trunc.s2c.bin"), new StoredState(5, 1, History.EMPTY));
-        played.followLeader();
+        RecordingServer server = new RecordingServer(false);
+        server.start(2, membershipOf("follower-trunc.s2c.bin"), new StoredState(5, 1, History.EMPTY));
+        server.followLeader();
         for (QuorumMessage message : messages(captured("follower-rejects-lower-epoch.s2c.bin"))) {
-            played.deliver(message);
+            server.deliver(message);
         }
         List<QuorumMessage> expected = messages(captured("follower-rejects-lower-epoch.c2s.bin"));
-        assertEquals(kinds(expected), kinds(played.sent));
-        assertEquals(handshake(expected), handshake(played.sent));
-        assertEquals(PeerState.LOOKING, played.node.state());
+        assertEquals(asText(expected), asText(server.sent));
+        assertEquals(handshake(expected), handshake(server.sent));
+        assertEquals(PeerState.LOOKING, server.node.state());
     }
 
-    private static Played asLearner(String name, long serverId, StoredState stored, boolean reconfig)
+    /** Delivers the leader's messages ({@code .s2c.bin}), and compares the responses with the captured ones ({@code .c2s.bin}). */
+    private static RecordingServer replayAsLearner(String name, long serverId, StoredState stored, boolean reconfig)
             throws IOException {
-        Played played = new Played(reconfig);
+        RecordingServer server = new RecordingServer(reconfig);
         Membership membership = membershipOf(name + ".s2c.bin");
         Membership known = serverId == 4 ? membership : membership.withVersion(0);
-        played.begin(serverId, known, stored);
-        played.followLeader();
+        server.start(serverId, known, stored);
+        server.followLeader();
         for (QuorumMessage message : messages(captured(name + ".s2c.bin"))) {
-            played.deliver(message);
+            server.deliver(message);
         }
-        List<QuorumMessage> learner = messages(captured(name + ".c2s.bin"));
-        assertEquals(handshake(learner), handshake(played.sent));
-        assertEquals(acks(learner), acks(played.sent));
-        assertEquals(pongs(learner), pongs(played.sent));
-        return played;
+        List<QuorumMessage> fromLearner = messages(captured(name + ".c2s.bin"));
+        assertEquals(handshake(fromLearner), handshake(server.sent));
+        assertEquals(acks(fromLearner), acks(server.sent));
+        assertEquals(pongs(fromLearner), pongs(server.sent));
+        return server;
     }
 
     /** Omits the configuration version, which the server has read from its files. */
@@ -129,9 +134,9 @@ class CapturedExchangeTest {
         List<QuorumMessage> handshake = new ArrayList<>();
         for (QuorumMessage message : messages) {
             if (message instanceof QuorumMessage.FollowerInfo info) {
-                handshake.add(new QuorumMessage.FollowerInfo(info.acceptedEpoch(), plain(info.info())));
+                handshake.add(new QuorumMessage.FollowerInfo(info.acceptedEpoch(), withoutExtensions(info.info())));
             } else if (message instanceof QuorumMessage.ObserverInfo info) {
-                handshake.add(new QuorumMessage.ObserverInfo(info.acceptedEpoch(), plain(info.info())));
+                handshake.add(new QuorumMessage.ObserverInfo(info.acceptedEpoch(), withoutExtensions(info.info())));
             } else if (message instanceof QuorumMessage.AckEpoch) {
                 handshake.add(message);
             }
@@ -139,7 +144,7 @@ class CapturedExchangeTest {
         return handshake;
     }
 
-    private static LearnerInfo plain(LearnerInfo info) {
+    private static LearnerInfo withoutExtensions(LearnerInfo info) {
         return new LearnerInfo(
                 info.serverId(),
                 info.protocolVersion() & ~(LearnerInfo.SESSION_FENCING | LearnerInfo.BLOCK_TRANSFER),
@@ -161,59 +166,59 @@ class CapturedExchangeTest {
 
     @Test
     void aLeaderSendsTheSameDiff() throws IOException {
-        assertSameBytes("follower-diff-15txns", leadingWithFifteen());
+        assertSameBytes("follower-diff-15txns", leaderWithFifteenCommits());
     }
 
     @Test
     void aLeaderSendsTheSameTrunc() throws IOException {
-        assertSameBytes("follower-trunc", leadingWithFifteen());
+        assertSameBytes("follower-trunc", leaderWithFifteenCommits());
     }
 
     @Test
     void aLeaderSendsASnapshotToTheSameLearner() throws IOException {
-        Played played = leadingWithFifteen();
-        List<QuorumMessage> learner = messages(captured("follower-snap.c2s.bin"));
-        played.node.linkDown(5);
-        played.node.learnerLinkUp(77);
-        played.sentTo.clear();
-        played.node.received(77, learner.get(0));
-        played.node.received(77, learner.get(1));
-        assertEquals(List.of(0L), played.snapshotsRequested);
-        played.sentTo.add(new QuorumMessage.Snap(Zxid.of(2, 15)));
-        played.node.snapshotSent(77, Zxid.of(2, 15));
-        played.node.received(77, learner.get(2));
-        assertEquals(kinds(withoutPings("follower-snap.s2c.bin")), kinds(played.sentTo));
+        RecordingServer server = leaderWithFifteenCommits();
+        List<QuorumMessage> fromLearner = messages(captured("follower-snap.c2s.bin"));
+        server.node.linkDown(FIRST_FOLLOWER_LINK);
+        server.node.learnerLinkUp(LEARNER_LINK);
+        server.sentToLearner.clear();
+        server.node.received(LEARNER_LINK, fromLearner.get(0));
+        server.node.received(LEARNER_LINK, fromLearner.get(1));
+        assertEquals(List.of(0L), server.snapshotsRequested);
+        server.sentToLearner.add(new QuorumMessage.Snap(Zxid.of(2, 15)));
+        server.node.snapshotSent(LEARNER_LINK, Zxid.of(2, 15));
+        server.node.received(LEARNER_LINK, fromLearner.get(2));
+        assertEquals(asText(withoutPings("follower-snap.s2c.bin")), asText(server.sentToLearner));
     }
 
     @Test
     void aLeaderSendsTheSameLogAndInformsToAnObserver() throws IOException {
-        Played played = leadingSecondEpoch();
-        List<QuorumMessage> learner = messages(captured("observer-diff-inform-revalidate.c2s.bin"));
-        played.node.learnerLinkUp(77);
-        played.sentTo.clear();
+        RecordingServer server = leaderOfSecondEpoch();
+        List<QuorumMessage> fromLearner = messages(captured("observer-diff-inform-revalidate.c2s.bin"));
+        server.node.learnerLinkUp(LEARNER_LINK);
+        server.sentToLearner.clear();
         for (int i = 0; i < 4; i++) {
-            played.node.received(77, learner.get(i));
-            played.settle();
+            server.node.received(LEARNER_LINK, fromLearner.get(i));
+            server.runPendingEvents();
         }
-        proposeCaptured(played, "observer-diff-inform-revalidate.s2c.bin");
+        proposeCaptured(server, "observer-diff-inform-revalidate.s2c.bin");
         List<QuorumMessage> expected = messages(captured("observer-diff-inform-revalidate.s2c.bin")).stream()
                 .filter(message -> !(message instanceof QuorumMessage.Ping
                         || message instanceof QuorumMessage.Sync
                         || message instanceof QuorumMessage.Revalidated))
                 .toList();
-        assertArrayEquals(bytes(expected), bytes(played.sentTo));
+        assertArrayEquals(bytes(expected), bytes(server.sentToLearner));
     }
 
-    private static void assertSameBytes(String name, Played played) throws IOException {
-        played.node.learnerLinkUp(77);
-        played.sentTo.clear();
+    private static void assertSameBytes(String name, RecordingServer server) throws IOException {
+        server.node.learnerLinkUp(LEARNER_LINK);
+        server.sentToLearner.clear();
         for (QuorumMessage message : messages(captured(name + ".c2s.bin"))) {
             if (message instanceof QuorumMessage.Pong) {
                 break;
             }
-            played.node.received(77, message);
+            server.node.received(LEARNER_LINK, message);
         }
-        assertArrayEquals(bytes(withoutPings(name + ".s2c.bin")), bytes(played.sentTo));
+        assertArrayEquals(bytes(withoutPings(name + ".s2c.bin")), bytes(server.sentToLearner));
     }
 
     private static List<QuorumMessage> withoutPings(String file) throws IOException {
@@ -222,49 +227,49 @@ class CapturedExchangeTest {
                 .toList();
     }
 
-    private static Played leadingWithFifteen() throws IOException {
-        Played played = leadingSecondEpoch();
-        proposeCaptured(played, "follower-diff-15txns.s2c.bin");
-        return played;
+    private static RecordingServer leaderWithFifteenCommits() throws IOException {
+        RecordingServer server = leaderOfSecondEpoch();
+        proposeCaptured(server, "follower-diff-15txns.s2c.bin");
+        return server;
     }
 
     /** Returns server 3 at the start of the second epoch, with the captured leader's history of the first. */
-    private static Played leadingSecondEpoch() throws IOException {
-        Played played = new Played(false);
+    private static RecordingServer leaderOfSecondEpoch() throws IOException {
+        RecordingServer server = new RecordingServer(false);
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        played.begin(LEADER, membershipOf("follower-diff-15txns.s2c.bin"), new StoredState(1, 1, history));
+        server.start(LEADER, membershipOf("follower-diff-15txns.s2c.bin"), new StoredState(1, 1, history));
         for (QuorumMessage message : messages(captured("observer-diff-inform-revalidate.s2c.bin"))) {
             if (message instanceof QuorumMessage.Proposal proposal) {
-                played.onDisk.put(proposal.zxid(), proposal.txn());
+                server.onDisk.put(proposal.zxid(), proposal.txn());
             }
         }
-        played.node.electionLinkUp(1);
-        played.vote(1, PeerState.LOOKING, Zxid.of(1, 13), 1, 1);
-        played.node.learnerLinkUp(5);
-        played.node.received(5, new QuorumMessage.FollowerInfo(1, new LearnerInfo(1, 0x10000, 0)));
-        played.settle();
-        played.node.received(5, new QuorumMessage.AckEpoch(Zxid.of(1, 13), 1));
-        played.settle();
-        played.node.received(5, new QuorumMessage.Ack(Zxid.of(2, 0)));
-        assertEquals(Phase.BROADCAST, played.node.phase());
-        return played;
+        server.node.electionLinkUp(1);
+        server.vote(1, PeerState.LOOKING, Zxid.of(1, 13), 1, 1);
+        server.node.learnerLinkUp(FIRST_FOLLOWER_LINK);
+        server.node.received(FIRST_FOLLOWER_LINK, new QuorumMessage.FollowerInfo(1, new LearnerInfo(1, 0x10000, 0)));
+        server.runPendingEvents();
+        server.node.received(FIRST_FOLLOWER_LINK, new QuorumMessage.AckEpoch(Zxid.of(1, 13), 1));
+        server.runPendingEvents();
+        server.node.received(FIRST_FOLLOWER_LINK, new QuorumMessage.Ack(Zxid.of(2, 0)));
+        assertEquals(Phase.BROADCAST, server.node.phase());
+        return server;
     }
 
     /** Has the leader propose, and its first follower acknowledge, the captured transactions of epoch two. */
-    private static void proposeCaptured(Played played, String file) throws IOException {
+    private static void proposeCaptured(RecordingServer server, String file) throws IOException {
         for (QuorumMessage message : messages(captured(file))) {
             if (message instanceof QuorumMessage.Inform inform) {
-                propose(played, inform.zxid(), inform.txn());
+                propose(server, inform.zxid(), inform.txn());
             } else if (message instanceof QuorumMessage.Proposal proposal && Zxid.epoch(proposal.zxid()) == 2) {
-                propose(played, proposal.zxid(), proposal.txn());
+                propose(server, proposal.zxid(), proposal.txn());
             }
         }
     }
 
-    private static void propose(Played played, long zxid, byte[] txn) {
-        assertTrue(played.node.propose(zxid, txn));
-        played.settle();
-        played.node.received(5, new QuorumMessage.Ack(zxid));
+    private static void propose(RecordingServer server, long zxid, byte[] txn) {
+        assertTrue(server.node.propose(zxid, txn));
+        server.runPendingEvents();
+        server.node.received(FIRST_FOLLOWER_LINK, new QuorumMessage.Ack(zxid));
     }
 
     // ---- captured bytes
@@ -280,7 +285,7 @@ class CapturedExchangeTest {
         throw new AssertionError(file + " has no NEWLEADER");
     }
 
-    private static List<String> kinds(List<QuorumMessage> messages) {
+    private static List<String> asText(List<QuorumMessage> messages) {
         return messages.stream().map(TranscriptText::text).toList();
     }
 
@@ -314,9 +319,9 @@ class CapturedExchangeTest {
     }
 
     /** A node whose storage completes at once, and which records its messages. */
-    private static final class Played extends NoOpEffects {
+    private static final class RecordingServer extends NoOpEffects {
         final List<QuorumMessage> sent = new ArrayList<>();
-        final List<QuorumMessage> sentTo = new ArrayList<>();
+        final List<QuorumMessage> sentToLearner = new ArrayList<>();
         final List<Long> appended = new ArrayList<>();
         final List<Long> snapshotsRequested = new ArrayList<>();
         final List<String> membershipVersions = new ArrayList<>();
@@ -329,11 +334,11 @@ class CapturedExchangeTest {
         private Membership membership;
         private long link;
 
-        Played(boolean reconfig) {
+        RecordingServer(boolean reconfig) {
             this.reconfig = reconfig;
         }
 
-        void begin(long serverId, Membership known, StoredState stored) {
+        void start(long serverId, Membership known, StoredState stored) {
             membership = known;
             ZabSettings settings = ZabSettings.of(serverId, 2000, 10, 5).withReconfig(reconfig);
             node = new ZabNode(settings, known, stored, 1, this, this);
@@ -344,7 +349,7 @@ class CapturedExchangeTest {
             for (long id : new long[] {1, 2, LEADER}) {
                 vote(id, id == LEADER ? PeerState.LEADING : PeerState.FOLLOWING, 0, 7, 1);
             }
-            settle();
+            runPendingEvents();
             node.leaderLinkUp(link);
         }
 
@@ -355,10 +360,10 @@ class CapturedExchangeTest {
 
         void deliver(QuorumMessage message) {
             node.received(link, message);
-            settle();
+            runPendingEvents();
         }
 
-        void settle() {
+        void runPendingEvents() {
             while (!events.isEmpty()) {
                 events.remove(0).run();
             }
@@ -373,8 +378,8 @@ class CapturedExchangeTest {
         @Override
         public void send(long to, QuorumMessage message) {
             sent.add(message);
-            if (to == 77) {
-                sentTo.add(message);
+            if (to == LEARNER_LINK) {
+                sentToLearner.add(message);
             }
         }
 

@@ -22,7 +22,8 @@ class ClusterTest {
     private static final ZabSettings SETTINGS =
             ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5).withHistory(8, 1 << 20, 20);
 
-    private static final Membership FIVE_AND_ONE = Membership.parse("""
+    private static final Membership THREE_VOTERS_AND_OBSERVER = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer");
+    private static final Membership FIVE_VOTERS_AND_OBSERVER = Membership.parse("""
             server.1=a:1:2
             server.2=b:1:2
             server.3=c:1:2
@@ -54,7 +55,7 @@ class ClusterTest {
     @Test
     void proposingALaterEpochMovesTheEnsembleAboveItAndKeepsTheHistory() {
         for (long seed = 0; seed < 30; seed++) {
-            Cluster cluster = started(seed, seed % 2 == 0 ? Cluster.threeVoters() : FIVE_AND_ONE);
+            Cluster cluster = started(seed, seed % 2 == 0 ? Cluster.threeVoters() : FIVE_VOTERS_AND_OBSERVER);
             cluster.leader().propose("before");
             cluster.run(1000);
 
@@ -77,7 +78,7 @@ class ClusterTest {
     @Test
     void observerReceivesAllCommitsButDoesNotCountTowardQuorum() {
         Cluster cluster =
-                started(3, Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer"));
+                started(3, THREE_VOTERS_AND_OBSERVER);
         assertEquals(PeerState.OBSERVING, cluster.servers.get(4L).served);
         cluster.leader().propose("one");
         cluster.run(1000);
@@ -97,7 +98,7 @@ class ClusterTest {
     @Test
     void aLeaderCountsItsLearnersAndTheOthersHaveNone() {
         Cluster cluster =
-                started(9, Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer"));
+                started(9, THREE_VOTERS_AND_OBSERVER);
         Cluster.Server leader = cluster.leader();
         assertEquals(new LearnerCounts(3, 2, 0, 1, 0), leader.node.learnerCounts());
         for (Cluster.Server server : cluster.servers.values()) {
@@ -127,6 +128,7 @@ class ClusterTest {
         assertEquals(PeerState.FOLLOWING, master.served);
         for (Cluster.Server server : List.of(observer, master)) {
             server.delivered.clear();
+            // The leader has not announced the first type, so only the second request gets a response.
             server.node.request(new QuorumMessage.ChannelRequest(Cluster.ECHO + 2, new byte[0]));
             server.node.request(new QuorumMessage.ChannelRequest(Cluster.ECHO, new byte[] {(byte) server.id}));
         }
@@ -149,8 +151,8 @@ class ClusterTest {
 
     @Test
     void anExhaustedEpochIsFollowedByTheNext() {
-        ZabSettings short_ = SETTINGS.withBounds(1 << 20, 10);
-        Cluster cluster = new Cluster(5, Cluster.threeVoters(), short_);
+        ZabSettings tenZxidsPerEpoch = SETTINGS.withBounds(1 << 20, 10);
+        Cluster cluster = new Cluster(5, Cluster.threeVoters(), tenZxidsPerEpoch);
         cluster.servers.values().forEach(Cluster.Server::start);
         cluster.run(3000);
         for (int i = 0; i < 100; i++) {
@@ -162,30 +164,28 @@ class ClusterTest {
         }
         cluster.run(3000);
         assertNotNull(cluster.leader(), cluster.trace.toString());
-        assertEquals(true, cluster.leader().servedEpoch > 3, cluster.trace.toString());
+        assertTrue(cluster.leader().servedEpoch > 3, cluster.trace.toString());
     }
 
     /** Crashes, partitions and load at random; then everything is healed, and all servers agree. */
     @Test
     void noCommitIsLostUnderRandomFaults() {
         for (long seed = 1; seed <= 120; seed++) {
-            Cluster cluster = new Cluster(seed, seed % 3 == 0 ? FIVE_AND_ONE : Cluster.threeVoters(), SETTINGS);
+            Cluster cluster = new Cluster(seed, seed % 3 == 0 ? FIVE_VOTERS_AND_OBSERVER : Cluster.threeVoters(), SETTINGS);
             try {
-                torment(cluster);
+                injectFaultsThenHealAndVerify(cluster);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + "\n" + cluster.trace, e);
             }
         }
     }
 
-    private static void torment(Cluster cluster) {
+    private static void injectFaultsThenHealAndVerify(Cluster cluster) {
         cluster.servers.values().forEach(Cluster.Server::start);
         for (int round = 0; round < 60; round++) {
-            torment(cluster, round);
+            runRandomAction(cluster, round);
         }
-        for (long id : List.copyOf(cluster.isolated)) {
-            cluster.isolated.remove(id);
-        }
+        cluster.isolated.clear();
         for (Cluster.Server server : cluster.servers.values()) {
             if (!server.up) {
                 server.start();
@@ -200,29 +200,29 @@ class ClusterTest {
         }
     }
 
-    private static void torment(Cluster cluster, int round) {
-        int dice = cluster.random.nextInt(100);
+    private static void runRandomAction(Cluster cluster, int round) {
+        int percent = cluster.random.nextInt(100);
         long id = 1 + cluster.random.nextInt(cluster.servers.size());
         Cluster.Server server = cluster.servers.get(id);
-        if (dice < 12) {
+        if (percent < 12) {
             if (server.up) {
                 server.crash();
             }
-        } else if (dice < 35) {
+        } else if (percent < 35) {
             if (!server.up) {
                 server.start();
             }
-        } else if (dice < 42) {
+        } else if (percent < 42) {
             if (server.up && cluster.isolated.isEmpty()) {
                 cluster.isolate(id);
             }
-        } else if (dice < 55) {
+        } else if (percent < 55) {
             cluster.isolated.clear();
         } else {
             for (int i = cluster.random.nextInt(20); i > 0; i--) {
-                for (Cluster.Server any : cluster.servers.values()) {
-                    if (any.up) {
-                        any.propose("r" + round + "." + i + " of " + any.id);
+                for (Cluster.Server proposer : cluster.servers.values()) {
+                    if (proposer.up) {
+                        proposer.propose("r" + round + "." + i + " of " + proposer.id);
                     }
                 }
             }

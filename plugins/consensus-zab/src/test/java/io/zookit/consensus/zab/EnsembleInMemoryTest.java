@@ -49,7 +49,7 @@ class EnsembleInMemoryTest {
         return new TestEnsemble(storages(), directory, roles);
     }
 
-    private TestEnsemble three() {
+    private TestEnsemble startThreeVoters() {
         return ensemble("participant", "participant", "participant").startAll();
     }
 
@@ -62,7 +62,7 @@ class EnsembleInMemoryTest {
 
     @Test
     void threeServersElectALeaderAndAgree() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             for (int i = 0; i < 20; i++) {
                 ensemble.createEverywhere("/n" + i);
             }
@@ -106,7 +106,7 @@ class EnsembleInMemoryTest {
             network.cut();
             Waiting.until(
                     () -> ensemble.all().stream().allMatch(server -> server.role() == Role.LOOKING),
-                    () -> "all have noticed: " + ensemble.describe());
+                    () -> "all servers are looking: " + ensemble.describe());
             network.mend();
             ensemble.createEverywhere("/after");
             assertSameState(ensemble);
@@ -115,7 +115,7 @@ class EnsembleInMemoryTest {
 
     @Test
     void aFailedLeaderLosesNothingAndRejoinsWithADiff() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/before");
             long first = ensemble.leader();
             ensemble.stop(first);
@@ -123,9 +123,9 @@ class EnsembleInMemoryTest {
             assertNotEquals(first, ensemble.leader());
             assertTrue(ensemble.all().stream().allMatch(server -> server.has("/before")));
 
-            TinyServer back = ensemble.start(first);
+            TinyServer restarted = ensemble.start(first);
             ensemble.awaitEverywhere("/without");
-            assertEquals(0, back.reloads());
+            assertEquals(0, restarted.reloads(), "a DIFF needs no reload of the state");
             ensemble.createEverywhere("/after");
             assertSameState(ensemble);
         }
@@ -133,7 +133,7 @@ class EnsembleInMemoryTest {
 
     @Test
     void transactionLoggedOnlyByTheLeaderIsTruncated() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/agreed");
             long leader = ensemble.leader();
             long next = ensemble.server(leader).appliedZxid() + 1;
@@ -142,17 +142,17 @@ class EnsembleInMemoryTest {
                 ensemble.stop(id);
             }
             ensemble.change(leader, storage -> {
-                Txn ghost = new Txn.Create(OpCode.CREATE, "/ghost", null, Acl.OPEN_UNSAFE, false, 0, -1);
-                storage.log().append(next, TinyServer.record(new TxnHeader(0, 0, next, 1), ghost));
+                Txn uncommitted = new Txn.Create(OpCode.CREATE, "/ghost", null, Acl.OPEN_UNSAFE, false, 0, -1);
+                storage.log().append(next, TinyServer.record(new TxnHeader(0, 0, next, 1), uncommitted));
                 storage.log().sync();
             });
 
             others.forEach(ensemble::start);
             ensemble.createEverywhere("/decided");
-            TinyServer back = ensemble.start(leader);
+            TinyServer restarted = ensemble.start(leader);
             ensemble.awaitEverywhere("/decided");
-            assertFalse(back.has("/ghost"));
-            assertEquals(1, back.reloads());
+            assertFalse(restarted.has("/ghost"));
+            assertEquals(1, restarted.reloads());
             ensemble.createEverywhere("/after");
             assertSameState(ensemble);
         }
@@ -160,7 +160,7 @@ class EnsembleInMemoryTest {
 
     @Test
     void memberBehindTheLogStartGetsASnapshot() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/early");
             long stale = ensemble.followers().get(0);
             ensemble.stop(stale);
@@ -176,10 +176,10 @@ class EnsembleInMemoryTest {
             others.forEach(ensemble::start);
             ensemble.createEverywhere("/later");
 
-            TinyServer back = ensemble.start(stale);
+            TinyServer restarted = ensemble.start(stale);
             ensemble.awaitEverywhere("/later");
-            assertEquals(1, back.reloads());
-            assertTrue(back.has("/missed1"));
+            assertEquals(1, restarted.reloads());
+            assertTrue(restarted.has("/missed1"));
             ensemble.createEverywhere("/after");
             assertSameState(ensemble);
 
@@ -207,13 +207,13 @@ class EnsembleInMemoryTest {
 
     @Test
     void aPartlySynchronizedMemberVotesAgainAfterAFullSync() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             ensemble.stop(3);
             ensemble.createEverywhere("/b");
             ensemble.stop(1);
             ensemble.stop(2);
-            ensemble.change(3, storage -> storage.values().put("unsynced", "yes".getBytes(StandardCharsets.US_ASCII)));
+            setUnsyncedMarker(ensemble, 3, "yes");
             ensemble.start(3);
             ensemble.start(1);
             // If the vote of server 3 counted, these two would form a quorum.
@@ -223,30 +223,26 @@ class EnsembleInMemoryTest {
             ensemble.stop(2);
             ensemble.createEverywhere("/c");
             ensemble.stop(3);
-            byte[][] mark = new byte[1][];
-            ensemble.change(3, storage -> mark[0] = storage.values().get("unsynced"));
-            assertEquals("no", new String(mark[0], StandardCharsets.US_ASCII));
+            assertUnsyncedMarkerIsCleared(ensemble, 3);
         }
     }
 
     /** The member was empty before its partial sync. The quorum needs its vote, but it is never a candidate. */
     @Test
     void aMemberWithAPartOfTheDataVotesAtOnceForOneThatHasAll() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             ensemble.stop(3);
             ensemble.createEverywhere("/b");
             ensemble.stop(1);
             ensemble.stop(2);
-            ensemble.change(3, storage -> storage.values().put("unsynced", "part".getBytes(StandardCharsets.US_ASCII)));
+            setUnsyncedMarker(ensemble, 3, "part");
             ensemble.start(3);
             ensemble.start(1);
             ensemble.awaitEverywhere("/b");
             assertEquals(1, ensemble.leader());
             ensemble.stop(3);
-            byte[][] mark = new byte[1][];
-            ensemble.change(3, storage -> mark[0] = storage.values().get("unsynced"));
-            assertEquals("no", new String(mark[0], StandardCharsets.US_ASCII));
+            assertUnsyncedMarkerIsCleared(ensemble, 3);
         }
     }
 
@@ -260,15 +256,15 @@ class EnsembleInMemoryTest {
             Waiting.until(() -> observer.role() == Role.OBSERVING, () -> "it observes");
             assertEquals("observer", observer.consensus().mode());
 
-            observer.consensus().forward(new ForwardedRequest(7, 1, 1, createBody("/b"), List.of(new Id("ip", "::1"))));
+            observer.consensus().forward(new ForwardedRequest(7, 1, OpCode.CREATE.code(), createBody("/b"), List.of(new Id("ip", "::1"))));
             ensemble.awaitEverywhere("/b");
-            observer.consensus().forward(new ForwardedRequest(7, 2, 9, new byte[0], null));
+            observer.consensus().forward(new ForwardedRequest(7, 2, OpCode.SYNC.code(), new byte[0], null));
             Waiting.until(() -> observer.syncedCount() == 1, () -> "the sync is answered");
             observer.consensus().touched(7, 4000);
             TinyServer leader = ensemble.server(ensemble.leader());
             Waiting.until(
                     () -> leader.touchedSessions().contains(new TouchedSession(7, 4000)),
-                    () -> "the leader hears of the session");
+                    () -> "the leader receives the session activity");
             observer.consensus().renewLeases(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1)));
             Waiting.until(() -> observer.refusedLeases.equals(List.of(-8L)), () -> "the lease methods use the channel");
             leader.consensus().sync();
@@ -277,7 +273,16 @@ class EnsembleInMemoryTest {
         }
     }
 
-    static byte[] createBody(String path) {
+    /** Writes the stored value that marks an interrupted synchronization with the leader. The server must be stopped. */
+private static void setUnsyncedMarker(TestEnsemble ensemble, long id, String value) {
+ensemble.change(id, storage -> storage.values().put("unsynced", value.getBytes(StandardCharsets.US_ASCII)));
+}
+
+private static void assertUnsyncedMarkerIsCleared(TestEnsemble ensemble, long id) {
+ensemble.change(id, storage -> assertEquals("no", new String(storage.values().get("unsynced"), StandardCharsets.US_ASCII)));
+}
+
+static byte[] createBody(String path) {
         JuteWriter body = new JuteWriter(64);
         body.writeString(path);
         body.writeBuffer(new byte[0]);
@@ -288,11 +293,11 @@ class EnsembleInMemoryTest {
 
     @Test
     void garbageOnPeerPortsDoesNotDisruptTheEnsemble() throws IOException {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             long leader = ensemble.leader();
             for (boolean election : new boolean[] {true, false}) {
-                for (byte[] nonsense : List.of(
+                for (byte[] garbage : List.of(
                         "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII),
                         new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, -1},
                         new byte[] {0, 0, 0, 0, 0, 0, 0, 99, 127, 127, 127, 127, 1},
@@ -300,7 +305,7 @@ class EnsembleInMemoryTest {
                     try (Socket socket =
                             new Socket(InetAddress.getLoopbackAddress(), (int) ensemble.port(leader, election))) {
                         OutputStream out = socket.getOutputStream();
-                        out.write(nonsense);
+                        out.write(garbage);
                     }
                 }
             }
@@ -313,7 +318,7 @@ class EnsembleInMemoryTest {
     @Test
     void noThreadOutlivesAServer() {
         List<TinyServer> servers;
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             servers = List.copyOf(ensemble.all());
         }

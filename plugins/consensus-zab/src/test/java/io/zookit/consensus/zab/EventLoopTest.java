@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import java.util.concurrent.Semaphore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -17,31 +18,32 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class EventLoopTest implements EventLoop.Handler {
     private final ServerClock clock = ServerClock.system();
-    private final LinkedBlockingQueue<Thread> took = new LinkedBlockingQueue<>();
-    private final LinkedBlockingQueue<Throwable> bugs = new LinkedBlockingQueue<>();
-    private final EventLoop loop = new EventLoop(clock, this, bugs::add);
-    private final Thread own = new Thread(loop::run, "loop");
+    /** The thread that ran each {@link #recordThread} event or reached the deadline, in order. */
+    private final LinkedBlockingQueue<Thread> eventThreads = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<Throwable> fatalErrors = new LinkedBlockingQueue<>();
+    private final EventLoop loop = new EventLoop(clock, this, fatalErrors::add);
+    private final Thread loopThread = new Thread(loop::run, "loop");
 
     /** The deadline of the driven node. Only the loop uses it. */
     private long deadlineMillis = Long.MAX_VALUE;
 
-    private boolean due;
+    private boolean deadlineReached;
     /** Runs on a thread after it has released the loop. */
-    private volatile Runnable atRelease = () -> {};
+    private volatile Runnable afterRelease = () -> {};
 
     @Override
     public void tick(long nowMillis) {
         if (nowMillis >= deadlineMillis) {
             deadlineMillis = Long.MAX_VALUE;
-            due = true;
+            deadlineReached = true;
         }
     }
 
     @Override
     public void endCycle() {
-        if (due) {
-            due = false;
-            took.add(Thread.currentThread());
+        if (deadlineReached) {
+            deadlineReached = false;
+            eventThreads.add(Thread.currentThread());
         }
     }
 
@@ -52,101 +54,106 @@ class EventLoopTest implements EventLoop.Handler {
 
     @Override
     public void afterCycle() {
-        atRelease.run();
+        afterRelease.run();
     }
 
     @BeforeEach
     void start() throws InterruptedException {
-        loop.submit(this::note);
-        own.start();
-        assertSame(own, took.take());
+        loop.submit(this::recordThread);
+        loopThread.start();
+        assertSame(loopThread, eventThreads.take());
     }
 
     @AfterEach
     void stop() throws InterruptedException {
         loop.stop();
-        own.join();
+        loopThread.join();
     }
 
-    private void note() {
-        took.add(Thread.currentThread());
+    private void recordThread() {
+        eventThreads.add(Thread.currentThread());
     }
 
     @Test
     void aThreadRunsTheEventsThatItSubmits() throws Exception {
         // The dedicated thread may still be finishing its first cycle, and would then run these events.
         do {
-            loop.enqueue(this::note);
+            loop.enqueue(this::recordThread);
             loop.runCycles();
-        } while (took.take() == own);
-        loop.submit(this::note);
-        assertNotSame(Thread.currentThread(), took.take());
+        } while (eventThreads.take() == loopThread);
+        loop.submit(this::recordThread);
+        assertNotSame(Thread.currentThread(), eventThreads.take());
     }
 
     @Test
     void theThreadThatHoldsTheLoopRunsTheEventsOfOthers() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
-        CountDownLatch goOn = new CountDownLatch(1);
+        CountDownLatch started = new CountDownLatch(1);
+        Semaphore resume = new Semaphore(0);
         loop.submit(() -> {
-            begun.countDown();
-            await(goOn);
+            started.countDown();
+            resume.acquireUninterruptibly();
         });
-        begun.await();
-        loop.enqueue(this::note);
+        started.await();
+        loop.enqueue(this::recordThread);
         loop.runCycles();
-        loop.runOrSubmit(this::note, () -> true);
-        assertTrue(took.isEmpty());
-        goOn.countDown();
-        assertSame(own, took.take());
-        assertSame(own, took.take());
+        loop.runOrSubmit(this::recordThread, () -> true);
+        assertTrue(eventThreads.isEmpty());
+        resume.release();
+        assertSame(loopThread, eventThreads.take());
+        assertSame(loopThread, eventThreads.take());
     }
 
     @Test
     void aThreadThatMayNotRunItsEventLeavesItToTheLoop() throws Exception {
-        loop.runOrSubmit(this::note, () -> false);
-        assertSame(own, took.take());
+        loop.runOrSubmit(this::recordThread, () -> false);
+        assertSame(loopThread, eventThreads.take());
     }
 
     /** The log thread would deadlock if an event appended to a full log. */
     @Test
     void aThreadThatHasRunItsOwnEventRunsNoNestedOnes() throws Exception {
-        Thread here = Thread.currentThread();
-        AtomicBoolean requested = new AtomicBoolean();
-        atRelease = () -> {
-            if (Thread.currentThread() == here && !requested.getAndSet(true)) {
-                loop.enqueueRequest(this::note);
+        Thread testThread = Thread.currentThread();
+        AtomicBoolean nestedQueued = new AtomicBoolean();
+        afterRelease = () -> {
+            if (Thread.currentThread() == testThread && !nestedQueued.getAndSet(true)) {
+                loop.enqueueRequest(this::recordThread);
                 loop.runRequests();
             }
         };
-        // The dedicated thread may still be finishing its first cycle, and would then run the event.
-        while (!requested.get()) {
-            CountDownLatch taken = new CountDownLatch(1);
-            loop.runOrSubmit(taken::countDown, () -> true);
-            // Otherwise that thread would stay busy for as long as events arrive.
-            taken.await();
+        runInlineUntil(nestedQueued);
+        assertSame(loopThread, eventThreads.take(), "the thread that ran the nested request");
+    }
+
+    /** Retries {@code runOrSubmit}, which runs nothing inline while the dedicated thread is still finishing a cycle. */
+    private void runInlineUntil(AtomicBoolean done) throws InterruptedException {
+        while (!done.get()) {
+            CountDownLatch processed = new CountDownLatch(1);
+            loop.runOrSubmit(processed::countDown, () -> true);
+            // Without this wait, new events could keep the dedicated thread busy forever.
+            processed.await();
         }
-        assertSame(own, took.take());
     }
 
     /** A transaction from a link blocks while the log is full, and would block the clients too. */
     @Test
     void threadServingClientsRunsOnlyServerRequests() throws Exception {
+        // Retries until this thread, not the dedicated one, has run a request.
         do {
-            loop.enqueueRequest(this::note);
+            loop.enqueueRequest(this::recordThread);
             loop.runRequests();
-        } while (took.take() == own);
-        loop.enqueue(this::note);
-        loop.enqueueRequest(this::note);
+        } while (eventThreads.take() == loopThread);
+        loop.enqueue(this::recordThread);
+        loop.enqueueRequest(this::recordThread);
         loop.runRequests();
-        assertSame(own, took.take());
-        assertSame(own, took.take());
+        assertSame(loopThread, eventThreads.take());
+        assertSame(loopThread, eventThreads.take());
     }
 
     @Test
     void aDeadlineSetByAnotherThreadIsMet() throws Exception {
         loop.enqueue(() -> deadlineMillis = clock.monotonicMillis() + 20);
         loop.runCycles();
-        assertSame(own, took.take());
+        assertSame(loopThread, eventThreads.take());
     }
 
     @Test
@@ -156,19 +163,13 @@ class EventLoopTest implements EventLoop.Handler {
             throw bug;
         });
         loop.runCycles();
-        assertSame(bug, bugs.take());
-        own.join();
-        loop.enqueue(this::note);
+        assertSame(bug, fatalErrors.take());
+        loopThread.join();
+        loop.enqueue(this::recordThread);
         loop.runCycles();
-        loop.runOrSubmit(this::note, () -> true);
-        assertEquals(0, took.size());
+        loop.runOrSubmit(this::recordThread, () -> true);
+        assertEquals(0, eventThreads.size());
     }
 
-    private static void await(CountDownLatch latch) {
-        try {
-            latch.await();
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
+    
 }

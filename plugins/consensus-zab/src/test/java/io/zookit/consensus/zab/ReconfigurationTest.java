@@ -1,5 +1,6 @@
 package io.zookit.consensus.zab;
 
+import io.zookit.model.Zxid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -36,7 +37,7 @@ class ReconfigurationTest {
         return new TestEnsemble(new MemoryStorageProvider(), directory, roles).with("reconfigEnabled", "true");
     }
 
-    private TestEnsemble three() {
+    private TestEnsemble startThreeVoters() {
         return ensemble("participant", "participant", "participant").startAll();
     }
 
@@ -54,7 +55,7 @@ class ReconfigurationTest {
     }
 
     private static Membership members(TinyServer server) {
-        Waiting.until(() -> !server.members().isEmpty(), () -> "the consensus has told who the members are");
+        Waiting.until(() -> !server.members().isEmpty(), () -> "the consensus has reported the membership");
         return Membership.parse(server.members());
     }
 
@@ -62,23 +63,23 @@ class ReconfigurationTest {
         Waiting.until(
                 () -> ensemble.all().stream()
                         .allMatch(server -> members(server).members().keySet().equals(ids)),
-                () -> "all members go by " + ids + ": " + ensemble.describe());
+                () -> "all servers have the members " + ids + ": " + ensemble.describe());
     }
 
     @Test
     void theFirstLeaderGivesTheConfiguredMembersAVersion() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             for (TinyServer server : ensemble.all()) {
                 assertNotEquals(0, members(server).version());
-                assertEquals(0, members(server).version() & 0xffff_ffffL);
+                assertEquals(0, Zxid.counter(members(server).version()));
             }
         }
     }
 
     @Test
     void aRunningServerIsAddedAndCountsTowardTheQuorum() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/before");
             String fourth = ensemble.oneMore("participant");
             TinyServer joiner = ensemble.start(4);
@@ -100,37 +101,37 @@ class ReconfigurationTest {
 
     @Test
     void aRemovedFollowerContinuesWithoutAVote() {
-        try (TestEnsemble ensemble = three()) {
-            long gone = ensemble.followers().get(0);
-            change(ensemble, null, String.valueOf(gone));
+        try (TestEnsemble ensemble = startThreeVoters()) {
+            long removed = ensemble.followers().get(0);
+            change(ensemble, null, String.valueOf(removed));
             Waiting.until(
                     () -> ensemble.all().stream()
-                            .noneMatch(server -> members(server).isVoter(gone)),
+                            .noneMatch(server -> members(server).isVoter(removed)),
                     () -> "it is removed: " + ensemble.describe());
             ensemble.createEverywhere("/after");
-            assertEquals(Role.FOLLOWING, ensemble.server(gone).role());
+            assertEquals(Role.FOLLOWING, ensemble.server(removed).role());
         }
     }
 
     @Test
     void aLeaderThatIsRemovedHandsOver() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/before");
-            long before = ensemble.leader();
-            change(ensemble, null, String.valueOf(before));
+            long oldLeader = ensemble.leader();
+            change(ensemble, null, String.valueOf(oldLeader));
             Waiting.until(
-                    () -> ensemble.server(before).role() != Role.LEADING,
-                    () -> "the leader goes: " + ensemble.describe());
-            assertNotEquals(before, ensemble.leader());
+                    () -> ensemble.server(oldLeader).role() != Role.LEADING,
+                    () -> "the leader steps down: " + ensemble.describe());
+            assertNotEquals(oldLeader, ensemble.leader());
             ensemble.createEverywhere("/after");
-            assertFalse(members(ensemble.server(before)).isVoter(before));
+            assertFalse(members(ensemble.server(oldLeader)).isVoter(oldLeader));
             ensemble.all().forEach(server -> assertNull(server.stopReason()));
         }
     }
 
     @Test
     void anObserverBecomesAVoterAndAVoterAnObserver() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             String fourth = ensemble.oneMore("observer");
             TinyServer joiner = ensemble.start(4);
             ensemble.createEverywhere("/before");
@@ -145,15 +146,15 @@ class ReconfigurationTest {
 
     @Test
     void invalidReconfigurationsAreRejected() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/a");
             String fourth = ensemble.oneMore("participant");
             String fifth = ensemble.oneMore("participant");
             // None of these runs.
-            MembershipRequest others = new MembershipRequest(null, null, fourth + "," + fifth, -1);
+            MembershipRequest onlyStoppedServers = new MembershipRequest(null, null, fourth + "," + fifth, -1);
             assertEquals(
                     ErrorCode.NEW_CONFIG_NO_QUORUM,
-                    refusal(ensemble.server(ensemble.leader()).reconfigure(others)));
+                    refusal(ensemble.server(ensemble.leader()).reconfigure(onlyStoppedServers)));
             assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(requestChange(ensemble, "nonsense", null)));
             assertEquals(ErrorCode.BAD_ARGUMENTS, refusal(requestChange(ensemble, null, "1,2")));
             TinyServer leader = ensemble.server(ensemble.leader());
@@ -181,7 +182,7 @@ class ReconfigurationTest {
 
     @Test
     void committedMembershipSurvivesAFullRestartWithTheOldConfiguration() {
-        try (TestEnsemble ensemble = three()) {
+        try (TestEnsemble ensemble = startThreeVoters()) {
             ensemble.createEverywhere("/before");
             String fourth = ensemble.oneMore("participant");
             ensemble.start(4);
@@ -221,10 +222,10 @@ class ReconfigurationTest {
                                         .distinct()
                                         .count()
                                 == 1,
-                        () -> "all go by one version: " + ensemble.describe());
+                        () -> "all servers have one version: " + ensemble.describe());
                 Membership members = members(ensemble.server(id));
                 Path dynamic = files.resolve("zoo.cfg.dynamic." + Long.toHexString(members.version()));
-                Waiting.until(() -> text(files.resolve("zoo.cfg")).contains(dynamic.toString()), () -> "it is named");
+                Waiting.until(() -> text(files.resolve("zoo.cfg")).contains(dynamic.toString()), () -> "zoo.cfg names the dynamic file");
                 assertEquals(members.withVersion(0), Membership.parse(text(dynamic)));
                 assertEquals(
                         "# ours\nclientPort=2181\ndynamicConfigFile=" + dynamic + "\n", text(files.resolve("zoo.cfg")));

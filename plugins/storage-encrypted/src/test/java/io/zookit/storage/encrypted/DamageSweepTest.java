@@ -93,7 +93,7 @@ class DamageSweepTest {
         }
     }
 
-    private Storage running(SweptStorage kind, SimulatedDisk disk) {
+    private Storage openAndFill(SweptStorage kind, SimulatedDisk disk) {
         Storage storage = open(kind, disk);
         VALUES.forEach(name -> storage.values().put(name, VALUE));
         for (long zxid : ZXIDS) {
@@ -107,9 +107,10 @@ class DamageSweepTest {
         return storage;
     }
 
-    private SimulatedDisk written(SweptStorage kind, boolean killed) {
+    /** Returns a disk with four log files, a snapshot and the values, after a kill or a clean shutdown. */
+    private SimulatedDisk filledDisk(SweptStorage kind, boolean killed) {
         SimulatedDisk disk = new SimulatedDisk();
-        Storage storage = running(kind, disk);
+        Storage storage = openAndFill(kind, disk);
         SimulatedDisk atKill = disk.afterKill();
         storage.close();
         return killed ? atKill : disk;
@@ -122,7 +123,7 @@ class DamageSweepTest {
                 .toList();
     }
 
-    private static List<Long> after(long zxid) {
+    private static List<Long> zxidsAfter(long zxid) {
         return ZXIDS.stream().filter(each -> each > zxid).toList();
     }
 
@@ -137,7 +138,7 @@ class DamageSweepTest {
         return zxids;
     }
 
-    private static Object outcome(Supplier<Object> action) {
+    private static Object resultOrCorrupt(Supplier<Object> action) {
         try {
             return action.get();
         } catch (CorruptStorageException corrupt) {
@@ -145,18 +146,19 @@ class DamageSweepTest {
         }
     }
 
-    private static Object verdict(Storage storage) {
+    /** Opens the storage and returns the result of each possible read, or {@link #CORRUPT} if it cannot be opened. */
+    private static Object readEverything(Storage storage) {
         try (storage) {
-            return outcome(() -> {
+            return resultOrCorrupt(() -> {
                 storage.open();
                 List<Object> found = new ArrayList<>(List.of(
                         storage.log().unbrokenFrom(),
-                        outcome(() -> read(storage, 0)),
-                        outcome(() -> read(storage, SNAPSHOT))));
+                        resultOrCorrupt(() -> read(storage, 0)),
+                        resultOrCorrupt(() -> read(storage, SNAPSHOT))));
                 VALUES.forEach(name ->
-                        found.add(outcome(() -> Arrays.toString(storage.values().get(name)))));
+                        found.add(resultOrCorrupt(() -> Arrays.toString(storage.values().get(name)))));
                 for (long zxid : storage.snapshots().zxids()) {
-                    found.add(outcome(() -> {
+                    found.add(resultOrCorrupt(() -> {
                         storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
                         return zxid;
                     }));
@@ -166,17 +168,18 @@ class DamageSweepTest {
         }
     }
 
-    private interface Cell {
+    private interface DamageCheck {
         void check(SimulatedDisk damaged, Path file, SweptDamage damage) throws IOException;
     }
 
-    private static void sweep(SimulatedDisk intact, List<Path> files, Cell cell) throws IOException {
+    /** Applies each kind of damage to each file, on a fresh copy of the disk, and runs the check. */
+    private static void sweep(SimulatedDisk intact, List<Path> files, DamageCheck check) throws IOException {
         for (Path file : files) {
             for (SweptDamage damage : SweptDamage.all(intact.content(file))) {
                 SimulatedDisk disk = intact.afterKill();
                 damage.apply(disk, file);
                 try {
-                    cell.check(disk, file, damage);
+                    check.check(disk, file, damage);
                 } catch (RuntimeException | AssertionError failure) {
                     throw new AssertionError(file + ", " + damage + ": " + failure, failure);
                 }
@@ -188,13 +191,13 @@ class DamageSweepTest {
     @EnumSource(SweptStorage.class)
     void damageIsOnlyEverCorruptionAndTheViewAgreesWithARestart(SweptStorage kind) throws IOException {
         for (boolean killed : List.of(false, true)) {
-            SimulatedDisk intact = written(kind, killed);
+            SimulatedDisk intact = filledDisk(kind, killed);
             Path newest = logs(intact).get(3);
             sweep(intact, intact.files(), (disk, file, damage) -> {
                 int calls = disk.calls();
-                Object viewed = verdict(create(kind, disk).readOnlyView().orElseThrow());
+                Object viewed = readEverything(create(kind, disk).readOnlyView().orElseThrow());
                 assertEquals(calls, disk.calls(), "the view has written");
-                assertEquals(verdict(create(kind, disk)), viewed);
+                assertEquals(readEverything(create(kind, disk)), viewed);
                 assertTrue(file.equals(newest) || !viewed.equals(CORRUPT), "only the newest log file can fail open");
                 if (!file.endsWith("value.other")) {
                     assertArrayEquals(
@@ -213,22 +216,22 @@ class DamageSweepTest {
     @ParameterizedTest
     @EnumSource(SweptStorage.class)
     void damagedHistoryCostsOnlyHistory(SweptStorage kind) throws IOException {
-        SimulatedDisk intact = written(kind, false);
+        SimulatedDisk intact = filledDisk(kind, false);
         sweep(intact, logs(intact).subList(0, 3), (disk, file, damage) -> {
             List<Path> before = logs(disk);
             try (Storage storage = open(kind, disk)) {
                 assertEquals(before, logs(disk));
                 long from = storage.log().unbrokenFrom();
-                assertEquals(after(from - 1), read(storage, from - 1));
+                assertEquals(zxidsAfter(from - 1), read(storage, from - 1));
                 long endOfFile = ZXIDS.get(5 * logs(intact).indexOf(file) + 4);
-                assertEquals(after(endOfFile), read(storage, endOfFile));
-                Object all = outcome(() -> read(storage, 0));
+                assertEquals(zxidsAfter(endOfFile), read(storage, endOfFile));
+                Object all = resultOrCorrupt(() -> read(storage, 0));
                 // ZooKeeper's format permits a gap that the zxids show.
-                boolean visible = !kind.isMapdb() && endOfFile == Zxid.of(2, 5);
+                boolean gapIsPermitted = !kind.isMapdb() && endOfFile == Zxid.of(2, 5);
                 assertTrue(
-                        visible
+                        gapIsPermitted
                                 || all.equals(CORRUPT)
-                                || all.equals(after(storage.log().precedingZxid())),
+                                || all.equals(zxidsAfter(storage.log().precedingZxid())),
                         all::toString);
             }
             for (Consumer<TransactionLog> removal : List.<Consumer<TransactionLog>>of(
@@ -252,25 +255,25 @@ class DamageSweepTest {
     @ParameterizedTest
     @EnumSource(SweptStorage.class)
     void damageBeforeTheSnapshotInTheNewestFileCostsNothing(SweptStorage kind) throws IOException {
-        SimulatedDisk intact = written(kind, true);
+        SimulatedDisk intact = filledDisk(kind, true);
         try (Storage storage = open(kind, intact)) {
             snapshot(storage, LAST - 2);
         }
-        for (int at = 64; at < 1_500; at += 13) {
+        for (int offset = 64; offset < 1_500; offset += 13) {
             for (SweptDamage damage :
-                    List.of(new SweptDamage(FileDamage.FLIP, at), new SweptDamage(FileDamage.ZEROED_BLOCK, at))) {
+                    List.of(new SweptDamage(FileDamage.FLIP, offset), new SweptDamage(FileDamage.ZEROED_BLOCK, offset))) {
                 SimulatedDisk disk = intact.afterKill();
                 damage.apply(disk, logs(disk).get(3));
                 try (Storage storage = open(kind, disk)) {
-                    assertEquals(after(LAST - 2), read(storage, LAST - 2));
+                    assertEquals(zxidsAfter(LAST - 2), read(storage, LAST - 2));
                     long from = storage.log().unbrokenFrom();
-                    assertEquals(after(from - 1), read(storage, from - 1));
+                    assertEquals(zxidsAfter(from - 1), read(storage, from - 1));
                     storage.log().truncateAfter(LAST - 1);
                     append(storage, LAST);
                 }
                 try (Storage storage = open(kind, disk)) {
-                    assertEquals(after(LAST - 2), read(storage, LAST - 2));
-                    Object all = outcome(() -> read(storage, 0));
+                    assertEquals(zxidsAfter(LAST - 2), read(storage, LAST - 2));
+                    Object all = resultOrCorrupt(() -> read(storage, 0));
                     assertTrue(all.equals(CORRUPT) || all.equals(ZXIDS), damage::toString);
                 }
             }
@@ -280,14 +283,14 @@ class DamageSweepTest {
     @ParameterizedTest
     @EnumSource(SweptStorage.class)
     void aRunningLogHealsWithASnapshot(SweptStorage kind) throws IOException {
-        SimulatedDisk intact = written(kind, true);
+        SimulatedDisk intact = filledDisk(kind, true);
         sweep(intact, logs(intact).subList(3, 4), (unused, file, damage) -> {
             for (boolean retires : List.of(false, true)) {
                 SimulatedDisk disk = new SimulatedDisk();
-                try (Storage storage = running(kind, disk)) {
+                try (Storage storage = openAndFill(kind, disk)) {
                     storage.log().truncateAfter(SNAPSHOT);
                     // Leaves space in the file, so that only the roll can end it.
-                    after(SNAPSHOT).subList(0, 4).forEach(zxid -> append(storage, zxid));
+                    zxidsAfter(SNAPSHOT).subList(0, 4).forEach(zxid -> append(storage, zxid));
                     damage.apply(disk, file);
                     storage.log().roll();
                     snapshot(storage, LAST - 1);
@@ -295,8 +298,8 @@ class DamageSweepTest {
                         storage.log().retire(LAST - 1, LAST - 1);
                     }
                     append(storage, LAST);
-                    try (Storage again = open(kind, disk.afterKill())) {
-                        assertEquals(List.of(LAST), read(again, LAST - 1));
+                    try (Storage restarted = open(kind, disk.afterKill())) {
+                        assertEquals(List.of(LAST), read(restarted, LAST - 1));
                     }
                 }
             }
@@ -307,7 +310,7 @@ class DamageSweepTest {
     @EnumSource(SweptStorage.class)
     void damagedSnapshotsAndValuesCanBeOverwritten(SweptStorage kind) throws IOException {
         SimulatedDisk disk = new SimulatedDisk();
-        try (Storage storage = running(kind, disk)) {
+        try (Storage storage = openAndFill(kind, disk)) {
             for (Path file : disk.files()) {
                 if (file.startsWith("/data")) {
                     new SweptDamage(FileDamage.ZEROED_BLOCK, 0).apply(disk, file);
@@ -330,10 +333,10 @@ class DamageSweepTest {
     @EnumSource(SweptStorage.class)
     void aTruncatedNewestFileIsCorruptAfterAKill(SweptStorage kind) throws IOException {
         for (int length : new int[] {0, 10, 16, 64, 100, 1_000, 2_048}) {
-            SimulatedDisk disk = written(kind, true);
+            SimulatedDisk disk = filledDisk(kind, true);
             Path file = logs(disk).get(3);
             new SweptDamage(FileDamage.TRUNCATION, length).apply(disk, file);
-            assertEquals(CORRUPT, verdict(create(kind, disk)), "length " + length);
+            assertEquals(CORRUPT, readEverything(create(kind, disk)), "length " + length);
             assertEquals(length, disk.content(file).length);
         }
     }
@@ -341,11 +344,12 @@ class DamageSweepTest {
     @ParameterizedTest
     @EnumSource(SweptStorage.class)
     void anEmptiedLogDirectoryIsCorruptButAMissingOneIsNot(SweptStorage kind) throws IOException {
-        SimulatedDisk disk = written(kind, false);
+        SimulatedDisk disk = filledDisk(kind, false);
         for (Path file : logs(disk)) {
             disk.delete(file);
         }
-        assertEquals(CORRUPT, verdict(create(kind, disk)));
+        assertEquals(CORRUPT, readEverything(create(kind, disk)));
+        // Copies only the files, so that the empty log directory is missing, as if its volume were not mounted.
         SimulatedDisk unmounted = new SimulatedDisk();
         for (Path file : disk.files()) {
             unmounted.createDirectories(file.getParent());
@@ -355,21 +359,21 @@ class DamageSweepTest {
         for (int startup = 0; startup < 2; startup++) {
             assertThrows(
                     StorageException.class,
-                    () -> verdict(create(kind, unmounted).readOnlyView().orElseThrow()));
-            assertThrows(StorageException.class, () -> verdict(create(kind, unmounted)));
+                    () -> readEverything(create(kind, unmounted).readOnlyView().orElseThrow()));
+            assertThrows(StorageException.class, () -> readEverything(create(kind, unmounted)));
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ENCRYPTED_MAPDB", "ENCRYPTED_FILES"})
     void aWrongKeyIsNotCorruption(SweptStorage kind) {
-        SimulatedDisk disk = written(kind, false);
+        SimulatedDisk disk = filledDisk(kind, false);
         KeyFile.write(directory, 2);
-        assertThrows(StorageException.class, () -> verdict(create(kind, disk)));
+        assertThrows(StorageException.class, () -> readEverything(create(kind, disk)));
         StorageArchive archive = create(kind, disk).archive().orElseThrow();
         assertThrows(
                 StorageException.class,
-                () -> outcome(() -> archive.values().orElseThrow().get("currentEpoch")));
+                () -> resultOrCorrupt(() -> archive.values().orElseThrow().get("currentEpoch")));
         assertEquals(
                 StorageException.class,
                 SnapshotStore.verify(archive.snapshots(), SNAPSHOT, () -> {})
@@ -383,8 +387,8 @@ class DamageSweepTest {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             SimulatedDisk disk = new SimulatedDisk();
-            try (Storage writer = running(kind, disk)) {
-                DiskCalls raced = interleaved(DiskCalls.class, disk, () -> {
+            try (Storage writer = openAndFill(kind, disk)) {
+                DiskCalls racingDisk = interleaved(DiskCalls.class, disk, () -> {
                     while (random.nextInt(3) == 0) {
                         append(writer, writer.log().lastZxid() + 1);
                         if (random.nextInt(8) == 0) {
@@ -392,7 +396,7 @@ class DamageSweepTest {
                         }
                     }
                 });
-                try (Storage view = create(kind, raced).readOnlyView().orElseThrow()) {
+                try (Storage view = create(kind, racingDisk).readOnlyView().orElseThrow()) {
                     view.open();
                     assertTrue(view.log().lastZxid() >= LAST);
                     assertEquals(

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 final class LogDamageTest {
     private static final int RECORDS = 12;
     private static final int RECORD_BYTES = 700;
+private static final int FRAME_BYTES = FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
 
     private static byte[] record(long zxid) {
         byte[] record = new byte[RECORD_BYTES];
@@ -29,10 +30,9 @@ final class LogDamageTest {
         return record;
     }
 
-    /** Returns a log of two segments, after a clean shutdown or a power failure. */
-    private static SimulatedDisk disk(boolean orderly) {
-        SimulatedDisk disk = new SimulatedDisk();
-        MapdbStorage storage = Storages.openOn(disk);
+    /** Writes two segments, which start at zxids 1 and 7, and leaves the storage open. */
+private static MapdbStorage writeTwoSegments(SimulatedDisk disk) {
+MapdbStorage storage = Storages.openOn(disk);
         for (long zxid = 1; zxid <= RECORDS; zxid++) {
             if (zxid == 7) {
                 storage.log().roll();
@@ -40,10 +40,18 @@ final class LogDamageTest {
             storage.log().append(zxid, record(zxid));
             storage.log().sync();
         }
-        if (orderly) {
-            storage.close();
-            return disk;
-        }
+        return storage;
+}
+
+private static SimulatedDisk logAfterCleanShutdown() {
+SimulatedDisk disk = new SimulatedDisk();
+writeTwoSegments(disk).close();
+return disk;
+}
+
+private static SimulatedDisk logAfterPowerFailure() {
+SimulatedDisk disk = new SimulatedDisk();
+writeTwoSegments(disk);
         disk.cutPowerAt(0);
         return disk.afterPowerLoss(new Random(1));
     }
@@ -80,7 +88,7 @@ final class LogDamageTest {
     @Test
     void aChangedByteAnywhereIsFoundAfterAnOrderlyStop() {
         for (Path file : new Path[] {Storages.logFile(1), Storages.logFile(7)}) {
-            SimulatedDisk disk = disk(true);
+            SimulatedDisk disk = logAfterCleanShutdown();
             byte[] content = disk.content(file);
             int sealBytes = file.equals(Storages.logFile(7)) ? FrameLayout.HEADER_BYTES : 0;
             for (int offset = 0; offset < usedLength(content) - sealBytes; offset++) {
@@ -99,7 +107,7 @@ final class LogDamageTest {
 
     @Test
     void corruptByteNeverAltersReturnedRecords() {
-        SimulatedDisk disk = disk(false);
+        SimulatedDisk disk = logAfterPowerFailure();
         Path last = Storages.logFile(7);
         byte[] content = disk.content(last);
         for (int offset = 0; offset < usedLength(content); offset += 3) {
@@ -116,9 +124,8 @@ final class LogDamageTest {
 
     @Test
     void theDamagedOffsetIsNamed() {
-        SimulatedDisk disk = disk(true);
-        int frame = FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
-        int offset = SegmentHeader.BYTES + 2 * frame;
+        SimulatedDisk disk = logAfterCleanShutdown();
+        int offset = SegmentHeader.BYTES + 2 * FRAME_BYTES;
         disk.flip(Storages.logFile(7), offset + 100);
         MapdbStorage storage = Storages.on(disk);
         CorruptStorageException e = assertThrows(CorruptStorageException.class, storage::open);
@@ -130,7 +137,7 @@ final class LogDamageTest {
 
     @Test
     void aMissingFileInTheMiddleIsFound() throws IOException {
-        SimulatedDisk disk = disk(true);
+        SimulatedDisk disk = logAfterCleanShutdown();
         try (MapdbStorage storage = Storages.openOn(disk)) {
             storage.log().roll();
             storage.log().append(RECORDS + 1, record(RECORDS + 1));
@@ -144,7 +151,7 @@ final class LogDamageTest {
     @Test
     void anEmptyOrShortenedFileIsFound() {
         for (Path file : new Path[] {Storages.logFile(1), Storages.logFile(7)}) {
-            SimulatedDisk disk = disk(true);
+            SimulatedDisk disk = logAfterCleanShutdown();
             byte[] content = disk.content(file);
             for (int length : new int[] {0, 1, 63}) {
                 disk.content(file, Arrays.copyOf(content, length));
@@ -153,7 +160,7 @@ final class LogDamageTest {
             disk.content(file, new byte[content.length]);
             assertThrows(CorruptStorageException.class, () -> readAll(disk), file + " all zero");
         }
-        SimulatedDisk disk = disk(true);
+        SimulatedDisk disk = logAfterCleanShutdown();
         byte[] content = disk.content(Storages.logFile(1));
         for (int length = 64; length < content.length; length += 50) {
             disk.content(Storages.logFile(1), Arrays.copyOf(content, length));
@@ -180,7 +187,7 @@ final class LogDamageTest {
 
     @Test
     void anEmptyNewestFileRemainsAsEvidenceOfDamageBeforeIt() {
-        SimulatedDisk disk = disk(false);
+        SimulatedDisk disk = logAfterPowerFailure();
         Path newest = Storages.logFile(7);
         disk.content(newest, Arrays.copyOf(Arrays.copyOf(disk.content(newest), SegmentHeader.BYTES), 4096));
         disk.flip(Storages.logFile(1), usedLength(disk.content(Storages.logFile(1))) - 1);
@@ -190,7 +197,7 @@ final class LogDamageTest {
 
     @Test
     void aReaderDoesNotSkipAFileThatWasDeletedWhileTheLogIsOpen() throws IOException {
-        SimulatedDisk disk = disk(true);
+        SimulatedDisk disk = logAfterCleanShutdown();
         try (MapdbStorage storage = Storages.openOn(disk)) {
             storage.log().roll();
             storage.log().append(RECORDS + 1, record(RECORDS + 1));
@@ -206,15 +213,16 @@ final class LogDamageTest {
 
     @Test
     void aFileUnderAnotherNameIsFound() throws IOException {
-        SimulatedDisk disk = disk(true);
+        SimulatedDisk disk = logAfterCleanShutdown();
         disk.rename(Storages.logFile(7), Storages.logFile(8));
         assertThrows(CorruptStorageException.class, () -> readAll(disk));
     }
 
     @Test
     void aFileOfANewerFormatIsNotReportedAsCorrupt() {
-        SimulatedDisk disk = disk(true);
+        SimulatedDisk disk = logAfterCleanShutdown();
         byte[] content = disk.content(Storages.logFile(1));
+        // Sets the format version in the segment header, and recomputes the header's checksum.
         content[11] = 2;
         java.util.zip.CRC32C crc = new java.util.zip.CRC32C();
         crc.update(content, 0, 60);
@@ -227,10 +235,9 @@ final class LogDamageTest {
 
     @Test
     void aTornTailIsTruncatedAndReported() {
-        SimulatedDisk disk = disk(false);
+        SimulatedDisk disk = logAfterPowerFailure();
         byte[] content = disk.content(Storages.logFile(7));
-        int frame = FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
-        int lastFrame = SegmentHeader.BYTES + 5 * frame;
+        int lastFrame = SegmentHeader.BYTES + 5 * FRAME_BYTES;
         // The frame's last sector was written, but not its first.
         Arrays.fill(content, lastFrame, lastFrame + 400, (byte) 0);
         disk.content(Storages.logFile(7), content);

@@ -39,11 +39,11 @@ class RequestSchedulerTest {
     private static final int MEGABYTE = 1 << 20;
 
     private final StandaloneFixture fixture = new StandaloneFixture();
-    private final OutboundBufferTracker unread = fixture.replies.unread();
+    private final OutboundBufferTracker outboundBuffers = fixture.replies.unread();
     private boolean electing;
 
     /** The time that passes whenever the scheduler reads its clock. */
-    private long stepNanos;
+    private long nanosPerClockRead;
 
     private final ServerClock clock = new ServerClock() {
         private long nanos;
@@ -55,7 +55,7 @@ class RequestSchedulerTest {
 
         @Override
         public long monotonicNanos() {
-            nanos += stepNanos;
+            nanos += nanosPerClockRead;
             return nanos;
         }
     };
@@ -64,7 +64,7 @@ class RequestSchedulerTest {
             fixture.proposals,
             fixture.tracker,
             fixture.core.reads,
-            unread,
+            outboundBuffers,
             fixture.memory,
             clock,
             fixture.violations,
@@ -90,8 +90,8 @@ class RequestSchedulerTest {
             clock);
     private final PausedConnections paused = new PausedConnections(fixture.memory, fixture.standalone.largeWrites());
     private final SlowClients slowClients =
-            new SlowClients(unread, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
-    private final List<ClientConnection> emptied = new ArrayList<>();
+            new SlowClients(outboundBuffers, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);
+    private final List<ClientConnection> drainedConnections = new ArrayList<>();
     private int xid;
 
     @BeforeEach
@@ -99,7 +99,7 @@ class RequestSchedulerTest {
         fixture.role.become(Role.LEADING, 1);
     }
 
-    private Client open() {
+    private Client openSession() {
         Client client = fixture.open();
         fixture.commit();
         fixture.replies.flush();
@@ -113,123 +113,125 @@ class RequestSchedulerTest {
         fixture.runQueue.wake(client.connection);
     }
 
-    private void read(Client client, OpCode code, String path, int times) {
+    private void queueReads(Client client, OpCode code, String path, int times) {
         for (int i = 0; i < times; i++) {
             send(client, code, Requests.read(path, false));
         }
     }
 
-    private void write(Client client, int times) {
+    private void queueWrites(Client client, int times) {
         for (int i = 0; i < times; i++) {
             send(client, OpCode.CREATE, Requests.create("/n" + xid, false));
         }
     }
 
-    private void create(String path, int dataBytes) {
-        send(open(), OpCode.CREATE, Requests.create(path, false, dataBytes));
-        cycle();
+    private void createZnode(String path, int dataBytes) {
+        send(openSession(), OpCode.CREATE, Requests.create(path, false, dataBytes));
+        runCycle();
         fixture.commit();
     }
 
-    private void cycle() {
+    private void runCycle() {
         slowClients.run(fixture.clock.monotonicMillis());
-        scheduler.run(emptied::add);
+        scheduler.run(drainedConnections::add);
         fixture.replies.flush();
     }
 
-    private static int responses(Client client) {
+    /** Excludes the connect response. */
+    private static int responseCount(Client client) {
         return client.transport.frames().size() - 1;
     }
 
-    private static int queued(Client client) {
+    private static int queuedRequestCount(Client client) {
         return client.connection.queue().size();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 200})
     void aPingOvertakesStalledWritesWhileTheSessionHasALease(int writes) {
-        Client client = open();
+        Client client = openSession();
         client.connection.session().onLeaseRenewed(client.connection, Long.MAX_VALUE / 2);
         for (int i = 0; i < writes; i++) {
             Operation<?> create = new Operations().find(OpCode.CREATE.code());
             ByteBuffer body = ByteBuffer.wrap(Requests.create("/n" + i, false));
-            receive(client, Request.decode(create, i, body, fixture.clock.monotonicNanos(), true));
+            receiveAndRunCycle(client, Request.decode(create, i, body, fixture.clock.monotonicNanos(), true));
         }
-        receive(client, fixture.receive(OpCode.PING));
-        assertEquals(0, responses(client));
+        receiveAndRunCycle(client, fixture.receive(OpCode.PING));
+        assertEquals(0, responseCount(client));
         fixture.clock.forward(TIMEOUT_MILLIS / 4);
-        receive(client, fixture.receive(OpCode.PING));
-        assertEquals(1, responses(client));
+        receiveAndRunCycle(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responseCount(client));
 
-        client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
-        receive(client, fixture.receive(OpCode.PING));
-        assertEquals(1, responses(client));
+        // Ends the lease, so that the next ping waits behind the writes.
+client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
+        receiveAndRunCycle(client, fixture.receive(OpCode.PING));
+        assertEquals(1, responseCount(client));
     }
 
-    private void receive(Client client, Request request) {
+    private void receiveAndRunCycle(Client client, Request request) {
         fixture.memory.chargeRequest(client.connection.memory(), request.heapBytes());
         client.connection.enqueue(request);
         fixture.runQueue.wake(client.connection);
-        cycle();
+        runCycle();
     }
 
     @Test
     void readsAndAFirstWriteStartWhileAnotherConnectionHasUsedUpItsCredits() {
-        Client writer = open();
-        Client reader = open();
-        Client occasional = open();
-        write(writer, 500);
-        cycle();
-        assertTrue(queued(writer) > 400);
+        Client writer = openSession();
+        Client reader = openSession();
+        Client occasional = openSession();
+        queueWrites(writer, 500);
+        runCycle();
+        assertTrue(queuedRequestCount(writer) > 400);
         assertFalse(scheduler.hasWork());
 
-        read(reader, OpCode.EXISTS, "/", 3);
-        write(occasional, 1);
-        cycle();
-        assertEquals(3, responses(reader));
-        assertEquals(0, queued(occasional));
+        queueReads(reader, OpCode.EXISTS, "/", 3);
+        queueWrites(occasional, 1);
+        runCycle();
+        assertEquals(3, responseCount(reader));
+        assertEquals(0, queuedRequestCount(occasional));
     }
 
     @Test
     void writersThatWaitForCreditsTakeTurns() {
-        List<Client> writers = List.of(open(), open(), open());
-        writers.forEach(writer -> write(writer, 1_000));
-        stepNanos = 10_000;
+        List<Client> writers = List.of(openSession(), openSession(), openSession());
+        writers.forEach(writer -> queueWrites(writer, 1_000));
+        nanosPerClockRead = 10_000;
         for (int batch = 0; batch < 12; batch++) {
-            cycle();
+            runCycle();
             fixture.commit();
         }
         fixture.replies.flush();
-        writers.forEach(writer -> assertTrue(responses(writer) > 250, () -> responses(writer) + " responses"));
+        writers.forEach(writer -> assertTrue(responseCount(writer) > 250, () -> responseCount(writer) + " responses"));
     }
 
     @Test
     void aCycleEndsWhenItsTimeIsUsedUpAndAQuietConnectionIsNext() {
-        Client busy = open();
-        Client quiet = open();
-        read(busy, OpCode.GET_CHILDREN, "/", 100);
-        stepNanos = 10_000_000;
-        cycle();
-        assertEquals(1, responses(busy));
+        Client busy = openSession();
+        Client quiet = openSession();
+        queueReads(busy, OpCode.GET_CHILDREN, "/", 100);
+        nanosPerClockRead = 10_000_000;
+        runCycle();
+        assertEquals(1, responseCount(busy));
         assertTrue(scheduler.hasWork());
 
-        read(quiet, OpCode.EXISTS, "/", 1);
-        cycle();
-        assertEquals(1, responses(quiet));
-        assertEquals(1, responses(busy));
+        queueReads(quiet, OpCode.EXISTS, "/", 1);
+        runCycle();
+        assertEquals(1, responseCount(quiet));
+        assertEquals(1, responseCount(busy));
     }
 
     @Test
     void largeTransactionsLimitTheProposalsByTheirMemory() {
-        Client writer = open();
+        Client writer = openSession();
         for (int i = 0; i < 20; i++) {
             send(writer, OpCode.CREATE, Requests.create("/n" + i, false, MEGABYTE / 4));
         }
-        cycle();
+        runCycle();
         assertEquals(2, fixture.proposals.queue().size());
-        while (queued(writer) > 0) {
+        while (queuedRequestCount(writer) > 0) {
             fixture.commit();
-            cycle();
+            runCycle();
         }
         fixture.commit();
         assertEquals(0, fixture.memory.clientBytes());
@@ -237,20 +239,20 @@ class RequestSchedulerTest {
 
     @Test
     void readsBetweenWritesTakeAboutHalfOfTheOutputMemory() {
-        Client client = open();
+        Client client = openSession();
         send(client, OpCode.CREATE, Requests.create("/a", false, 30_000));
-        read(client, OpCode.GET_DATA, "/a", 200);
-        write(client, 1);
+        queueReads(client, OpCode.GET_DATA, "/a", 200);
+        queueWrites(client, 1);
         int cycles = 0;
         while (client.connection.memory().requestBytes() > 0) {
-            cycle();
+            runCycle();
             fixture.commit();
             assertTrue(fixture.memory.outputBytes() < 2.5 * MEGABYTE);
             assertTrue(++cycles < 200);
             client.transport.take(Long.MAX_VALUE);
-            unread.markDrained(client.connection);
+            outboundBuffers.markDrained(client.connection);
         }
-        cycle();
+        runCycle();
         List<Integer> xids = client.transport.frames().stream()
                 .skip(1)
                 .map(frame -> frame.getInt(0))
@@ -260,53 +262,53 @@ class RequestSchedulerTest {
 
     @Test
     void smallReadsBetweenWritesDoNotDelayTheWrites() {
-        Client client = open();
+        Client client = openSession();
         for (int i = 0; i < 20; i++) {
-            write(client, 1);
-            read(client, OpCode.GET_CHILDREN, "/", 1);
+            queueWrites(client, 1);
+            queueReads(client, OpCode.GET_CHILDREN, "/", 1);
         }
-        cycle();
+        runCycle();
         assertEquals(20, fixture.proposals.queue().size());
-        assertEquals(1, queued(client), "no write follows the last read");
+        assertEquals(1, queuedRequestCount(client), "no write follows the last read");
     }
 
     @Test
     void aTransportWithoutNotificationsIsPolled() {
-        create("/a", MEGABYTE);
-        Client client = open();
-        read(client, OpCode.GET_DATA, "/a", 2);
-        cycle();
-        assertEquals(1, responses(client));
+        createZnode("/a", MEGABYTE);
+        Client client = openSession();
+        queueReads(client, OpCode.GET_DATA, "/a", 2);
+        runCycle();
+        assertEquals(1, responseCount(client));
         client.transport.take(Long.MAX_VALUE);
         assertTrue(slowClients.nextDeadlineMillis(fixture.clock.monotonicMillis()) < Long.MAX_VALUE);
         fixture.clock.forward(100);
-        cycle();
-        assertEquals(2, responses(client));
+        runCycle();
+        assertEquals(2, responseCount(client));
     }
 
     @Test
     void dataThatManyClientsReadIsChargedOnce() {
-        create("/a", MEGABYTE);
-        List<Client> clients = Stream.generate(this::open).limit(20).toList();
-        clients.forEach(client -> read(client, OpCode.GET_DATA, "/a", 1));
-        cycle();
-        clients.forEach(client -> assertEquals(1, responses(client)));
+        createZnode("/a", MEGABYTE);
+        List<Client> clients = Stream.generate(this::openSession).limit(20).toList();
+        clients.forEach(client -> queueReads(client, OpCode.GET_DATA, "/a", 1));
+        runCycle();
+        clients.forEach(client -> assertEquals(1, responseCount(client)));
         assertTrue(fixture.memory.outputBytes() < MEGABYTE + 20_000);
-        clients.forEach(client -> unread.closed(client.connection));
+        clients.forEach(client -> outboundBuffers.closed(client.connection));
         assertEquals(0, fixture.memory.clientBytes());
     }
 
     @Test
     void whileMemoryIsPlentifulAClientThatReadsNothingIsClosedOnlyAfterItsSession() {
-        create("/a", MEGABYTE);
-        Client ended = open();
-        Client alive = open();
-        read(ended, OpCode.GET_DATA, "/a", 1);
-        read(alive, OpCode.GET_DATA, "/a", 1);
-        cycle();
+        createZnode("/a", MEGABYTE);
+        Client ended = openSession();
+        Client alive = openSession();
+        queueReads(ended, OpCode.GET_DATA, "/a", 1);
+        queueReads(alive, OpCode.GET_DATA, "/a", 1);
+        runCycle();
         ended.connection.abandon();
         for (int seconds = 0; seconds < 30; seconds++) {
-            cycle();
+            runCycle();
             fixture.clock.forward(1_000);
         }
 
@@ -317,30 +319,30 @@ class RequestSchedulerTest {
 
     @Test
     void aSlowReaderIsClosedWhenOthersHaveLongWaitedForItsMemory() {
-        create("/a", 5 * MEGABYTE);
-        create("/b", MEGABYTE);
-        Client slow = open();
-        Client other = open();
-        read(slow, OpCode.GET_DATA, "/a", 1);
-        read(other, OpCode.GET_DATA, "/b", 1);
+        createZnode("/a", 5 * MEGABYTE);
+        createZnode("/b", MEGABYTE);
+        Client slow = openSession();
+        Client other = openSession();
+        queueReads(slow, OpCode.GET_DATA, "/a", 1);
+        queueReads(other, OpCode.GET_DATA, "/b", 1);
         for (int seconds = 0; seconds < 8; seconds++) {
-            cycle();
+            runCycle();
             assertEquals(seconds > 5, slow.transport.isClosed());
             fixture.clock.forward(1_000);
             slow.transport.take(1_000);
         }
-        assertEquals(1, responses(other));
+        assertEquals(1, responseCount(other));
     }
 
     @ParameterizedTest
     @CsvSource({"false, 1000", "true, 1000", "false, 0", "true, 0"})
     void aReaderIsClosedForRequestMemoryOnlyIfItHoldsThatMemory(boolean readerHoldsIt, int bytesPerSecond) {
-        create("/a", MEGABYTE);
-        Client reader = open();
+        createZnode("/a", MEGABYTE);
+        Client reader = openSession();
         Objects.requireNonNull(reader.connection.session()).timeoutMillis(30_000);
-        Client writer = open();
-        read(reader, OpCode.GET_DATA, "/a", 1);
-        cycle();
+        Client writer = openSession();
+        queueReads(reader, OpCode.GET_DATA, "/a", 1);
+        runCycle();
         fixture.memory.chargeRequest((readerHoldsIt ? reader : writer).connection.memory(), 64 * MEGABYTE);
         paused.awaitMemory(new Client().connection, MEGABYTE);
         for (int tenths = 0; tenths < 80; tenths++) {
@@ -348,89 +350,89 @@ class RequestSchedulerTest {
             assertTrue(paused.isStarvedBy(List.of(reader.connection, writer.connection)));
             fixture.clock.forward(100);
             reader.transport.take(bytesPerSecond / 10);
-            cycle();
+            runCycle();
         }
         assertEquals(readerHoldsIt, reader.transport.isClosed());
     }
 
     @Test
     void aPausedClientIsNotRenewedAndIsClosedBeforeItsSessionExpires() {
-        Client client = open();
+        Client client = openSession();
         fixture.tracker.touch(client.connection, fixture.clock.monotonicNanos());
         paused.awaitMemory(client.connection, MEGABYTE);
         fixture.clock.forward(client.connection.session().timeoutMillis() * 2L / 3 - 100);
-        cycle();
+        runCycle();
         assertFalse(client.connection.activity().inThisCycle);
         assertFalse(client.transport.isClosed());
 
         fixture.clock.forward(100);
-        cycle();
+        runCycle();
         assertTrue(client.transport.isClosed());
     }
 
     @Test
     void requestsWaitForTheEndOfAnElection() {
-        Client client = open();
+        Client client = openSession();
         electing = true;
-        read(client, OpCode.EXISTS, "/", 1);
-        cycle();
-        assertEquals(0, responses(client));
+        queueReads(client, OpCode.EXISTS, "/", 1);
+        runCycle();
+        assertEquals(0, responseCount(client));
         electing = false;
-        cycle();
-        assertEquals(1, responses(client));
+        runCycle();
+        assertEquals(1, responseCount(client));
     }
 
     @Test
     void theWritesOfAClosedConnectionAreExecutedUnlessItWasAbandoned() {
-        Client closed = open();
-        Client abandoned = open();
-        write(closed, 1);
-        write(abandoned, 1);
+        Client closed = openSession();
+        Client abandoned = openSession();
+        queueWrites(closed, 1);
+        queueWrites(abandoned, 1);
         closed.connection.markClosed();
         abandoned.connection.markClosed();
         abandoned.connection.abandon();
         fixture.proposals.pause(true);
-        cycle();
-        assertEquals(List.of(abandoned.connection), emptied);
+        runCycle();
+        assertEquals(List.of(abandoned.connection), drainedConnections);
         fixture.proposals.pause(false);
-        cycle();
-        assertEquals(List.of(abandoned.connection, closed.connection), emptied);
+        runCycle();
+        assertEquals(List.of(abandoned.connection, closed.connection), drainedConnections);
         assertEquals(1, fixture.proposals.queue().size());
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theWindowBlocksNeitherAWriteNorAClientThatIsStillSending(boolean writes) {
-        create("/a", 200_000);
-        Client client = open();
-        read(client, OpCode.GET_DATA, "/a", 20);
-        cycle();
-        assertEquals(19, queued(client));
+        createZnode("/a", 200_000);
+        Client client = openSession();
+        queueReads(client, OpCode.GET_DATA, "/a", 20);
+        runCycle();
+        assertEquals(19, queuedRequestCount(client));
 
         if (writes) {
-            write(client, 1);
+            queueWrites(client, 1);
         } else {
             client.connection.input().paused(true);
         }
         fixture.clock.forward(100);
-        cycle();
+        runCycle();
 
-        assertEquals(0, queued(client));
+        assertEquals(0, queuedRequestCount(client));
     }
 
     @Test
     void aStalledClientDoesNotConfineOthersToTheWindow() {
-        create("/a", 30_000);
-        Client stalled = open();
-        Client other = open();
-        read(stalled, OpCode.GET_DATA, "/a", 200);
-        write(stalled, 1);
-        cycle();
-        read(other, OpCode.GET_DATA, "/a", 12);
-        write(other, 1);
-        cycle();
+        createZnode("/a", 30_000);
+        Client stalled = openSession();
+        Client other = openSession();
+        queueReads(stalled, OpCode.GET_DATA, "/a", 200);
+        queueWrites(stalled, 1);
+        runCycle();
+        queueReads(other, OpCode.GET_DATA, "/a", 12);
+        queueWrites(other, 1);
+        runCycle();
 
-        assertTrue(queued(stalled) > 100);
-        assertEquals(0, queued(other));
+        assertTrue(queuedRequestCount(stalled) > 100);
+        assertEquals(0, queuedRequestCount(other));
     }
 }
