@@ -120,7 +120,7 @@ final class HistoryTest {
         History indexed = log.history();
         states.forEach((zxid, nodes) -> {
             String randomPath = List.copyOf(nodes.keySet()).get(random.nextInt(nodes.size()));
-boolean isReserved = randomPath.startsWith("/zookeeper") || randomPath.equals("/");
+            boolean isReserved = randomPath.startsWith("/zookeeper") || randomPath.equals("/");
             for (String path : List.of("/a", "/a/a", isReserved ? "/ab" : randomPath)) {
                 Map<String, RecordedLog.Node> expected = new TreeMap<>(nodes);
                 expected.keySet().removeIf(each -> !(each + "/").startsWith(path + "/"));
@@ -139,10 +139,10 @@ boolean isReserved = randomPath.startsWith("/zookeeper") || randomPath.equals("/
     }
 
     private History unindexed() {
-return log.history(null, LIMITS);
-}
+        return log.history(null, LIMITS);
+    }
 
-private RemoteHistory remote(QueryLimits limits, long pageBytes) {
+    private RemoteHistory remote(QueryLimits limits, long pageBytes) {
         return new RemoteHistory(
                 (path, request) -> {
                     ByteArrayOutputStream response = new ByteArrayOutputStream();
@@ -470,8 +470,8 @@ private RemoteHistory remote(QueryLimits limits, long pageBytes) {
     void aCorruptSegmentIsAGap(boolean indexed) throws IOException {
         log.create("/a", "1");
         log.storage.log().sync();
-log.set("/a", "FLIPPED");
-writeTwentySyncedUpdates();
+        log.set("/a", "FLIPPED");
+        writeTwentySyncedUpdates();
         log.snapshot();
         log.set("/a", "3");
         Path first = files("", "log.").get(0);
@@ -488,8 +488,8 @@ writeTwentySyncedUpdates();
     void damageThatAnIndexHasHiddenDoesNotMakeAnEarlierStateCurrent() throws IOException {
         log.create("/a", "1");
         log.storage.log().sync();
-log.set("/a", "FLIPPED");
-writeTwentySyncedUpdates();
+        log.set("/a", "FLIPPED");
+        writeTwentySyncedUpdates();
         log.snapshot();
         long last = log.set("/a", "3");
         log.storage.log().sync();
@@ -536,14 +536,14 @@ writeTwentySyncedUpdates();
     }
 
     private void writeTwentySyncedUpdates() {
-for (int i = 0; i < 20; i++) {
-log.set("/a", "2");
-log.storage.log().sync();
-}
-}
+        for (int i = 0; i < 20; i++) {
+            log.set("/a", "2");
+            log.storage.log().sync();
+        }
+    }
 
-/** Corrupts the record that contains the text. An existing index of the file still appears to be current. */
-private static void flipBitKeepingModifiedTime(Path file, String text) throws IOException {
+    /** Corrupts the record that contains the text. An existing index of the file still appears to be current. */
+    private static void flipBitKeepingModifiedTime(Path file, String text) throws IOException {
         FileTime modified = Files.getLastModifiedTime(file);
         byte[] bytes = Files.readAllBytes(file);
         bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text)] ^= 1;
@@ -735,7 +735,7 @@ private static void flipBitKeepingModifiedTime(Path file, String text) throws IO
                 1, log.history().lastDeletion("/other", null, 1_000).deletion().znodes());
 
         boolean clockAhead = clockError > 0;
-Moment ambiguous = clockAhead ? late : early;
+        Moment ambiguous = clockAhead ? late : early;
         for (History history : List.of(log.history(), unindexed())) {
             String refusal = assertThrows(HistoryException.class, () -> history.read("/a", true, ambiguous))
                     .getMessage();

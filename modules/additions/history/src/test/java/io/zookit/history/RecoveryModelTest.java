@@ -178,7 +178,9 @@ final class RecoveryModelTest {
             SubtreeRecovery recovery = new SubtreeRecovery(session, found.source(0), mode);
             recovering = true;
             recovery.run(true, new Report());
-            assertTrue(hasConcurrentWriter || before.toString().equals(subtree().toString()), "the dry run has changed the tree");
+            assertTrue(
+                    hasConcurrentWriter || before.toString().equals(subtree().toString()),
+                    "the dry run has changed the tree");
             Map<String, Action> actions = new TreeMap<>();
             List<String> notes = recovery.run(false, new Report((action, path) -> actions.put(path, action)));
 
@@ -269,7 +271,8 @@ final class RecoveryModelTest {
                 if (!lastDeletion.isEmpty() && (!isLeaf(path) || (givesUp && random.nextInt(6) == 0))) {
                     return;
                 }
-                boolean consumed = withWorker && !lastDeletion.isEmpty() && !path.equals(ROOT) && random.nextInt(5) == 0;
+                boolean consumed =
+                        withWorker && !lastDeletion.isEmpty() && !path.equals(ROOT) && random.nextInt(5) == 0;
                 RecordedLog.Node node = subtree().get(path);
                 log.session = consumed ? APPLICATION : operator;
                 removals.add(new Removal(log.delete(path), path, node));

@@ -84,7 +84,6 @@ class DisconnectAtEachRequestTest {
         }
     }
 
-    
     private interface ClientAction {
         void run(Client client, String path) throws Exception;
     }
@@ -129,7 +128,8 @@ class DisconnectAtEachRequestTest {
         disconnectAtEachRequest(
                 loss,
                 (client, path) -> Lock.exclusive(client, path).close(),
-                (client, path) -> assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
+                (client, path) ->
+                        assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
     }
 
     @ParameterizedTest
@@ -143,7 +143,8 @@ class DisconnectAtEachRequestTest {
                         assertTrue(lock.token() > 0);
                     }
                 },
-                (client, path) -> assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
+                (client, path) ->
+                        assertTrue(Lock.exclusive(client, path, TIMEOUT).isPresent()));
     }
 
     @ParameterizedTest

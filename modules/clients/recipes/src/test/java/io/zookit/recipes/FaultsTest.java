@@ -273,12 +273,12 @@ class FaultsTest {
     }
 
     private void disconnect() throws Exception {
-link.loseTheAnswerTo(OpCode.SYNC);
-var unused = link.client().sync("/");
-link.awaitLoss();
-}
+        link.loseTheAnswerTo(OpCode.SYNC);
+        var unused = link.client().sync("/");
+        link.awaitLoss();
+    }
 
-private interface Write {
+    private interface Write {
         void by(Client client) throws Exception;
     }
 
@@ -366,7 +366,8 @@ private interface Write {
     @Test
     void missingChrootFailsWithoutRetries() {
         try (Client chrooted = Client.connect(ClientOptions.of(server.connectString() + "/missing"))) {
-            ClientException failure = assertThrows(ClientException.class, () -> Group.join(chrooted, "/", "name", "text"));
+            ClientException failure =
+                    assertThrows(ClientException.class, () -> Group.join(chrooted, "/", "name", "text"));
             assertEquals(ErrorCode.NO_NODE, failure.code());
             assertEquals(Optional.empty(), other.blocking().stat("/missing", null));
         }

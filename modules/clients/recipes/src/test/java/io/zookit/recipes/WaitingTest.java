@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WaitingTest {
     /** Only a failing test reaches this timeout. */
-    private static final Duration LONG = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private LocalServer server;
     private Client client;
@@ -55,15 +55,15 @@ class WaitingTest {
         server.close();
     }
 
-    private static <T> FutureTask<T> begin(Callable<T> work) {
+    private static <T> FutureTask<T> inBackground(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
         new Thread(task).start();
         return task;
     }
 
-    private static boolean isWatched(Client by, String path) {
+    private static boolean isWatched(Client watcher, String path) {
         try {
-            Client.await(by.checkWatches(path, WatchType.ANY));
+            Client.await(watcher.checkWatches(path, WatchType.ANY));
             return true;
         } catch (ClientException failure) {
             assertEquals(ErrorCode.NO_WATCHER, failure.code());
@@ -72,15 +72,15 @@ class WaitingTest {
     }
 
     /** Returns when a thread waits for a znode to change, or will never do so. */
-    private static void awaitWatch(Client by, String path, FutureTask<?> waiting) {
-        while (!waiting.isDone() && !isWatched(by, path)) {
+    private static void awaitWatch(Client watcher, String path, FutureTask<?> waiting) {
+        while (!waiting.isDone() && !isWatched(watcher, path)) {
             Thread.onSpinWait();
         }
     }
 
-    private String placeOf(String line) {
-        List<String> queueNodes = other.blocking().children(line);
-        return line + "/"
+    private String lastQueueNode(String parent) {
+        List<String> queueNodes = other.blocking().children(parent);
+        return parent + "/"
                 + queueNodes.stream()
                         .max(Comparator.comparingLong(SequentialNames::number))
                         .orElseThrow();
@@ -90,9 +90,9 @@ class WaitingTest {
     @Test
     void timedOutWaitLeavesNoWatch() throws Exception {
         try (Lock lock = Lock.exclusive(other, "/lock")) {
-            String place = placeOf("/lock");
+            String queueNode = lastQueueNode("/lock");
             assertEquals(Optional.empty(), Lock.exclusive(client, "/lock", Duration.ofMillis(1)));
-            assertFalse(isWatched(client, place));
+            assertFalse(isWatched(client, queueNode));
             assertTrue(lock.isCertain());
         }
         assertEquals(Optional.empty(), new WorkQueue(client, "/queue").take(Duration.ofMillis(1)));
@@ -105,13 +105,15 @@ class WaitingTest {
             throw new IllegalStateException("as a listener of a program does at " + state);
         }));
         try (Lock lock = Lock.exclusive(other, "/lock")) {
-            String place = placeOf("/lock");
-            FutureTask<Lock> waiting = begin(() -> Lock.exclusive(failing, "/lock"));
-            awaitWatch(failing, place, waiting);
+            String queueNode = lastQueueNode("/lock");
+            FutureTask<Lock> waiting = inBackground(() -> Lock.exclusive(failing, "/lock"));
+            awaitWatch(failing, queueNode, waiting);
             failing.close();
-            ExecutionException end = assertThrows(
-                    ExecutionException.class, () -> waiting.get(LONG.toSeconds(), TimeUnit.SECONDS), lock.toString());
-            assertEquals(ErrorCode.SESSION_EXPIRED, ((ClientException) end.getCause()).code());
+            ExecutionException failure = assertThrows(
+                    ExecutionException.class,
+                    () -> waiting.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS),
+                    lock.toString());
+            assertEquals(ErrorCode.SESSION_EXPIRED, ((ClientException) failure.getCause()).code());
         }
     }
 
@@ -119,7 +121,7 @@ class WaitingTest {
     @Test
     void barrierOpensForAClientThatWasDisconnected() throws Exception {
         try (FaultyLink link = new FaultyLink(server.port())) {
-            FutureTask<Barrier> first = begin(() -> Barrier.enter(link.client(), "/barrier", 2));
+            FutureTask<Barrier> first = inBackground(() -> Barrier.enter(link.client(), "/barrier", 2));
             awaitWatch(link.client(), "/barrier", first);
             link.loseTheAnswerTo(OpCode.SYNC);
             var unused = link.client().sync("/");
@@ -136,38 +138,38 @@ class WaitingTest {
     void resigningEndsTheWait() throws Exception {
         try (Election leader = Election.join(other, "/election", "leader")) {
             leader.awaitLead();
-            String place = placeOf("/election");
+            String queueNode = lastQueueNode("/election");
             Election candidate = Election.join(client, "/election", "candidate");
-            FutureTask<Boolean> waiting = begin(() -> {
+            FutureTask<Boolean> waiting = inBackground(() -> {
                 candidate.awaitLead();
                 return true;
             });
-            awaitWatch(client, place, waiting);
+            awaitWatch(client, queueNode, waiting);
             candidate.close();
-            ExecutionException end = assertThrows(ExecutionException.class, waiting::get);
-            assertInstanceOf(IllegalStateException.class, end.getCause());
+            ExecutionException failure = assertThrows(ExecutionException.class, waiting::get);
+            assertInstanceOf(IllegalStateException.class, failure.getCause());
         }
     }
 
     @Test
     void closingABarrierEndsTheWait() throws Exception {
-        FutureTask<Barrier> entering = begin(() -> Barrier.enter(other, "/barrier", 2));
+        FutureTask<Barrier> entering = inBackground(() -> Barrier.enter(other, "/barrier", 2));
         Barrier barrier = Barrier.enter(client, "/barrier", 2);
         entering.get();
-        FutureTask<Boolean> leaving = begin(() -> {
+        FutureTask<Boolean> leaving = inBackground(() -> {
             barrier.leave();
             return true;
         });
         awaitWatch(client, "/barrier", leaving);
         barrier.close();
-        ExecutionException end = assertThrows(ExecutionException.class, leaving::get);
-        assertInstanceOf(IllegalStateException.class, end.getCause());
+        ExecutionException failure = assertThrows(ExecutionException.class, leaving::get);
+        assertInstanceOf(IllegalStateException.class, failure.getCause());
     }
 
     /** The server deletes a queue's znode some time after its last item. */
     @Test
     void aConsumerKeepsWaitingWhenTheEmptyQueueIsRemoved() throws Exception {
-        FutureTask<WorkQueue.Item> consumer = begin(() -> new WorkQueue(client, "/queue").take());
+        FutureTask<WorkQueue.Item> consumer = inBackground(() -> new WorkQueue(client, "/queue").take());
         awaitWatch(client, "/queue", consumer);
         other.blocking().delete("/queue", Client.ANY_VERSION);
         awaitWatch(client, "/queue", consumer);
@@ -231,7 +233,7 @@ class WaitingTest {
         assertEquals(Optional.empty(), new WorkQueue(other, "/queue").take(Duration.ofMillis(1)));
         client.close();
         assertFalse(item.done());
-        WorkQueue.Item again = new WorkQueue(other, "/queue").take(LONG).orElseThrow();
+        WorkQueue.Item again = new WorkQueue(other, "/queue").take(TIMEOUT).orElseThrow();
         assertArrayEquals(new byte[] {1}, again.data());
         assertTrue(item.token() < again.token());
     }
@@ -239,7 +241,7 @@ class WaitingTest {
     @Test
     void readersShareALockAndExcludeAWriter() throws Exception {
         try (Lock first = Lock.shared(client, "/lock");
-                Lock second = Lock.shared(other, "/lock", LONG).orElseThrow()) {
+                Lock second = Lock.shared(other, "/lock", TIMEOUT).orElseThrow()) {
             assertTrue(first.token() < second.token());
             assertEquals(Optional.empty(), Lock.exclusive(client, "/lock", Duration.ofMillis(1)));
         }
@@ -256,7 +258,7 @@ class WaitingTest {
             AtomicInteger leaving = new AtomicInteger();
             List<FutureTask<Integer>> participants = new ArrayList<>();
             for (Client participant : List.of(client, other, third)) {
-                FutureTask<Integer> task = begin(() -> {
+                FutureTask<Integer> task = inBackground(() -> {
                     entering.incrementAndGet();
                     Barrier barrier = Barrier.enter(participant, "/barrier", 3);
                     assertEquals(3, entering.get());
@@ -268,7 +270,7 @@ class WaitingTest {
                 awaitWatch(participant, "/barrier", task);
             }
             for (FutureTask<Integer> task : participants) {
-                assertEquals(3, task.get(LONG.toSeconds(), TimeUnit.SECONDS));
+                assertEquals(3, task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
             }
         }
     }

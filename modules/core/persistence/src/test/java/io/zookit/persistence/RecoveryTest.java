@@ -261,12 +261,13 @@ class RecoveryTest {
             writeOlderSnapshot((SnapshotSink) arguments[1]);
             return null;
         });
-        TransactionLog transactions = stub(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "firstZxid" -> log.isEmpty() ? 0 : log.first();
-            case "precedingZxid" -> 0L;
-            case "lastZxid" -> log.isEmpty() ? 0 : log.last();
-            default -> new Reader(log.tailSet((Long) arguments[0], false));
-        });
+        TransactionLog transactions =
+                stub(TransactionLog.class, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "firstZxid" -> log.isEmpty() ? 0 : log.first();
+                    case "precedingZxid" -> 0L;
+                    case "lastZxid" -> log.isEmpty() ? 0 : log.last();
+                    default -> new Reader(log.tailSet((Long) arguments[0], false));
+                });
         return stub(Storage.class, (proxy, method, arguments) -> switch (method.getName()) {
             case "log" -> transactions;
             case "snapshots" -> snapshots;

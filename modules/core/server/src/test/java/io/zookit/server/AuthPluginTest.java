@@ -38,12 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The effects and limits of a plugin's scheme on the clients of a running server. */
 @Tag("slow")
 class AuthPluginTest {
-    private static final Acl MINE = new Acl(Permissions.ALL, new Id("auth", ""));
+    private static final Acl CREATOR_ONLY = new Acl(Permissions.ALL, new Id("auth", ""));
 
     @TempDir
     Path directory;
 
-    private final AtomicBoolean valid = new AtomicBoolean(true);
+    private final AtomicBoolean identitiesValid = new AtomicBoolean(true);
     private ZookitServer server;
     private RawClient client;
 
@@ -60,9 +60,9 @@ class AuthPluginTest {
                 PluginSource.several(
                         PluginSource.services(getClass().getClassLoader()),
                         PluginSource.instances(
-                                new Provider(new TwoSteps(valid::get)),
+                                new Provider(new TwoSteps(identitiesValid::get)),
                                 new Provider(new Broken()),
-                                new Provider(new Tokens(valid::get)))));
+                                new Provider(new Tokens(identitiesValid::get)))));
         client = RawClient.open(server.clientAddress());
     }
 
@@ -82,7 +82,7 @@ class AuthPluginTest {
 
     private static Frame authenticate(RawClient client, String scheme, String credentials) {
         client.send(writer -> {
-            writer.writeInt(-4);
+            writer.writeInt(Xid.AUTH);
             writer.writeInt(OpCode.AUTH.code());
             writer.writeInt(0);
             writer.writeString(scheme);
@@ -107,11 +107,13 @@ class AuthPluginTest {
         assertEquals(0, challenge.zxid());
         assertArrayEquals(bytes("who is alice?"), challenge.reader().readBuffer());
         assertEquals(
-                ErrorCode.INVALID_ACL.code(), create(client, "/early", MINE).error(), "nothing is proved yet");
+                ErrorCode.INVALID_ACL.code(),
+                create(client, "/early", CREATOR_ONLY).error(),
+                "the client is not authenticated yet");
         Frame end = sasl(client, "me");
         assertEquals(0, end.error());
         assertArrayEquals(bytes("welcome"), end.reader().readBuffer());
-        assertEquals(0, create(client, "/mine", MINE).error());
+        assertEquals(0, create(client, "/mine", CREATOR_ONLY).error());
         Frame acl = client.call(OpCode.GET_ACL, writer -> writer.writeString("/mine"));
         assertEquals(
                 List.of(new Acl(Permissions.ALL, new Id("sasl", "alice"))),
@@ -131,19 +133,21 @@ class AuthPluginTest {
         assertEquals(0, challenge.error());
         assertArrayEquals(bytes("who is alice?"), challenge.reader().readBuffer());
         assertEquals(0, authenticate(client, "sasl", "me").error());
-        assertEquals(0, create(client, "/mine", MINE).error());
+        assertEquals(0, create(client, "/mine", CREATOR_ONLY).error());
     }
 
     @Test
     void anIdentityEndsWhileItsConnectionLives() {
         sasl(client, "alice");
         sasl(client, "me");
-        create(client, "/mine", MINE);
+        create(client, "/mine", CREATOR_ONLY);
         assertEquals(0, client.getData("/mine", true).error());
-        valid.set(false);
+        identitiesValid.set(false);
         assertEquals(ErrorCode.NO_AUTH.code(), client.getData("/mine", false).error());
-        assertEquals(ErrorCode.INVALID_ACL.code(), create(client, "/more", MINE).error());
-        valid.set(true);
+        assertEquals(
+                ErrorCode.INVALID_ACL.code(),
+                create(client, "/more", CREATOR_ONLY).error());
+        identitiesValid.set(true);
         sasl(client, "alice");
         sasl(client, "me");
         assertEquals(0, client.getData("/mine", false).error(), "fresh credentials");
@@ -170,7 +174,7 @@ class AuthPluginTest {
         authenticate(client, "token", "alice");
         create(client, "/ours", new Acl(Permissions.ALL, new Id("token", "@ops")));
         assertEquals(0, client.setData("/ours", "x", -1).error());
-        create(client, "/mine", MINE);
+        create(client, "/mine", CREATOR_ONLY);
         assertEquals(
                 List.of(new Acl(Permissions.ALL, new Id("token", "alice"))),
                 client.call(OpCode.GET_ACL, writer -> writer.writeString("/mine"))
@@ -192,21 +196,21 @@ class AuthPluginTest {
     @Test
     void anEventWaitsForTheRenewalOfAnIdentityThatMayReadIt() {
         authenticate(client, "token", "alice");
-        create(client, "/mine", MINE);
+        create(client, "/mine", CREATOR_ONLY);
         client.getData("/mine", true);
-        valid.set(false);
+        identitiesValid.set(false);
         try (RawClient writer = RawClient.open(server.clientAddress())) {
             authenticate(writer, "token", "alice-renewed");
             assertEquals(0, writer.setData("/mine", "x", -1).error());
         }
-        assertEquals(-4, authenticate(client, "token", "bob-renewed").xid());
+        assertEquals(Xid.AUTH, authenticate(client, "token", "bob-renewed").xid());
         assertRenewalDeliversOneEvent(client);
     }
 
     @Test
     void anEventMissedBeforeAReconnectWithExpiredCredentialsWaitsToo() {
         authenticate(client, "token", "alice");
-        create(client, "/mine", MINE);
+        create(client, "/mine", CREATOR_ONLY);
         try (RawClient late = RawClient.open(server.clientAddress())) {
             authenticate(late, "token", "expired");
             int xid = late.request(OpCode.SET_WATCHES, writer -> {
@@ -226,15 +230,16 @@ class AuthPluginTest {
     @Test
     void aHeldEventSurvivesItsConnection() {
         authenticate(client, "token", "alice");
-        create(client, "/mine", MINE);
+        create(client, "/mine", CREATOR_ONLY);
         client.getData("/mine", true);
         client.exists("/public", true);
-        valid.set(false);
+        identitiesValid.set(false);
         try (RawClient writer = RawClient.open(server.clientAddress())) {
             authenticate(writer, "token", "alice-renewed");
             writer.setData("/mine", "x", -1);
             writer.create("/public", "", 0);
         }
+        // The highest zxid that the client has seen must precede the held event, so that setWatches triggers it again.
         long lastZxid = Math.max(
                 client.read().zxid(), client.setData("/public", "x", -1).zxid());
         try (RawClient resumed = RawClient.connect(server.clientAddress())) {
@@ -261,7 +266,7 @@ class AuthPluginTest {
         try (RawClient stream = RawClient.connect(server.clientAddress())) {
             stream.handshake(ChangesRequest.ABILITY, 0, 30_000, 0, new byte[16]);
             authenticate(stream, "token", "expired");
-            long hidden = create(client, "/mine", MINE).zxid();
+            long hidden = create(client, "/mine", CREATOR_ONLY).zxid();
             stream.send(writer -> {
                 writer.writeInt(1);
                 writer.writeInt(ChangesRequest.NUMBER);
@@ -285,7 +290,7 @@ class AuthPluginTest {
             reader.handshake(ChangesRequest.ABILITY, 0, 30_000, 0, new byte[16]);
             authenticate(reader, "token", "expired");
             reader.exists("/mine", true);
-            long hidden = create(client, "/mine", MINE).zxid();
+            long hidden = create(client, "/mine", CREATOR_ONLY).zxid();
             assertTrue(reader.exists("/", false).zxid() < hidden);
             Frame read = reader.call(OpCode.MULTI_READ, writer -> {
                 writer.writeInt(-1);
@@ -323,16 +328,17 @@ class AuthPluginTest {
         assertTrue(client.isClosedByServer());
     }
 
+    /** The held event precedes the response to the renewal. A second renewal gets only its response. */
     private static void assertRenewalDeliversOneEvent(RawClient client) {
         Frame event = authenticate(client, "token", "alice-renewed");
         assertEquals(Xid.NOTIFICATION, event.xid());
         assertTrue(new String(event.body(), StandardCharsets.UTF_8).endsWith("/mine"));
-        assertEquals(-4, client.read().xid());
-        assertEquals(-4, authenticate(client, "token", "alice-renewed").xid());
+        assertEquals(Xid.AUTH, client.read().xid());
+        assertEquals(Xid.AUTH, authenticate(client, "token", "alice-renewed").xid());
     }
 
     /** A token is a user name. Every user is in the group ops, and a renewed token does not expire. */
-    record Tokens(BooleanSupplier lasts) implements AuthScheme {
+    record Tokens(BooleanSupplier isValid) implements AuthScheme {
         @Override
         public String scheme() {
             return "token";
@@ -348,7 +354,7 @@ class AuthPluginTest {
                     default ->
                         new AuthStep.Identities(
                                 List.of(token.replace("-renewed", ""), "@ops"),
-                                () -> token.endsWith("-renewed") || lasts.getAsBoolean());
+                                () -> token.endsWith("-renewed") || isValid.getAsBoolean());
                 };
             };
         }
@@ -375,7 +381,7 @@ class AuthPluginTest {
     }
 
     /** The client sends its name, and repeats it after a challenge. */
-    record TwoSteps(BooleanSupplier lasts) implements AuthScheme {
+    record TwoSteps(BooleanSupplier isValid) implements AuthScheme {
         @Override
         public String scheme() {
             return "sasl";
@@ -394,7 +400,7 @@ class AuthPluginTest {
                         return new AuthStep.Continue(bytes("who is " + name + "?"));
                     }
                     return text.equals("me")
-                            ? new AuthStep.Identities(List.of(name), lasts)
+                            ? new AuthStep.Identities(List.of(name), isValid)
                             : new AuthStep.Denied("somebody else");
                 }
 

@@ -52,6 +52,7 @@ class BlockingPluginsTest {
                 clients.add(client);
                 triggerCall(client, method);
             }
+            // One warning for each of valid, matches, initialIdentities and sync.
             log.await("(requests) has waited 5000 ms for the plugin auth/slow in ", "BlockingPluginsTest.pauseIn(");
             log.await("(requests) has waited 5000 ms for the plugin auth/slow in ");
             log.await("(new connections) has waited 5000 ms for the plugin auth/slow in ");
@@ -108,11 +109,11 @@ class BlockingPluginsTest {
                 config,
                 PluginSource.several(
                         PluginSource.services(getClass().getClassLoader()),
-                        PluginSource.instances(new SlowSchemes(method), new SlowStorages(method))));
+                        PluginSource.instances(new SlowSchemeProvider(method), new SlowStorageProvider(method))));
     }
 
-    private void pauseIn(String method, String slow) {
-        if (method.equals(slow)) {
+    private void pauseIn(String method, String blockedMethod) {
+        if (method.equals(blockedMethod)) {
             try {
                 released.await();
             } catch (InterruptedException ended) {
@@ -121,11 +122,11 @@ class BlockingPluginsTest {
         }
     }
 
-    private final class SlowSchemes implements AuthSchemeProvider {
-        private final String slow;
+    private final class SlowSchemeProvider implements AuthSchemeProvider {
+        private final String blockedMethod;
 
-        SlowSchemes(String slow) {
-            this.slow = slow;
+        SlowSchemeProvider(String blockedMethod) {
+            this.blockedMethod = blockedMethod;
         }
 
         @Override
@@ -135,15 +136,15 @@ class BlockingPluginsTest {
 
         @Override
         public AuthScheme create(PluginContext context) {
-            return new Slow(slow);
+            return new SlowScheme(blockedMethod);
         }
     }
 
-    private final class Slow implements AuthScheme {
-        private final String slow;
+    private final class SlowScheme implements AuthScheme {
+        private final String blockedMethod;
 
-        Slow(String slow) {
-            this.slow = slow;
+        SlowScheme(String blockedMethod) {
+            this.blockedMethod = blockedMethod;
         }
 
         @Override
@@ -153,7 +154,7 @@ class BlockingPluginsTest {
 
         @Override
         public List<String> initialIdentities(PeerFacts peer) {
-            pauseIn("initialIdentities", slow);
+            pauseIn("initialIdentities", blockedMethod);
             return List.of("x");
         }
 
@@ -164,13 +165,13 @@ class BlockingPluginsTest {
 
         @Override
         public boolean valid(String id) {
-            pauseIn("valid", slow);
+            pauseIn("valid", blockedMethod);
             return true;
         }
 
         @Override
         public boolean matches(String identity, String expression) {
-            pauseIn("matches", slow);
+            pauseIn("matches", blockedMethod);
             return true;
         }
 
@@ -181,17 +182,17 @@ class BlockingPluginsTest {
     }
 
     /** An in-memory storage whose log syncs are slow. */
-    private final class SlowStorages implements StorageProvider {
-        private final StorageProvider given = ServiceLoader.load(StorageProvider.class).stream()
+    private final class SlowStorageProvider implements StorageProvider {
+        private final StorageProvider memory = ServiceLoader.load(StorageProvider.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(provider -> provider.id().equals("memory"))
                 .findFirst()
                 .orElseThrow();
 
-        private final String slow;
+        private final String blockedMethod;
 
-        SlowStorages(String slow) {
-            this.slow = slow;
+        SlowStorageProvider(String blockedMethod) {
+            this.blockedMethod = blockedMethod;
         }
 
         @Override
@@ -201,16 +202,16 @@ class BlockingPluginsTest {
 
         @Override
         public Storage create(PluginContext context) {
-            return slowed(Storage.class, given.create(context));
+            return slowed(Storage.class, memory.create(context));
         }
 
-        private <T> T slowed(Class<T> type, T whole) {
+        private <T> T slowed(Class<T> type, T delegate) {
             return type.cast(
                     Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                        pauseIn(method.getName(), slow);
+                        pauseIn(method.getName(), blockedMethod);
                         try {
-                            Object answer = method.invoke(whole, arguments);
-                            return answer instanceof TransactionLog log ? slowed(TransactionLog.class, log) : answer;
+                            Object result = method.invoke(delegate, arguments);
+                            return result instanceof TransactionLog log ? slowed(TransactionLog.class, log) : result;
                         } catch (InvocationTargetException failure) {
                             throw failure.getCause();
                         }

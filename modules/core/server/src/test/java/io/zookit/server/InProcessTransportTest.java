@@ -103,8 +103,8 @@ class InProcessTransportTest {
             tasks.remove().run();
         }
         List<String> recorded = List.copyOf(events);
-events.clear();
-return recorded;
+        events.clear();
+        return recorded;
     }
 
     private static ByteBuffer bytes(String text) {
@@ -157,7 +157,9 @@ return recorded;
         assertEquals(List.of("client paused"), runTasks());
         client.reading = true;
         clientEnd.resumeReading();
-        assertEquals(List.of("client read xxxxxxxxxxxxxxxxxxxx", "server output drained", "server read more", "batch ended"), runTasks());
+        assertEquals(
+                List.of("client read xxxxxxxxxxxxxxxxxxxx", "server output drained", "server read more", "batch ended"),
+                runTasks());
     }
 
     @Test

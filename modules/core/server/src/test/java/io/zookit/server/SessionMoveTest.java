@@ -1,12 +1,12 @@
 package io.zookit.server;
 
-import io.zookit.model.ErrorCode;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.kernel.PluginSource;
 import io.zookit.model.Acl;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
@@ -41,6 +41,7 @@ class SessionMoveTest {
     private ConnectResponse session;
     /** The zxid of the first heartbeat. After a move, the new member replays the events that follow it. */
     private long cursor;
+
     private int initialMember;
     private int protocolVersion;
 
@@ -188,7 +189,9 @@ class SessionMoveTest {
         move(ensemble.leader(), 1);
         create(1, OpCode.CREATE, "/e/late");
         assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
-        assertEquals(ErrorCode.NO_NODE.code(), openPlainSession(initialMember).exists("/e/late", false).error());
+        assertEquals(
+                ErrorCode.NO_NODE.code(),
+                openPlainSession(initialMember).exists("/e/late", false).error());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.zookit.tree;
 
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,12 +59,13 @@ class ChildTableTest {
     }
 
     private List<Znode> addChildren(int count) {
-List<Znode> children = IntStream.range(0, count).mapToObj(i -> node("child-" + i)).toList();
-children.forEach(this::add);
-return children;
-}
+        List<Znode> children =
+                IntStream.range(0, count).mapToObj(i -> node("child-" + i)).toList();
+        children.forEach(this::add);
+        return children;
+    }
 
-private void add(Znode child) {
+    private void add(Znode child) {
         table.add(child, hash(child.name()), usage);
     }
 
@@ -144,7 +145,7 @@ private void add(Znode child) {
 
     @Test
     void namesWithCollidingHashesAreDistinguished() {
-int collidingHash = 77;
+        int collidingHash = 77;
         List<Znode> children = new ArrayList<>();
         for (int i = 0; i < 2000; i++) {
             Znode child = node("n" + i);

@@ -89,8 +89,8 @@ class PackedLeafTest extends DataTreeFixture {
             for (int txnsLeft = 6_000; txnsLeft > 0 || !inFlight.isEmpty(); txnsLeft--) {
                 if (txnsLeft > 0) {
                     zxid++;
-                    Proposal next =
-                            new Proposal(new TxnHeader(SESSION, 0, zxid, zxid), randomTxn(random, pending, round % 4 < 2));
+                    Proposal next = new Proposal(
+                            new TxnHeader(SESSION, 0, zxid, zxid), randomTxn(random, pending, round % 4 < 2));
                     pending.add(next.header, next.txn);
                     model.apply(next.header, next.txn);
                     inFlight.add(next);
@@ -182,7 +182,8 @@ class PackedLeafTest extends DataTreeFixture {
         "é, 1, 0, 0, false"
     })
     /** The first row has the largest name, data and time that a packed record holds. Each other row violates one limit. */
-    void aZnodeBeyondTheLimitsOfARecordIsAnObject(String letter, int nameLength, int dataBytes, long time, boolean packed) {
+    void aZnodeBeyondTheLimitsOfARecordIsAnObject(
+            String letter, int nameLength, int dataBytes, long time, boolean packed) {
         String path = "/" + letter.repeat(nameLength);
         byte[] data = new byte[dataBytes];
         new Random(1).nextBytes(data);
@@ -215,7 +216,9 @@ class PackedLeafTest extends DataTreeFixture {
         add("/a", 10, OPEN);
         DataTree without = new SnapshotCopy(tree, new TreeOptions(false, true)).finish();
         assertEquals(0, without.digest());
-        assertEquals(tree.digest(), new SnapshotCopy(without, tree.options()).finish().digest());
+        assertEquals(
+                tree.digest(),
+                new SnapshotCopy(without, tree.options()).finish().digest());
     }
 
     @Test
@@ -249,7 +252,9 @@ class PackedLeafTest extends DataTreeFixture {
 
     @Test
     void blocksWithoutASaltLeaveTheSaltOfTheTree() {
-        assertEquals(7, new SnapshotCopy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
+        assertEquals(
+                7,
+                new SnapshotCopy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.zookit.tree;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Long random histories through the tree, its pending view and the model at once. */
+/** Compares the applied tree with a model of the committed transactions, and the pending tree with a model of the proposed ones. */
 @Tag("slow")
 class RandomHistoryTest {
     private static final int STEPS = 12_000;
@@ -52,6 +53,7 @@ class RandomHistoryTest {
                 assertEquals(next.header.zxid(), tree.lastZxid());
             }
             if (random.nextInt(2000) == 0) {
+                // Discards the uncommitted proposals, as after a leader change.
                 inFlight.clear();
                 pending.clear();
                 proposed = committed.copy();
@@ -110,7 +112,7 @@ class RandomHistoryTest {
         if (random.nextInt(3) == 0) {
             pending.rollback(mark);
             assertEquals(proposed.digest(), pending.digest(), "digest after rollback");
-            parts.add(new Txn.Rejected(-110));
+            parts.add(new Txn.Rejected(ErrorCode.NODE_EXISTS.code()));
             Txn.Multi rejected = new Txn.Multi(List.copyOf(parts));
             pending.add(header, rejected);
             return rejected;
@@ -118,7 +120,7 @@ class RandomHistoryTest {
         Txn.Multi whole = new Txn.Multi(List.copyOf(parts));
         pending.markTentative(mark, whole);
         if (random.nextBoolean()) {
-            assertEquals(proposed.digest(), pending.digest(), "a look undoes the parts");
+            assertEquals(proposed.digest(), pending.digest(), "a read rolls back the tentative operations");
         }
         pending.add(header, whole);
         return whole;
@@ -170,13 +172,13 @@ class RandomHistoryTest {
         Map<String, Integer> childCounts = model.childCounts();
         long bytes = 0;
         int ephemerals = 0;
-        TreeSet<String> selfGoing = new TreeSet<>();
+        TreeSet<String> containersAndTtls = new TreeSet<>();
         for (Map.Entry<String, TreeModel.Node> entry : model.nodes.entrySet()) {
             TreeModel.Node node = entry.getValue();
             bytes += entry.getKey().length() + (node.data() == null ? 0 : node.data().length);
             long owner = node.stat().ephemeralOwner();
             if (Transactions.isTtlOrContainer(owner)) {
-                selfGoing.add(entry.getKey());
+                containersAndTtls.add(entry.getKey());
             } else if (owner != 0) {
                 ephemerals++;
             }
@@ -189,7 +191,7 @@ class RandomHistoryTest {
         assertEquals(ephemerals, tree.ephemeralCount());
         TreeSet<String> indexed = new TreeSet<>(tree.containers());
         indexed.addAll(tree.ttlZnodes());
-        assertEquals(selfGoing, indexed);
+        assertEquals(containersAndTtls, indexed);
         int listed = tree.ephemeralsBySession().values().stream()
                 .mapToInt(Collection::size)
                 .sum();

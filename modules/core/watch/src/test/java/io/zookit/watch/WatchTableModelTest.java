@@ -33,74 +33,76 @@ class WatchTableModelTest {
             watchers.add("w" + i);
         }
         for (int step = 0; step < 20_000; step++) {
-            String at = "seed " + seed + " step " + step;
-            step(random, at);
-            assertEquals(model.watchCount(), table.watchCount(), at);
+            String context = "seed " + seed + " step " + step;
+            step(random, context);
+            assertEquals(model.watchCount(), table.watchCount(), context);
         }
     }
 
-    private void step(Random random, String at) {
+    private void step(Random random, String context) {
         String path = PATHS.get(random.nextInt(PATHS.size()));
         String watcher = watchers.get(random.nextInt(watchers.size()));
         WatcherType type = WatcherType.values()[random.nextInt(5)];
         switch (random.nextInt(12)) {
-            case 0, 1 -> assertEquals(model.addData(path, watcher), table.addData(path, watcher), at);
-            case 2, 3 -> assertEquals(model.addChild(path, watcher), table.addChild(path, watcher), at);
+            case 0, 1 -> assertEquals(model.addData(path, watcher), table.addData(path, watcher), context);
+            case 2, 3 -> assertEquals(model.addChild(path, watcher), table.addChild(path, watcher), context);
             case 4 ->
-                assertEquals(model.addPersistent(path, watcher, false), table.addPersistent(path, watcher, false), at);
+                assertEquals(
+                        model.addPersistent(path, watcher, false), table.addPersistent(path, watcher, false), context);
             case 5 ->
-                assertEquals(model.addPersistent(path, watcher, true), table.addPersistent(path, watcher, true), at);
-            case 6 -> assertEquals(model.remove(path, watcher, type), table.remove(path, watcher, type), at);
-            case 7 -> assertEquals(model.contains(path, watcher, type), table.contains(path, watcher, type), at);
-            case 8 -> created(path, at);
-            case 9 -> deleted(path, at);
-            case 10 -> dataChanged(path, at);
+                assertEquals(
+                        model.addPersistent(path, watcher, true), table.addPersistent(path, watcher, true), context);
+            case 6 -> assertEquals(model.remove(path, watcher, type), table.remove(path, watcher, type), context);
+            case 7 -> assertEquals(model.contains(path, watcher, type), table.contains(path, watcher, type), context);
+            case 8 -> checkCreate(path, context);
+            case 9 -> checkDelete(path, context);
+            case 10 -> checkSetData(path, context);
             default -> {
                 if (random.nextInt(10) == 0) {
                     model.removeAll(watcher);
                     table.removeAll(watcher);
                 }
-                check(watcher, at);
+                checkCounts(watcher, context);
             }
         }
     }
 
-    private void created(String path, String at) {
+    private void checkCreate(String path, String context) {
         String parent = TwoTableModel.parent(path);
         if (parent != null) {
             Fired fired = new Fired();
             table.fireCreated(path, parent, fired);
-            fired.assertNode(WatchEventType.NODE_CREATED, path, model.triggerData(path), at);
-            fired.assertParent(parent, model.triggerChild(parent), at);
+            fired.assertNode(WatchEventType.NODE_CREATED, path, model.triggerData(path), context);
+            fired.assertParent(parent, model.triggerChild(parent), context);
         }
     }
 
-    private void deleted(String path, String at) {
+    private void checkDelete(String path, String context) {
         String parent = TwoTableModel.parent(path);
         if (parent != null) {
             Fired fired = new Fired();
             table.fireDeleted(path, parent, fired);
             Set<String> notified = model.triggerData(path);
             notified.addAll(model.triggerChild(path));
-            fired.assertNode(WatchEventType.NODE_DELETED, path, notified, at);
-            fired.assertParent(parent, model.triggerChild(parent), at);
+            fired.assertNode(WatchEventType.NODE_DELETED, path, notified, context);
+            fired.assertParent(parent, model.triggerChild(parent), context);
         }
     }
 
-    private void dataChanged(String path, String at) {
+    private void checkSetData(String path, String context) {
         Fired fired = new Fired();
         table.fireDataChanged(path, fired);
-        fired.assertNode(WatchEventType.NODE_DATA_CHANGED, path, model.triggerData(path), at);
-        fired.assertParent("", Set.of(), at);
+        fired.assertNode(WatchEventType.NODE_DATA_CHANGED, path, model.triggerData(path), context);
+        fired.assertParent("", Set.of(), context);
     }
 
-    private void check(String watcher, String at) {
+    private void checkCounts(String watcher, String context) {
         Set<String> pairs = new TreeSet<>();
-        table.forEach((path, each) -> assertEquals(true, pairs.add(path + " " + each), at));
-        assertEquals(model.pairs(), pairs, at);
-        assertEquals(model.watchCount(watcher), table.watchCount(watcher), at);
-        assertEquals(pairs.stream().map(pair -> pair.split(" ")[0]).distinct().count(), table.pathCount(), at);
-        assertEquals(pairs.stream().map(pair -> pair.split(" ")[1]).distinct().count(), table.watcherCount(), at);
+        table.forEach((path, each) -> assertEquals(true, pairs.add(path + " " + each), context));
+        assertEquals(model.pairs(), pairs, context);
+        assertEquals(model.watchCount(watcher), table.watchCount(watcher), context);
+        assertEquals(pairs.stream().map(pair -> pair.split(" ")[0]).distinct().count(), table.pathCount(), context);
+        assertEquals(pairs.stream().map(pair -> pair.split(" ")[1]).distinct().count(), table.watcherCount(), context);
     }
 
     /** The events of one change by watcher, for the znode and for its parent. */
@@ -125,24 +127,24 @@ class WatchTableModelTest {
             }
         }
 
-        void assertNode(WatchEventType type, String path, Set<String> watchers, String at) {
-            assertNotified(watchers, node, at);
+        void assertNode(WatchEventType type, String path, Set<String> watchers, String context) {
+            assertNotified(watchers, node, context);
             if (!node.isEmpty()) {
-                assertEquals(type, nodeType, at);
-                assertEquals(path, nodePath, at);
+                assertEquals(type, nodeType, context);
+                assertEquals(path, nodePath, context);
             }
         }
 
-        void assertParent(String path, Set<String> watchers, String at) {
-            assertNotified(watchers, parent, at);
+        void assertParent(String path, Set<String> watchers, String context) {
+            assertNotified(watchers, parent, context);
             if (!parent.isEmpty()) {
-                assertEquals(path, parentPath, at);
+                assertEquals(path, parentPath, context);
             }
         }
 
-        private static void assertNotified(Set<String> expected, List<String> notified, String at) {
-            assertEquals(expected, new HashSet<>(notified), at);
-            assertEquals(expected.size(), notified.size(), at + ": somebody was told twice");
+        private static void assertNotified(Set<String> expected, List<String> notified, String context) {
+            assertEquals(expected, new HashSet<>(notified), context);
+            assertEquals(expected.size(), notified.size(), context + ": a watcher was notified twice");
         }
     }
 }

@@ -87,8 +87,8 @@ class StoredMembershipTest {
     void membershipInASnapshotSurvivesLogPurge() {
         stored.recover(CONFIGURED, Zxid.of(1, 3));
         storage.log().truncateAfter(0);
-assertEquals(LOGGED, saved());
-assertEquals(LOGGED, open(CONFIGURED, true).start().active());
+        assertEquals(LOGGED, saved());
+        assertEquals(LOGGED, open(CONFIGURED, true).start().active());
     }
 
     @Test
@@ -117,7 +117,7 @@ assertEquals(LOGGED, open(CONFIGURED, true).start().active());
         // Starts from the outdated CONFIGURED again. A second scan would find LOGGED, as the first one did.
         StoredMembership.Recovered recovered = stored.recover(CONFIGURED, Zxid.of(1, 3));
         assertEquals(CONFIGURED, recovered.committed(), "the log before the snapshot is skipped");
-assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
+        assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
     }
 
     /** {@code settle} marks the log up to the snapshot as scanned, so recovery does not find {@link #LOGGED}. */
@@ -211,11 +211,8 @@ assertEquals(LAST.withVersion(Zxid.of(1, 4)), recovered.undecided());
 
     @Test
     void aReconfigurationIsFoundAfterACrashBeforeTheFirstActivation() {
-        stored.save(
-                KnownMemberships.NONE.withUndecided(FIRST.toText()),
-                CONFIGURED);
-        assertEquals(
-                LOGGED, open(CONFIGURED, true).start().undecided());
+        stored.save(KnownMemberships.NONE.withUndecided(FIRST.toText()), CONFIGURED);
+        assertEquals(LOGGED, open(CONFIGURED, true).start().undecided());
     }
 
     @Test

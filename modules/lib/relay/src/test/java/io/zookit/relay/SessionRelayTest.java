@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.RelayNotice;
@@ -15,6 +16,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Drives a relay frame by frame. {@code client(xid, opcode, body...)} is a request from the client, and
+ * {@code member(xid, zxid, error)} a response from the member. {@code assertXids} checks and clears the frames that the relay has
+ * sent to one side. {@code crash()} closes the member's connection and lets the next member accept the session.
+ */
 class SessionRelayTest extends RelayFixture {
     @Test
     void resendsWritesBeforeTheEndOfTheReplayAndEverythingElseAfterIt() {
@@ -24,26 +30,12 @@ class SessionRelayTest extends RelayFixture {
         client(3, OpCode.SYNC);
         client(4, OpCode.CREATE);
         assertXids(toMember, 1, Xid.PING, 2, 3);
-        assertEquals(
-                new RelayConnect.Move(
-                        /* cursor= */ 10,
-                        /* attempt= */ 1,
-                        RelayNotice.MOVABLE,
-                        /* hasWatches= */ false,
-                        /* hasWrites= */ true),
-                crash().move());
+        assertEquals(moveWithoutWatches(/* cursor= */ 10, /* attempt= */ 1, /* hasWrites= */ true), crash().move());
         assertXids(toMember, 1, 2, Xid.RELAY_RESUME, 3, Xid.PING);
         assertXids(toClient);
         member(1, 11L, 0);
 
-        assertEquals(
-                new RelayConnect.Move(
-                        /* cursor= */ 11,
-                        /* attempt= */ 2,
-                        RelayNotice.MOVABLE,
-                        /* hasWatches= */ false,
-                        /* hasWrites= */ true),
-                crash().move());
+        assertEquals(moveWithoutWatches(/* cursor= */ 11, /* attempt= */ 2, /* hasWrites= */ true), crash().move());
         assertXids(toMember, 2, Xid.RELAY_RESUME, 3, Xid.PING);
         Stream.of(2, Xid.RELAY_RESUME, 3, Xid.PING, 4).forEach(xid -> member(xid, 12L, 0));
         assertXids(toMember, 4);
@@ -73,7 +65,7 @@ class SessionRelayTest extends RelayFixture {
         }
         crash();
         assertXids(toMember, Xid.AUTH, Xid.RELAY_RESUME);
-        member(Xid.AUTH, 0L, -115);
+        member(Xid.AUTH, 0L, ErrorCode.AUTH_FAILED.code());
         assertXids(toClient);
         assertEquals(List.of(CloseCause.NOT_MOVABLE), closes);
     }
@@ -100,6 +92,7 @@ class SessionRelayTest extends RelayFixture {
         call(0, OpCode.REMOVE_WATCHES, "/tree", 4);
         event(11, "/fired");
         notice(Kind.HEARTBEAT, 11);
+        // The lists are the data, exists, child, persistent and persistent recursive watches.
         assertEquals("[[/awaited], [], [/fired], [/fired], [/tree]]", watchesAfterCrash());
     }
 
@@ -145,14 +138,7 @@ class SessionRelayTest extends RelayFixture {
         assertXids(toMember, 1);
         assertEquals(List.of(1), attempts);
         member(1, 11L, 0);
-        assertEquals(
-                new RelayConnect.Move(
-                        /* cursor= */ 11,
-                        /* attempt= */ 1,
-                        RelayNotice.MOVABLE,
-                        /* hasWatches= */ false,
-                        /* hasWrites= */ false),
-                accept().move());
+        assertEquals(moveWithoutWatches(/* cursor= */ 11, /* attempt= */ 1, /* hasWrites= */ false), accept().move());
         assertEquals(List.of(MoveCause.MEMBER_LEAVING), disconnects);
         assertXids(toMember, Xid.RELAY_RESUME, 2);
     }
@@ -208,11 +194,11 @@ class SessionRelayTest extends RelayFixture {
         while (now < TIMEOUT) {
             tickAt(relay.deadlineMillis());
         }
-        int made = attempts.size();
+        int attemptsSoFar = attempts.size();
         while (now < 2 * TIMEOUT) {
             tickAt(relay.deadlineMillis());
         }
-        assertEquals(made, attempts.size());
+        assertEquals(attemptsSoFar, attempts.size());
     }
 
     @Test
@@ -325,14 +311,7 @@ class SessionRelayTest extends RelayFixture {
 
         notice(Kind.LEAVE, 0);
         relay.memberClosed(now);
-        assertEquals(
-                new RelayConnect.Move(
-                        /* cursor= */ 12,
-                        /* attempt= */ 2,
-                        RelayNotice.MOVABLE,
-                        /* hasWatches= */ false,
-                        /* hasWrites= */ false),
-                accept().move());
+        assertEquals(moveWithoutWatches(/* cursor= */ 12, /* attempt= */ 2, /* hasWrites= */ false), accept().move());
     }
 
     @Test
@@ -517,5 +496,9 @@ class SessionRelayTest extends RelayFixture {
         relay.partialFrameEnded();
 
         assertTrue(watchesAfterCrash().contains("/a"));
+    }
+
+    private static RelayConnect.Move moveWithoutWatches(long cursor, int attempt, boolean hasWrites) {
+        return new RelayConnect.Move(cursor, attempt, RelayNotice.MOVABLE, /* hasWatches= */ false, hasWrites);
     }
 }

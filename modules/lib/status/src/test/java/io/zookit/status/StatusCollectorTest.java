@@ -451,7 +451,8 @@ class StatusCollectorTest {
     @Test
     void resourceProblemsDegradeTheHealth() throws InterruptedException {
         addHealthyEnsemble();
-        addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch").set(Field.DISK_HEADROOM_BYTES, 0));
+        addZookit(
+                "zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch").set(Field.DISK_HEADROOM_BYTES, 0));
         addZookit(
                 "zk3:2181",
                 serving(3, "follower").set(Field.HEAP_HEADROOM_BYTES, 9).set(Field.HEAP_LIMIT_BYTES, 100));
@@ -645,9 +646,12 @@ class StatusCollectorTest {
             network.servers.put("zk" + id + ":2281", command -> "");
         }
         Endpoint address = new Endpoint("0.0.0.0", 2281);
-        assertEquals(Health.UNKNOWN, collector.collect(address, localStatus::build).health());
+        assertEquals(
+                Health.UNKNOWN, collector.collect(address, localStatus::build).health());
         network.servers.remove("zk3:2281");
-        assertEquals(Health.UNAVAILABLE, collector.collect(address, localStatus::build).health());
+        assertEquals(
+                Health.UNAVAILABLE,
+                collector.collect(address, localStatus::build).health());
     }
 
     @Test

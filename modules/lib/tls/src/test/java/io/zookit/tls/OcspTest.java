@@ -1,7 +1,5 @@
 package io.zookit.tls;
 
-import javax.net.ssl.SSLSession;
-import javax.net.ssl.SSLEngine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +12,9 @@ import io.zookit.tck.PluginUnderTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,9 +78,7 @@ class OcspTest {
 
             responder.revoke(shared);
 
-            SSLException refused = assertThrows(
-                    SSLException.class,
-                    () -> handshake(client, server));
+            SSLException refused = assertThrows(SSLException.class, () -> handshake(client, server));
             assertTrue(HandshakeFailure.reason(refused).endsWith("was revoked"));
         }
     }

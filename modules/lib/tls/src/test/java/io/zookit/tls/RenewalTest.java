@@ -39,8 +39,8 @@ class RenewalTest {
     private final X509Bundle nextRoot = ca("next", 900).buildSelfSigned();
     private final X509Bundle first = leaf(100).buildIssuedBy(root);
     private final Path directory;
-    private PeerTls quorum;
-    private ServerTls clients;
+    private PeerTls quorumTls;
+    private ServerTls clientPortTls;
 
     RenewalTest(@TempDir Path directory) throws Exception {
         this.directory = directory;
@@ -52,32 +52,32 @@ class RenewalTest {
         return Instant.now().plus(Duration.ofDays(days));
     }
 
-    private static CertificateBuilder valid(String name, int days) {
+    private static CertificateBuilder certificate(String name, int days) {
         return KeyFiles.builder().subject("CN=" + name).notBefore(inDays(-365)).notAfter(inDays(days));
     }
 
     private static CertificateBuilder ca(String name, int days) {
-        return valid(name, days).setIsCertificateAuthority(true);
+        return certificate(name, days).setIsCertificateAuthority(true);
     }
 
     private static CertificateBuilder leaf(int days) {
-        return valid("zk1", days).addSanDnsName("zk1");
+        return certificate("zk1", days).addSanDnsName("zk1");
     }
 
     private void start(Map<String, String> settings) {
-        Map<String, String> given = new HashMap<>(settings);
-        given.put("ssl.keyStore.location", directory.toString());
-        given.put("ssl.trustStore.location", directory.toString());
-        quorum = PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), Map.copyOf(given)), clock);
-        quorum.check(HOST);
-        given.put("sslQuorum", "true");
-        given.put("ssl.quorum.keyStore.location", directory.toString());
-        given.put("ssl.quorum.trustStore.location", directory.toString());
-        clients = ServerTls.openBesideQuorum(
+        Map<String, String> values = new HashMap<>(settings);
+        values.put("ssl.keyStore.location", directory.toString());
+        values.put("ssl.trustStore.location", directory.toString());
+        quorumTls = PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), Map.copyOf(values)), clock);
+        quorumTls.check(HOST);
+        values.put("sslQuorum", "true");
+        values.put("ssl.quorum.keyStore.location", directory.toString());
+        values.put("ssl.quorum.trustStore.location", directory.toString());
+        clientPortTls = ServerTls.openBesideQuorum(
                 PluginUnderTest.settings(
                         Stream.concat(ServerTls.settings("ssl.").stream(), SharedStores.settings().stream())
                                 .toList(),
-                        given),
+                        values),
                 clock,
                 HOST);
     }
@@ -85,41 +85,43 @@ class RenewalTest {
     /** A failure is reported at the second check. */
     private void refresh() {
         for (int i = 0; i < 2; i++) {
-            quorum.refresh(HOST);
-            clients.refresh();
+            quorumTls.refresh(HOST);
+            clientPortTls.refresh();
         }
     }
 
     private void install(X509Bundle certificate) throws Exception {
         Files.writeString(directory.resolve("tls.key"), certificate.getPrivateKeyPEM());
-        write("tls.crt", certificate.getCertificatePathPEM());
+        writeAndRefresh("tls.crt", certificate.getCertificatePathPEM());
     }
 
     private void trust(X509Bundle... roots) throws Exception {
-        write("ca.crt", Stream.of(roots).map(X509Bundle::getCertificatePEM).collect(Collectors.joining()));
+        writeAndRefresh(
+                "ca.crt", Stream.of(roots).map(X509Bundle::getCertificatePEM).collect(Collectors.joining()));
     }
 
-    private void write(String file, String text) throws Exception {
+    private void writeAndRefresh(String file, String text) throws Exception {
         Files.writeString(directory.resolve(file), text);
         refresh();
     }
 
+    /** The quorum ports do not expose their certificate here, so its remaining validity identifies it. */
     private void assertInUse(X509Bundle expected) {
         assertEquals(
                 expected.getCertificate(),
-                clients.material().orElseThrow().chain().get(0));
+                clientPortTls.material().orElseThrow().chain().get(0));
         assertEquals(
                 Duration.between(
-                                        quorum.health().now(),
+                                        quorumTls.health().now(),
                                         expected.getCertificate().getNotAfter().toInstant())
                                 .toHours()
                         / 24.0,
-                quorum.certificateDays(),
+                quorumTls.certificateDays(),
                 0.1);
     }
 
     private void assertHealthy() {
-        for (CertificateHealth health : List.of(quorum.health(), clients.health())) {
+        for (CertificateHealth health : List.of(quorumTls.health(), clientPortTls.health())) {
             assertEquals(
                     Optional.empty(),
                     health.rejection().or(health::reloadFailure).or(health::expiring));
@@ -130,10 +132,10 @@ class RenewalTest {
         assertTrue(text.orElse("").contains(expected), text + " lacks " + expected);
     }
 
-    /** Returns why the client is rejected. */
-    private Optional<String> connect(X509Bundle client) throws Exception {
+    /** Runs a handshake with the client port. Returns why the client is rejected, or empty if it is accepted. */
+    private Optional<String> rejectionOf(X509Bundle client) throws Exception {
         try {
-            Handshake.run(Handshake.client(root, client), clients.engine(KeyFiles.ANYWHERE));
+            Handshake.run(Handshake.client(root, client), clientPortTls.engine(KeyFiles.ANYWHERE));
             return Optional.empty();
         } catch (SSLException rejected) {
             return Optional.of(HandshakeFailure.reason(rejected));
@@ -142,10 +144,10 @@ class RenewalTest {
 
     @Test
     void aWrongRenewalIsNotLoadedAndOnlyReportedAtStartup() throws Exception {
-        Map<String, X509Bundle> wrong = Map.of(
+        Map<String, X509Bundle> invalidByReason = Map.of(
                 "usage clientAuth", leaf(200).addExtendedKeyUsageServerAuth().buildIssuedBy(root),
                 "usage serverAuth", leaf(200).addExtendedKeyUsageClientAuth().buildIssuedBy(root),
-                "is for zk2", valid("zk2", 200).buildIssuedBy(root),
+                "is for zk2", certificate("zk2", 200).buildIssuedBy(root),
                 "CA CN=next, which is not in", leaf(200).buildIssuedBy(nextRoot),
                 "CA CN=root, which is not in",
                         leaf(200).buildIssuedBy(ca("root", 900).buildSelfSigned()),
@@ -156,15 +158,15 @@ class RenewalTest {
                         leaf(200)
                                 .setKeyUsage(true, CertificateBuilder.KeyUsage.keyAgreement)
                                 .buildIssuedBy(root));
-        for (Map.Entry<String, X509Bundle> each : wrong.entrySet()) {
+        for (Map.Entry<String, X509Bundle> each : invalidByReason.entrySet()) {
             install(each.getValue());
             assertInUse(first);
-            assertContains(each.getKey(), quorum.health().reloadFailure());
-            assertContains(each.getKey(), clients.health().reloadFailure());
-            assertFalse(quorum.isRejected());
+            assertContains(each.getKey(), quorumTls.health().reloadFailure());
+            assertContains(each.getKey(), clientPortTls.health().reloadFailure());
+            assertFalse(quorumTls.isRejected());
 
             start(Map.of());
-            assertContains(each.getKey(), quorum.check(HOST));
+            assertContains(each.getKey(), quorumTls.check(HOST));
             install(first);
             assertHealthy();
         }
@@ -175,7 +177,7 @@ class RenewalTest {
         start(Map.of("ssl.enabledProtocols", "TLSv1.2", "ssl.ciphersuites", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"));
         assertHealthy();
         install(leaf(200).rsa2048().buildIssuedBy(root));
-        assertContains("no handshake succeeds", quorum.health().reloadFailure());
+        assertContains("no handshake succeeds", quorumTls.health().reloadFailure());
     }
 
     @Test
@@ -188,18 +190,28 @@ class RenewalTest {
         assertHealthy();
     }
 
+    private enum RotationStep {
+        TRUST_BOTH,
+        TRUST_NEW,
+        NEW_LEAF
+    }
+
     @Test
     void theFilesOfACaRotationMayArriveInAnyOrder() throws Exception {
         X509Bundle next = leaf(200).buildIssuedBy(nextRoot);
-        // B trusts both CAs, N only the new one, and L installs the new leaf.
-        for (String order : List.of("BLN", "LBN", "BNL", "NL", "LN")) {
-            for (char step : order.toCharArray()) {
+        for (List<RotationStep> order : List.of(
+                List.of(RotationStep.TRUST_BOTH, RotationStep.NEW_LEAF, RotationStep.TRUST_NEW),
+                List.of(RotationStep.NEW_LEAF, RotationStep.TRUST_BOTH, RotationStep.TRUST_NEW),
+                List.of(RotationStep.TRUST_BOTH, RotationStep.TRUST_NEW, RotationStep.NEW_LEAF),
+                List.of(RotationStep.TRUST_NEW, RotationStep.NEW_LEAF),
+                List.of(RotationStep.NEW_LEAF, RotationStep.TRUST_NEW))) {
+            for (RotationStep step : order) {
                 switch (step) {
-                    case 'B' -> trust(root, nextRoot);
-                    case 'N' -> trust(nextRoot);
-                    default -> install(next);
+                    case TRUST_BOTH -> trust(root, nextRoot);
+                    case TRUST_NEW -> trust(nextRoot);
+                    case NEW_LEAF -> install(next);
                 }
-                assertFalse(quorum.isRejected(), order);
+                assertFalse(quorumTls.isRejected(), order::toString);
             }
             assertInUse(next);
             assertHealthy();
@@ -211,7 +223,7 @@ class RenewalTest {
 
     @Test
     void aClientPortWithItsOwnStoresMayUseAnotherCaThanItsClients() throws Exception {
-        clients = ServerTls.open(
+        clientPortTls = ServerTls.open(
                 PluginUnderTest.settings(
                         ServerTls.settings("ssl."),
                         Map.of(
@@ -220,19 +232,21 @@ class RenewalTest {
                                 "ssl.trustStore.location",
                                 directory.toString())),
                 clock);
-        X509Bundle web = valid("public", 200).addExtendedKeyUsageServerAuth().buildIssuedBy(nextRoot);
+        X509Bundle web =
+                certificate("public", 200).addExtendedKeyUsageServerAuth().buildIssuedBy(nextRoot);
         install(web);
         assertEquals(
-                web.getCertificate(), clients.material().orElseThrow().chain().get(0));
-        assertEquals(Optional.empty(), clients.health().rejection());
+                web.getCertificate(),
+                clientPortTls.material().orElseThrow().chain().get(0));
+        assertEquals(Optional.empty(), clientPortTls.health().rejection());
     }
 
     @Test
     void aMemberNeedNotTrustItselfIfItsPeersDo() throws Exception {
         KeyFiles.secret(directory, first, nextRoot);
         start(Map.of());
-        assertTrue(quorum.isRejected());
-        quorum.acceptedByPeer(HOST);
+        assertTrue(quorumTls.isRejected());
+        quorumTls.acceptedByPeer(HOST);
         X509Bundle renewed = leaf(200).buildIssuedBy(root);
         install(renewed);
         assertInUse(renewed);
@@ -246,12 +260,12 @@ class RenewalTest {
         assertHealthy();
 
         install(leaf(200).buildIssuedBy(ca("issuing", 3).buildIssuedBy(root)));
-        assertContains("CN=issuing expires", clients.health().expiring());
-        assertEquals(3, quorum.certificateDays(), 0.1);
+        assertContains("CN=issuing expires", clientPortTls.health().expiring());
+        assertEquals(3, quorumTls.certificateDays(), 0.1);
 
         install(leaf(200).buildIssuedBy(ending));
-        assertContains("CN=ending expires", clients.health().expiring());
-        assertEquals(200, quorum.certificateDays(), 0.1, "Java accepts an expired root");
+        assertContains("CN=ending expires", clientPortTls.health().expiring());
+        assertEquals(200, quorumTls.certificateDays(), 0.1, "Java accepts an expired root");
 
         trust(
                 ending,
@@ -263,40 +277,42 @@ class RenewalTest {
     void aRevocationAppliesWhateverElseIsWrong() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
         install(leaf(-1).buildIssuedBy(root));
-        write("ca.crl", KeyFiles.revocationList(nextRoot, inDays(9)) + KeyFiles.revocationList(root, inDays(-1), app));
-        assertContains("CN=app was revoked", connect(app));
-        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+        writeAndRefresh(
+                "ca.crl",
+                KeyFiles.revocationList(nextRoot, inDays(9)) + KeyFiles.revocationList(root, inDays(-1), app));
+        assertContains("CN=app was revoked", rejectionOf(app));
+        assertEquals(Optional.empty(), rejectionOf(KeyFiles.issued("app", root)));
 
         install(first);
         assertHealthy();
-        String whole = Files.readString(directory.resolve("ca.crl"));
-        for (String damaged : List.of("", "text", whole.substring(0, whole.length() - 100))) {
-            write("ca.crl", damaged);
-            assertContains("CN=app was revoked", connect(app));
+        String intact = Files.readString(directory.resolve("ca.crl"));
+        for (String damaged : List.of("", "text", intact.substring(0, intact.length() - 100))) {
+            writeAndRefresh("ca.crl", damaged);
+            assertContains("CN=app was revoked", rejectionOf(app));
             assertContains(
                     damaged.isEmpty() ? "is empty" : "is not a certificate revocation list",
-                    clients.health().reloadFailure());
+                    clientPortTls.health().reloadFailure());
         }
 
-        write("ca.crl", KeyFiles.revocationList(root, inDays(9), first));
-        assertContains("CN=zk1 was revoked", quorum.check(HOST));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(9), first));
+        assertContains("CN=zk1 was revoked", quorumTls.check(HOST));
     }
 
     @Test
     void anUnreadableListStopsOnlyAPortThatVerifiesCertificates() throws Exception {
-        write("ca.crl", "text");
+        writeAndRefresh("ca.crl", "text");
         assertContains("ca.crl is not a certificate revocation list", refusal(() -> start(Map.of())));
         assertContains("ca.crl is not", refusal(() -> start(Map.of("ssl.clientAuth", "none"))));
         assertContains("ca.crl is not", refusal(() -> clientPort("want")));
         assertContains("ca.crl is not", clientPort("none").health().reloadFailure());
 
-        write("ca.crl", "\n");
+        writeAndRefresh("ca.crl", "\n");
         start(Map.of());
-        assertFalse(clients.rejectsAllClients() || quorum.isRejected());
+        assertFalse(clientPortTls.rejectsAllClients() || quorumTls.isRejected());
         assertHealthy();
         refresh();
         assertHealthy();
-        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+        assertEquals(Optional.empty(), rejectionOf(KeyFiles.issued("app", root)));
 
         Files.delete(directory.resolve("ca.crl"));
         refresh();
@@ -319,13 +335,13 @@ class RenewalTest {
     }
 
     @Test
-    void aClientAppliesAnOutdatedListAndKeepsItIfTheFileIsDamaged(@TempDir Path own) throws Exception {
-        KeyFiles.secret(own, KeyFiles.issued("app", root), root);
-        Path list = Files.writeString(own.resolve("ca.crl"), "text");
-        assertContains("ca.crl is not", refusal(() -> client(own, "true")));
-        ClientTls client = client(own, "false");
+    void aClientAppliesAnOutdatedListAndKeepsItIfTheFileIsDamaged(@TempDir Path clientDirectory) throws Exception {
+        KeyFiles.secret(clientDirectory, KeyFiles.issued("app", root), root);
+        Path list = Files.writeString(clientDirectory.resolve("ca.crl"), "text");
+        assertContains("ca.crl is not", refusal(() -> client(clientDirectory, "true")));
+        ClientTls client = client(clientDirectory, "false");
         assertContains("ca.crl is not", client.revocationProblem());
-        Executable connect = () -> Handshake.run(client.engine("zk1", 2281), clients.engine(KeyFiles.ANYWHERE));
+        Executable connect = () -> Handshake.run(client.engine("zk1", 2281), clientPortTls.engine(KeyFiles.ANYWHERE));
         assertDoesNotThrow(connect);
 
         for (String content : List.of(KeyFiles.revocationList(root, inDays(-1), first), "text", "")) {
@@ -355,12 +371,12 @@ class RenewalTest {
         X509Bundle issuing = ca("issuing", 900).buildIssuedBy(root);
         X509Bundle app = KeyFiles.issued("app", issuing);
         trust(root, issuing);
-        assertEquals(Optional.empty(), connect(app));
-        write("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
-        assertContains("CN=issuing was revoked", connect(app));
-        assertContains("CN=issuing was revoked", clients.revoked(List.of(app.getCertificate())));
-        assertEquals(Optional.empty(), clients.revoked(List.of()));
-        assertEquals(Optional.empty(), connect(KeyFiles.issued("app", root)));
+        assertEquals(Optional.empty(), rejectionOf(app));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
+        assertContains("CN=issuing was revoked", rejectionOf(app));
+        assertContains("CN=issuing was revoked", clientPortTls.revoked(List.of(app.getCertificate())));
+        assertEquals(Optional.empty(), clientPortTls.revoked(List.of()));
+        assertEquals(Optional.empty(), rejectionOf(KeyFiles.issued("app", root)));
     }
 
     @Test
@@ -372,9 +388,9 @@ class RenewalTest {
         X509Certificate[] chain = {leaf.getCertificate(), selfIssued.getCertificate(), team.getCertificate()};
         X509Bundle app = X509Bundle.fromCertificatePath(chain, issuing.getCertificate(), leaf.getKeyPair());
         trust(root, issuing);
-        assertEquals(Optional.empty(), connect(app));
-        write("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
-        assertContains("CN=issuing was revoked", connect(app));
+        assertEquals(Optional.empty(), rejectionOf(app));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(9), issuing));
+        assertContains("CN=issuing was revoked", rejectionOf(app));
     }
 
     @Test
@@ -384,9 +400,9 @@ class RenewalTest {
                 .buildIssuedBy(root);
         X509Bundle app = KeyFiles.issued("app", issuing);
         install(leaf(200).buildIssuedBy(issuing));
-        write("ca.crl", KeyFiles.revocationList(issuing, inDays(60)));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(issuing, inDays(60)));
         start(Map.of("ssl.crl", "true"));
-        assertContains("cannot determine", connect(app));
+        assertContains("cannot determine", rejectionOf(app));
 
         Security.setProperty("com.sun.security.onlyCheckRevocationOfEECert", "true");
         try {
@@ -394,7 +410,7 @@ class RenewalTest {
         } finally {
             Security.setProperty("com.sun.security.onlyCheckRevocationOfEECert", "false");
         }
-        assertEquals(Optional.empty(), connect(app));
+        assertEquals(Optional.empty(), rejectionOf(app));
         assertHealthy();
     }
 
@@ -402,54 +418,56 @@ class RenewalTest {
     void clientsWithADistributionPointNeedNoFile() throws Exception {
         RevocationServer lists = RevocationServer.getInstance();
         lists.register(root);
-        X509Bundle app =
-                valid("app", 9).addCrlDistributionPoint(lists.getCrlUri(root)).buildIssuedBy(root);
-        X509Bundle revoked = valid("former", 9)
+        X509Bundle app = certificate("app", 9)
+                .addCrlDistributionPoint(lists.getCrlUri(root))
+                .buildIssuedBy(root);
+        X509Bundle revoked = certificate("former", 9)
                 .addCrlDistributionPoint(lists.getCrlUri(root))
                 .buildIssuedBy(root);
         lists.revoke(revoked, inDays(-1));
         start(Map.of("ssl.crl", "true"));
-        assertFalse(clients.rejectsAllClients());
-        assertEquals(Optional.empty(), connect(app));
+        assertFalse(clientPortTls.rejectsAllClients());
+        assertEquals(Optional.empty(), rejectionOf(app));
 
-        write("ca.crl", "");
+        writeAndRefresh("ca.crl", "");
         start(Map.of("ssl.crl", "true"));
-        assertFalse(clients.rejectsAllClients());
-        assertEquals(Optional.empty(), connect(app));
-        assertContains("was revoked", connect(revoked));
-        assertContains("cannot determine", connect(KeyFiles.issued("other", root)));
+        assertFalse(clientPortTls.rejectsAllClients());
+        assertEquals(Optional.empty(), rejectionOf(app));
+        assertContains("was revoked", rejectionOf(revoked));
+        assertContains("cannot determine", rejectionOf(KeyFiles.issued("other", root)));
     }
 
     @Test
     void aRequiredListIsReportedBeforeAndAfterItExpires() throws Exception {
         X509Bundle app = KeyFiles.issued("app", root);
-        write("ca.crl", KeyFiles.revocationList(nextRoot, inDays(60)));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(nextRoot, inDays(60)));
         start(Map.of("ssl.crl", "true"));
-        assertTrue(quorum.isRejected());
+        assertTrue(quorumTls.isRejected());
         assertContains(
-                "no current certificate revocation list", clients.health().rejection());
-        assertFalse(clients.rejectsAllClients(), "a missing list does not affect the readiness");
-        assertContains("cannot determine", connect(app));
+                "no current certificate revocation list", clientPortTls.health().rejection());
+        assertFalse(clientPortTls.rejectsAllClients(), "a missing list does not affect the readiness");
+        assertContains("cannot determine", rejectionOf(app));
 
-        write("ca.crl", KeyFiles.revocationList(ca("root", 900).buildSelfSigned(), inDays(60)));
-        assertTrue(clients.rejectsAllClients() && quorum.isRejected());
-        assertContains("is signed by another key", clients.health().rejection());
-        assertContains("cannot determine", connect(app));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(ca("root", 900).buildSelfSigned(), inDays(60)));
+        assertTrue(clientPortTls.rejectsAllClients() && quorumTls.isRejected());
+        assertContains("is signed by another key", clientPortTls.health().rejection());
+        assertContains("cannot determine", rejectionOf(app));
 
-        write("ca.crl", KeyFiles.revocationList(root, inDays(60), app));
-        assertContains("CN=app was revoked", connect(app));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(60), app));
+        assertContains("CN=app was revoked", rejectionOf(app));
 
-        write("ca.crl", KeyFiles.revocationList(root, inDays(60)));
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(60)));
         assertHealthy();
-        assertEquals(Optional.empty(), connect(app));
+        assertEquals(Optional.empty(), rejectionOf(app));
 
         clock.setOffset(Duration.ofDays(58));
         refresh();
-        assertContains("revocation list of CN=root expires", clients.health().expiring());
-        assertFalse(clients.rejectsAllClients());
+        assertContains(
+                "revocation list of CN=root expires", clientPortTls.health().expiring());
+        assertFalse(clientPortTls.rejectsAllClients());
 
         clock.setOffset(Duration.ofDays(61));
         refresh();
-        assertTrue(clients.rejectsAllClients() && quorum.certificateDays() < 0);
+        assertTrue(clientPortTls.rejectsAllClients() && quorumTls.certificateDays() < 0);
     }
 }

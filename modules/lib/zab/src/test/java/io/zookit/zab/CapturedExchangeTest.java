@@ -51,7 +51,8 @@ class CapturedExchangeTest {
 
     @Test
     void aFollowerAppliesAnEmptyDiffThenBroadcastAndReconfigurations() throws IOException {
-        RecordingServer server = replayAsLearner("follower-emptydiff-then-broadcast-and-reconfig", 2, StoredState.empty(), true);
+        RecordingServer server =
+                replayAsLearner("follower-emptydiff-then-broadcast-and-reconfig", 2, StoredState.empty(), true);
         assertEquals(Zxid.of(1, 7), server.node.committedZxid());
         assertEquals(Zxid.of(1, 6), server.node.membership().version());
         assertEquals(List.of("0x100000000", "0x100000002", "0x100000004", "0x100000006"), server.membershipVersions);
@@ -73,8 +74,8 @@ class CapturedExchangeTest {
     @Test
     void aFollowerForwardsRequestsAndGetsResponses() throws IOException {
         History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        RecordingServer server =
-                replayAsLearner("follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
+        RecordingServer server = replayAsLearner(
+                "follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
         assertEquals(Zxid.of(2, 15), server.node.committedZxid());
         assertEquals(1, server.synced);
         assertEquals(List.of("1000011519d7777 false"), server.revalidated);
@@ -83,7 +84,8 @@ class CapturedExchangeTest {
     @Test
     void observerAppliesADiffAndReceivesCommits() throws IOException {
         History history = new History(0, Zxid.of(1, 6), List.of(Zxid.of(1, 6)));
-        RecordingServer server = replayAsLearner("observer-diff-inform-revalidate", 4, new StoredState(1, 1, history), false);
+        RecordingServer server =
+                replayAsLearner("observer-diff-inform-revalidate", 4, new StoredState(1, 1, history), false);
         assertEquals(Zxid.of(2, 15), server.node.committedZxid());
         assertEquals(PeerState.OBSERVING, server.node.state());
         assertEquals(1, server.synced);
@@ -93,7 +95,8 @@ class CapturedExchangeTest {
     @Test
     void observerReceivesAReconfiguration() throws IOException {
         History history = History.startingAt(Zxid.of(1, 2));
-        RecordingServer server = replayAsLearner("observer-inform-informandactivate", 4, new StoredState(1, 1, history), true);
+        RecordingServer server =
+                replayAsLearner("observer-inform-informandactivate", 4, new StoredState(1, 1, history), true);
         assertEquals(Zxid.of(1, 4), server.node.membership().version());
     }
 

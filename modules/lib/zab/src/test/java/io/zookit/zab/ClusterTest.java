@@ -22,7 +22,8 @@ class ClusterTest {
     private static final ZabSettings SETTINGS =
             ZabSettings.of(0, Cluster.TICK_MILLIS, 10, 5).withHistory(8, 1 << 20, 20);
 
-    private static final Membership THREE_VOTERS_AND_OBSERVER = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer");
+    private static final Membership THREE_VOTERS_AND_OBSERVER =
+            Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer");
     private static final Membership FIVE_VOTERS_AND_OBSERVER = Membership.parse("""
             server.1=a:1:2
             server.2=b:1:2
@@ -77,8 +78,7 @@ class ClusterTest {
 
     @Test
     void observerReceivesAllCommitsButDoesNotCountTowardQuorum() {
-        Cluster cluster =
-                started(3, THREE_VOTERS_AND_OBSERVER);
+        Cluster cluster = started(3, THREE_VOTERS_AND_OBSERVER);
         assertEquals(PeerState.OBSERVING, cluster.servers.get(4L).served);
         cluster.leader().propose("one");
         cluster.run(1000);
@@ -97,8 +97,7 @@ class ClusterTest {
 
     @Test
     void aLeaderCountsItsLearnersAndTheOthersHaveNone() {
-        Cluster cluster =
-                started(9, THREE_VOTERS_AND_OBSERVER);
+        Cluster cluster = started(9, THREE_VOTERS_AND_OBSERVER);
         Cluster.Server leader = cluster.leader();
         assertEquals(new LearnerCounts(3, 2, 0, 1, 0), leader.node.learnerCounts());
         for (Cluster.Server server : cluster.servers.values()) {
@@ -171,7 +170,8 @@ class ClusterTest {
     @Test
     void noCommitIsLostUnderRandomFaults() {
         for (long seed = 1; seed <= 120; seed++) {
-            Cluster cluster = new Cluster(seed, seed % 3 == 0 ? FIVE_VOTERS_AND_OBSERVER : Cluster.threeVoters(), SETTINGS);
+            Cluster cluster =
+                    new Cluster(seed, seed % 3 == 0 ? FIVE_VOTERS_AND_OBSERVER : Cluster.threeVoters(), SETTINGS);
             try {
                 injectFaultsThenHealAndVerify(cluster);
             } catch (AssertionError | RuntimeException e) {

@@ -39,7 +39,8 @@ class LeaderConfirmationTest {
     void theAcknowledgementsOfALaterProposalReplaceThePings() {
         assertEquals(
                 List.of("to 1: SYNC", "to 1: COMMIT 1/1"),
-                fiveVoters.then("sync-for 1", "propose 1/1", "appended 1/1", "from 2 ACK 1/1")
+                fiveVoters
+                        .then("sync-for 1", "propose 1/1", "appended 1/1", "from 2 ACK 1/1")
                         .effectsOf("from 3 ACK 1/1")
                         .subList(0, 2));
     }
@@ -106,14 +107,16 @@ class LeaderConfirmationTest {
 
     @Test
     void aFollowerThatIsNotSynchronizedMayNotSendARequest() {
-        NodeHistory rejoining = threeVoters.then("cut 2", "learner 2", "from 2 FOLLOWERINFO accepted 1 server 2")
+        NodeHistory rejoining = threeVoters
+                .then("cut 2", "learner 2", "from 2 FOLLOWERINFO accepted 1 server 2")
                 .then("from 2 ACKEPOCH 0/0 current 1");
         rejoining.assertEffect("from 2 REQUEST 9", "close 2: sent Request before it was synchronized");
     }
 
     @Test
     void theRequestOfALostLinkGetsNoResponseOnTheNextOne() {
-        NodeHistory rejoined = threeVoters.then("cut 1", "learner 6", "from 6 FOLLOWERINFO accepted 1 server 1")
+        NodeHistory rejoined = threeVoters
+                .then("cut 1", "learner 6", "from 6 FOLLOWERINFO accepted 1 server 1")
                 .then("from 6 ACKEPOCH 0/0 current 1", "from 6 ACK 1/0");
         assertFalse(rejoined.effectsOf("sync-for 1").contains("to 6: SYNC"));
         rejoined.then("sync-for 1").assertIgnores("from 6 PONG 1/0");
@@ -139,7 +142,8 @@ class LeaderConfirmationTest {
 
     @Test
     void responsesStayInOrderWhenTheEnsembleShrinks() {
-        NodeHistory shrunk = fiveVoters.then("reconfigure 1/1 1 2 9", "appended 1/1", "confirm-for 1")
+        NodeHistory shrunk = fiveVoters
+                .then("reconfigure 1/1 1 2 9", "appended 1/1", "confirm-for 1")
                 .then("from 1 ACK 1/1", "from 2 ACK 1/1");
         shrunk.assertIgnores("confirm-for 1");
         assertEquals(
@@ -186,7 +190,8 @@ class LeaderConfirmationTest {
         history = forEachServer(history, followers, "learner #");
         history = forEachServer(history, followers, "from # FOLLOWERINFO accepted 0 server #")
                 .then("saved 1 0");
-        history = forEachServer(history, followers, "from # ACKEPOCH 0/0 current 0").then("saved 1 1");
+        history = forEachServer(history, followers, "from # ACKEPOCH 0/0 current 0")
+                .then("saved 1 1");
         return forEachServer(history, followers, "from # ACK 1/0");
     }
 

@@ -256,7 +256,9 @@ class EnsembleInMemoryTest {
             Waiting.until(() -> observer.role() == Role.OBSERVING, () -> "it observes");
             assertEquals("observer", observer.consensus().mode());
 
-            observer.consensus().forward(new ForwardedRequest(7, 1, OpCode.CREATE.code(), createBody("/b"), List.of(new Id("ip", "::1"))));
+            observer.consensus()
+                    .forward(new ForwardedRequest(
+                            7, 1, OpCode.CREATE.code(), createBody("/b"), List.of(new Id("ip", "::1"))));
             ensemble.awaitEverywhere("/b");
             observer.consensus().forward(new ForwardedRequest(7, 2, OpCode.SYNC.code(), new byte[0], null));
             Waiting.until(() -> observer.syncedCount() == 1, () -> "the sync is answered");
@@ -274,15 +276,17 @@ class EnsembleInMemoryTest {
     }
 
     /** Writes the stored value that marks an interrupted synchronization with the leader. The server must be stopped. */
-private static void setUnsyncedMarker(TestEnsemble ensemble, long id, String value) {
-ensemble.change(id, storage -> storage.values().put("unsynced", value.getBytes(StandardCharsets.US_ASCII)));
-}
+    private static void setUnsyncedMarker(TestEnsemble ensemble, long id, String value) {
+        ensemble.change(id, storage -> storage.values().put("unsynced", value.getBytes(StandardCharsets.US_ASCII)));
+    }
 
-private static void assertUnsyncedMarkerIsCleared(TestEnsemble ensemble, long id) {
-ensemble.change(id, storage -> assertEquals("no", new String(storage.values().get("unsynced"), StandardCharsets.US_ASCII)));
-}
+    private static void assertUnsyncedMarkerIsCleared(TestEnsemble ensemble, long id) {
+        ensemble.change(
+                id,
+                storage -> assertEquals("no", new String(storage.values().get("unsynced"), StandardCharsets.US_ASCII)));
+    }
 
-static byte[] createBody(String path) {
+    static byte[] createBody(String path) {
         JuteWriter body = new JuteWriter(64);
         body.writeString(path);
         body.writeBuffer(new byte[0]);

@@ -1,6 +1,5 @@
 package io.zookit.consensus.zab;
 
-import java.util.concurrent.Semaphore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.spi.ServerClock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +20,7 @@ class EventLoopTest implements EventLoop.Handler {
     private final ServerClock clock = ServerClock.system();
     /** The thread that ran each {@link #recordThread} event or reached the deadline, in order. */
     private final LinkedBlockingQueue<Thread> eventThreads = new LinkedBlockingQueue<>();
+
     private final LinkedBlockingQueue<Throwable> fatalErrors = new LinkedBlockingQueue<>();
     private final EventLoop loop = new EventLoop(clock, this, fatalErrors::add);
     private final Thread loopThread = new Thread(loop::run, "loop");
@@ -170,6 +171,4 @@ class EventLoopTest implements EventLoop.Handler {
         loop.runOrSubmit(this::recordThread, () -> true);
         assertEquals(0, eventThreads.size());
     }
-
-    
 }

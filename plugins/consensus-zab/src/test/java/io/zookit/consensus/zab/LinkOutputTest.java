@@ -46,14 +46,14 @@ class LinkOutputTest {
             leader = PeerStream.plain(port.accept()).nonBlocking();
         } else {
             SSLSocketFactory tls = selfSigned(protocol);
-            RedirectableSocket below = new RedirectableSocket(port.accept());
-            SSLSocket accepted = (SSLSocket) tls.createSocket(below, null, true);
+            RedirectableSocket underlying = new RedirectableSocket(port.accept());
+            SSLSocket accepted = (SSLSocket) tls.createSocket(underlying, null, true);
             SSLSocket client = (SSLSocket) tls.createSocket(dialed, "leader", 0, true);
             threads.start("handshake", client::getSession);
             accepted.startHandshake();
             assertEquals(protocol, client.getSession().getProtocol());
             learner = client;
-            leader = PeerStream.encrypted(below, accepted, accepted.getInputStream())
+            leader = PeerStream.encrypted(underlying, accepted, accepted.getInputStream())
                     .nonBlocking();
         }
         output = new LinkOutput(leader);
@@ -79,26 +79,26 @@ class LinkOutputTest {
         threads.join();
     }
 
-    private static long zxid(PeerInputBuffer intake) throws IOException {
+    private static long readProposalZxid(PeerInputBuffer input) throws IOException {
         while (true) {
-            QuorumMessage message = QuorumCodec.decode(intake.unread(), Integer.MAX_VALUE);
+            QuorumMessage message = QuorumCodec.decode(input.unread(), Integer.MAX_VALUE);
             if (message instanceof QuorumMessage.Proposal proposal) {
                 return proposal.zxid();
             }
-            intake.more();
+            input.more();
         }
     }
 
     /** There is no writer thread, so the sending thread must have written the bytes. */
     @Test
     void aCycleIsSentWithoutAWriter() throws Exception {
-        PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
+        PeerInputBuffer input = new PeerInputBuffer(learner.getInputStream());
         for (long zxid = 1; zxid <= 3; zxid++) {
             output.add(new QuorumMessage.Proposal(zxid, new byte[100]));
             assertTrue(output.endCycle());
             assertEquals(0, output.waiting());
             assertEquals(0, output.waitingBytes());
-            assertEquals(zxid, zxid(intake));
+            assertEquals(zxid, readProposalZxid(input));
         }
     }
 
@@ -111,10 +111,10 @@ class LinkOutputTest {
             assertTrue(output.endCycle());
         }
         assertTrue(output.waitingBytes() >= 10 * TXN_BYTES);
-        threads.start("writer", this::write);
-        PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
+        threads.start("writer", this::runWriter);
+        PeerInputBuffer input = new PeerInputBuffer(learner.getInputStream());
         for (long zxid = 1; zxid <= sent; zxid++) {
-            assertEquals(zxid, zxid(intake));
+            assertEquals(zxid, readProposalZxid(input));
         }
         output.finish();
         assertEquals(-1, learner.getInputStream().read());
@@ -132,14 +132,14 @@ class LinkOutputTest {
         }
         sendAfterKeyUpdate();
 
-        threads.start("writer", this::write);
-        PeerInputBuffer intake = new PeerInputBuffer(learner.getInputStream());
+        threads.start("writer", this::runWriter);
+        PeerInputBuffer input = new PeerInputBuffer(learner.getInputStream());
         for (long zxid = 1; zxid <= sent; zxid++) {
-            assertEquals(zxid, zxid(intake));
+            assertEquals(zxid, readProposalZxid(input));
         }
         output.add(new QuorumMessage.Proposal(++sent, new byte[1 << 20]));
         assertTrue(output.endCycle());
-        assertEquals(sent, zxid(intake));
+        assertEquals(sent, readProposalZxid(input));
         output.finish();
         assertEquals(-1, learner.getInputStream().read());
     }
@@ -166,7 +166,7 @@ class LinkOutputTest {
         assertThrows(SocketTimeoutException.class, leader.intake()::more);
     }
 
-    private void write() {
+    private void runWriter() {
         try {
             assertTrue(output.write());
         } catch (IOException | InterruptedException e) {

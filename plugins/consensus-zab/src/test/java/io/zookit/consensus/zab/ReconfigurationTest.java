@@ -1,6 +1,5 @@
 package io.zookit.consensus.zab;
 
-import io.zookit.model.Zxid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
@@ -225,7 +225,9 @@ class ReconfigurationTest {
                         () -> "all servers have one version: " + ensemble.describe());
                 Membership members = members(ensemble.server(id));
                 Path dynamic = files.resolve("zoo.cfg.dynamic." + Long.toHexString(members.version()));
-                Waiting.until(() -> text(files.resolve("zoo.cfg")).contains(dynamic.toString()), () -> "zoo.cfg names the dynamic file");
+                Waiting.until(
+                        () -> text(files.resolve("zoo.cfg")).contains(dynamic.toString()),
+                        () -> "zoo.cfg names the dynamic file");
                 assertEquals(members.withVersion(0), Membership.parse(text(dynamic)));
                 assertEquals(
                         "# ours\nclientPort=2181\ndynamicConfigFile=" + dynamic + "\n", text(files.resolve("zoo.cfg")));

@@ -155,8 +155,8 @@ class DamageSweepTest {
                         storage.log().unbrokenFrom(),
                         resultOrCorrupt(() -> read(storage, 0)),
                         resultOrCorrupt(() -> read(storage, SNAPSHOT))));
-                VALUES.forEach(name ->
-                        found.add(resultOrCorrupt(() -> Arrays.toString(storage.values().get(name)))));
+                VALUES.forEach(name -> found.add(
+                        resultOrCorrupt(() -> Arrays.toString(storage.values().get(name)))));
                 for (long zxid : storage.snapshots().zxids()) {
                     found.add(resultOrCorrupt(() -> {
                         storage.snapshots().read(zxid, SnapshotSink.discarding(() -> {}));
@@ -260,8 +260,8 @@ class DamageSweepTest {
             snapshot(storage, LAST - 2);
         }
         for (int offset = 64; offset < 1_500; offset += 13) {
-            for (SweptDamage damage :
-                    List.of(new SweptDamage(FileDamage.FLIP, offset), new SweptDamage(FileDamage.ZEROED_BLOCK, offset))) {
+            for (SweptDamage damage : List.of(
+                    new SweptDamage(FileDamage.FLIP, offset), new SweptDamage(FileDamage.ZEROED_BLOCK, offset))) {
                 SimulatedDisk disk = intact.afterKill();
                 damage.apply(disk, logs(disk).get(3));
                 try (Storage storage = open(kind, disk)) {

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 final class LogDamageTest {
     private static final int RECORDS = 12;
     private static final int RECORD_BYTES = 700;
-private static final int FRAME_BYTES = FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
+    private static final int FRAME_BYTES =
+            FrameLayout.padded(FrameLayout.HEADER_BYTES + FrameLayout.RECORD_HEADER_BYTES + RECORD_BYTES);
 
     private static byte[] record(long zxid) {
         byte[] record = new byte[RECORD_BYTES];
@@ -31,8 +32,8 @@ private static final int FRAME_BYTES = FrameLayout.padded(FrameLayout.HEADER_BYT
     }
 
     /** Writes two segments, which start at zxids 1 and 7, and leaves the storage open. */
-private static MapdbStorage writeTwoSegments(SimulatedDisk disk) {
-MapdbStorage storage = Storages.openOn(disk);
+    private static MapdbStorage writeTwoSegments(SimulatedDisk disk) {
+        MapdbStorage storage = Storages.openOn(disk);
         for (long zxid = 1; zxid <= RECORDS; zxid++) {
             if (zxid == 7) {
                 storage.log().roll();
@@ -41,17 +42,17 @@ MapdbStorage storage = Storages.openOn(disk);
             storage.log().sync();
         }
         return storage;
-}
+    }
 
-private static SimulatedDisk logAfterCleanShutdown() {
-SimulatedDisk disk = new SimulatedDisk();
-writeTwoSegments(disk).close();
-return disk;
-}
+    private static SimulatedDisk logAfterCleanShutdown() {
+        SimulatedDisk disk = new SimulatedDisk();
+        writeTwoSegments(disk).close();
+        return disk;
+    }
 
-private static SimulatedDisk logAfterPowerFailure() {
-SimulatedDisk disk = new SimulatedDisk();
-writeTwoSegments(disk);
+    private static SimulatedDisk logAfterPowerFailure() {
+        SimulatedDisk disk = new SimulatedDisk();
+        writeTwoSegments(disk);
         disk.cutPowerAt(0);
         return disk.afterPowerLoss(new Random(1));
     }

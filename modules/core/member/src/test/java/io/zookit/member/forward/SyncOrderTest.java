@@ -1,19 +1,19 @@
 package io.zookit.member.forward;
 
-import io.zookit.wire.Xid;
-import io.zookit.watch.WatchEventType;
-import io.zookit.wire.ReplyHeader;
-import io.zookit.model.ErrorCode;
-import java.util.List;
-import java.nio.ByteBuffer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.fixtures.Requests;
 import io.zookit.member.MemberFixture;
 import io.zookit.member.MemberFixture.Client;
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.pipeline.connection.InFlight;
 import io.zookit.spi.consensus.Role;
+import io.zookit.watch.WatchEventType;
+import io.zookit.wire.ReplyHeader;
+import io.zookit.wire.Xid;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A read that waits behind a sync is executed before a later write of its session. */
@@ -34,8 +34,18 @@ class SyncOrderTest {
         fixture.commit();
         fixture.replies.flush();
 
-        List<String> sentAfterConnect = client.transport.frames().stream().skip(1).map(SyncOrderTest::describe).toList();
-        assertEquals(List.of(response(1, ErrorCode.OK.code()), response(2, ErrorCode.NO_NODE.code()), event(WatchEventType.NODE_CREATED.code()), response(1, ErrorCode.OK.code())), sentAfterConnect, "sync, exists, watch event, create");
+        List<String> sentAfterConnect = client.transport.frames().stream()
+                .skip(1)
+                .map(SyncOrderTest::describe)
+                .toList();
+        assertEquals(
+                List.of(
+                        response(1, ErrorCode.OK.code()),
+                        response(2, ErrorCode.NO_NODE.code()),
+                        event(WatchEventType.NODE_CREATED.code()),
+                        response(1, ErrorCode.OK.code())),
+                sentAfterConnect,
+                "sync, exists, watch event, create");
         assertEquals(0, client.connection.waitingCount());
         assertEquals(0, fixture.state.watches().watchCount());
     }

@@ -163,7 +163,7 @@ class RequestSchedulerTest {
         assertEquals(1, responseCount(client));
 
         // Ends the lease, so that the next ping waits behind the writes.
-client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
+        client.connection.session().onLeaseRenewed(client.connection, Long.MIN_VALUE);
         receiveAndRunCycle(client, fixture.receive(OpCode.PING));
         assertEquals(1, responseCount(client));
     }

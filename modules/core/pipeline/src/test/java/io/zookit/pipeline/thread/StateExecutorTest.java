@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,99 +17,94 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class StateExecutorTest {
+    /** A field, so that the cycle passed to the constructor can call it. */
+    private StateExecutor executor;
+
     @Test
     void callerRunsWorkInlineWhenTheExecutorIsIdle() {
-        AtomicInteger rounds = new AtomicInteger();
-        StateExecutor executor = new StateExecutor(rounds::incrementAndGet, task -> {
+        AtomicInteger cycles = new AtomicInteger();
+        executor = new StateExecutor(cycles::incrementAndGet, task -> {
             throw new AssertionError("no hand-over is needed");
         });
         executor.runInline();
         executor.runInline();
-        assertEquals(2, rounds.get());
+        assertEquals(2, cycles.get());
     }
 
     @Test
     void workAnnouncedDuringACycleGetsItsOwnCycleWithoutOverlap() {
-        List<StateExecutor> self = new ArrayList<>();
-        AtomicInteger rounds = new AtomicInteger();
-        AtomicBoolean inside = new AtomicBoolean();
-        StateExecutor executor = new StateExecutor(
+        AtomicInteger cycles = new AtomicInteger();
+        AtomicBoolean inCycle = new AtomicBoolean();
+        executor = new StateExecutor(
                 () -> {
-                    assertFalse(inside.getAndSet(true), "two owners");
-                    if (rounds.incrementAndGet() == 1) {
-                        self.get(0).runInline();
-                        self.get(0).schedule();
+                    assertFalse(inCycle.getAndSet(true), "two cycles overlap");
+                    if (cycles.incrementAndGet() == 1) {
+                        executor.runInline();
+                        executor.schedule();
                     }
-                    inside.set(false);
+                    inCycle.set(false);
                 },
                 task -> {
-                    throw new AssertionError("the owner is here already");
+                    throw new AssertionError("the calling thread runs the second cycle");
                 });
-        self.add(executor);
         executor.runInline();
-        assertEquals(2, rounds.get());
+        assertEquals(2, cycles.get());
     }
 
     @Test
     void aThreadDoesNotWorkForOthersForEver() {
         ArrayDeque<Runnable> home = new ArrayDeque<>();
-        List<StateExecutor> self = new ArrayList<>();
-        AtomicInteger left = new AtomicInteger(100);
-        StateExecutor executor = new StateExecutor(
+        AtomicInteger cyclesLeft = new AtomicInteger(100);
+        executor = new StateExecutor(
                 () -> {
-                    if (left.decrementAndGet() > 0) {
-                        self.get(0).schedule();
+                    if (cyclesLeft.decrementAndGet() > 0) {
+                        executor.schedule();
                     }
                 },
                 home::add);
-        self.add(executor);
         executor.runInline();
-        assertTrue(left.get() > 0, "the turn was handed to the home thread in between");
+        assertTrue(cyclesLeft.get() > 0, "the remaining cycles were handed to the home thread");
         int handOvers = 0;
         while (!home.isEmpty()) {
             home.poll().run();
             handOvers++;
         }
-        assertEquals(0, left.get());
+        assertEquals(0, cyclesLeft.get());
         assertTrue(handOvers > 1);
     }
 
     @Test
     void callerLeavesLongWorkToTheHomeThread() {
         ArrayDeque<Runnable> home = new ArrayDeque<>();
-        List<StateExecutor> self = new ArrayList<>();
-        AtomicInteger rounds = new AtomicInteger();
-        StateExecutor executor = new StateExecutor(
+        AtomicInteger cycles = new AtomicInteger();
+        executor = new StateExecutor(
                 () -> {
-                    if (rounds.incrementAndGet() < 10) {
-                        self.get(0).schedule();
+                    if (cycles.incrementAndGet() < 10) {
+                        executor.schedule();
                     }
                 },
                 home::add);
-        self.add(executor);
         executor.runInlineBriefly();
-        assertEquals(2, rounds.get());
+        assertEquals(2, cycles.get());
         home.remove().run();
-        assertEquals(10, rounds.get());
+        assertEquals(10, cycles.get());
         assertTrue(home.isEmpty());
     }
 
     @Test
     void onlyTheThreadInACycleIsTheStateThread() {
-        List<StateExecutor> self = new ArrayList<>();
-        List<Boolean> answers = new CopyOnWriteArrayList<>();
-        StateExecutor executor = new StateExecutor(
+        List<Boolean> isStateThread = new CopyOnWriteArrayList<>();
+        executor = new StateExecutor(
                 () -> {
-                    answers.add(self.get(0).isStateThread());
-                    Thread other = new Thread(() -> answers.add(self.get(0).isStateThread()));
+                    isStateThread.add(executor.isStateThread());
+                    Thread other = new Thread(() -> isStateThread.add(executor.isStateThread()));
                     other.start();
                     join(other);
                 },
                 Runnable::run);
-        self.add(executor);
         executor.runInline();
-        answers.add(executor.isStateThread());
-        assertEquals(List.of(true, false, false), answers);
+        isStateThread.add(executor.isStateThread());
+        assertEquals(List.of(true, false, false), isStateThread, "in the cycle, on another thread, after the cycle");
     }
 
     private static void join(Thread thread) {
@@ -123,27 +117,27 @@ class StateExecutorTest {
 
     @Test
     void nothingAnnouncedByManyThreadsIsLost() throws InterruptedException {
-        ConcurrentLinkedQueue<Integer> brought = new ConcurrentLinkedQueue<>();
-        AtomicBoolean inside = new AtomicBoolean();
+        ConcurrentLinkedQueue<Integer> submitted = new ConcurrentLinkedQueue<>();
+        AtomicBoolean inCycle = new AtomicBoolean();
         AtomicInteger done = new AtomicInteger();
         ExecutorService home = Executors.newSingleThreadExecutor();
-        StateExecutor executor = new StateExecutor(
+        executor = new StateExecutor(
                 () -> {
-                    assertFalse(inside.getAndSet(true), "two owners");
-                    while (brought.poll() != null) {
+                    assertFalse(inCycle.getAndSet(true), "two cycles overlap");
+                    while (submitted.poll() != null) {
                         done.incrementAndGet();
                     }
-                    inside.set(false);
+                    inCycle.set(false);
                 },
                 home);
         int threads = 4;
-        int each = 50_000;
+        int itemsPerThread = 50_000;
         CountDownLatch ended = new CountDownLatch(threads);
         for (int t = 0; t < threads; t++) {
             boolean inline = t % 2 == 0;
             new Thread(() -> {
-                        for (int i = 0; i < each; i++) {
-                            brought.add(i);
+                        for (int i = 0; i < itemsPerThread; i++) {
+                            submitted.add(i);
                             if (inline) {
                                 executor.runInline();
                             } else {
@@ -157,6 +151,6 @@ class StateExecutorTest {
         assertTrue(ended.await(60, TimeUnit.SECONDS));
         home.shutdown();
         assertTrue(home.awaitTermination(60, TimeUnit.SECONDS));
-        assertEquals(threads * each, done.get());
+        assertEquals(threads * itemsPerThread, done.get());
     }
 }
