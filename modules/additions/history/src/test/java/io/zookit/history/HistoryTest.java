@@ -589,19 +589,9 @@ final class HistoryTest {
                 .lastDeletion("/app", null, History.PAUSE_MILLIS));
         Moment end = Moment.ofZxid(last + 1);
         DeletedSubtree deleted = log.history().lastDeletion("/app", end, History.PAUSE_MILLIS);
-        assertEquals(
-                Map.of(
-                        "/app",
-                        "top",
-                        "/app/box",
-                        "box",
-                        "/app/box/1",
-                        "box/1",
-                        "/app/x",
-                        "x",
-                        "/app/y",
-                        "written meanwhile"),
-                data(deleted.subtree()));
+        Map<String, String> restored = Map.of(
+                "/app", "top", "/app/box", "box", "/app/box/1", "box/1", "/app/x", "x", "/app/y", "written meanwhile");
+        assertEquals(restored, data(deleted.subtree()));
         assertEquals(
                 List.of(first, last),
                 List.of(deleted.deletion().firstZxid(), deleted.deletion().lastZxid()));

@@ -19,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -245,15 +247,12 @@ class DisconnectAtEachRequestTest {
                 },
                 (client, path) -> {
                     CountDownLatch emptied = new CountDownLatch(1);
-                    try (Group group = Group.follow(
-                            client,
-                            path,
-                            members -> {
-                                if (members.isEmpty()) {
-                                    emptied.countDown();
-                                }
-                            },
-                            failure -> {})) {
+                    Consumer<SortedMap<String, String>> listener = members -> {
+                        if (members.isEmpty()) {
+                            emptied.countDown();
+                        }
+                    };
+                    try (Group group = Group.follow(client, path, listener, failure -> {})) {
                         emptied.await();
                         assertTrue(Group.join(client, path, "name", "other").isPresent(), group.toString());
                     }

@@ -67,15 +67,12 @@ class RecipeCostTest {
     /** Creates {@link #size} sequential children of the recipe's znode. */
     private void populate(IntFunction<String> name) {
         for (int first = 0; first < size; first += BATCH) {
-            others.blocking()
-                    .multi(IntStream.range(first, first + BATCH)
-                            .<Change>mapToObj(i -> new Change.Create(
-                                    PATH + "/" + name.apply(i),
-                                    null,
-                                    CreateMode.PERSISTENT_SEQUENTIAL,
-                                    Acl.OPEN_UNSAFE,
-                                    0))
-                            .toList());
+            List<Change> creates = IntStream.range(first, first + BATCH)
+                    .mapToObj(i -> PATH + "/" + name.apply(i))
+                    .<Change>map(
+                            path -> new Change.Create(path, null, CreateMode.PERSISTENT_SEQUENTIAL, Acl.OPEN_UNSAFE, 0))
+                    .toList();
+            others.blocking().multi(creates);
         }
     }
 

@@ -27,7 +27,23 @@ class ConfigTest {
         return parse(BASE + lines).problems();
     }
 
-    private static List<Problem> unused(String lines) {
+    private static int errorCount(List<Problem> problems) {
+        return Problem.errorsOf(problems).size();
+    }
+
+    private static Problem.Severity severityOf(String unusedKey) {
+        return unusedKeys(unusedKey).get(0).severity();
+    }
+
+    private static void assertOnlyError(String message, List<Problem> actual) {
+        assertEquals(List.of(Problem.error(message)), actual);
+    }
+
+    private static void assertOnlyWarning(String message, List<Problem> actual) {
+        assertEquals(List.of(Problem.warning(message)), actual);
+    }
+
+    private static List<Problem> unusedKeys(String lines) {
         return parse(BASE + lines).unusedKeys(Set.of());
     }
 
@@ -137,9 +153,8 @@ class ConfigTest {
 
     @Test
     void dataDirIsRequiredOnlyForDiskStorage() {
-        assertEquals(
-                List.of(Problem.error(
-                        "dataDir is not set. Set dataDir=<path> to the directory for the server's data.")),
+        assertOnlyError(
+                "dataDir is not set. Set dataDir=<path> to the directory for the server's data.",
                 parse("clientPort=2181").problems());
         assertEquals(List.of(), parse("clientPort=2181\nplugin.storage=memory").problems());
     }
@@ -158,23 +173,19 @@ class ConfigTest {
 
     @Test
     void aServerWithoutPortIsNoticed() {
-        assertEquals(
-                List.of(
-                        Problem.warning(
-                                "clientPort is not set: the server uses a different free port at each startup. Add clientPort=2181.")),
+        assertOnlyWarning(
+                "clientPort is not set: the server uses a different free port at each startup. Add clientPort=2181.",
                 parse("dataDir=/data").problems());
-        assertEquals(
-                List.of(Problem.error("zoo.cfg:2 clientPortAddress=::1: has no port. Add clientPort=2181.")),
+        assertOnlyError(
+                "zoo.cfg:2 clientPortAddress=::1: has no port. Add clientPort=2181.",
                 parse("dataDir=/data\nclientPortAddress=::1").problems());
     }
 
     @Test
     void theMinimumSessionTimeoutMustNotExceedTheMaximum() {
-        assertEquals(
-                List.of(
-                        Problem.error(
-                                "zoo.cfg:3 minSessionTimeout=90000: the minimum session timeout (90000 ms) must not exceed the"
-                                        + " maximum (60000 ms). Change minSessionTimeout or maxSessionTimeout; the defaults are 2 and 20 ticks.")),
+        assertOnlyError(
+                "zoo.cfg:3 minSessionTimeout=90000: the minimum session timeout (90000 ms) must not exceed the"
+                        + " maximum (60000 ms). Change minSessionTimeout or maxSessionTimeout; the defaults are 2 and 20 ticks.",
                 problems("minSessionTimeout=90000"));
     }
 
@@ -182,10 +193,9 @@ class ConfigTest {
     void theLastDuplicateKeyWinsAndBothLinesAreReported() {
         Config config = parse(BASE + "tickTime=1000\n\ntickTime=2000\n");
         assertEquals(2000, config.tickTimeMillis());
-        assertEquals(
-                List.of(Problem.warning(
-                        "zoo.cfg:5 tickTime=2000: the same key is set in zoo.cfg:3 to 1000; the last one"
-                                + " wins. Remove one.")),
+        assertOnlyWarning(
+                "zoo.cfg:5 tickTime=2000: the same key is set in zoo.cfg:3 to 1000; the last one"
+                        + " wins. Remove one.",
                 config.problems());
     }
 
@@ -197,9 +207,8 @@ class ConfigTest {
         assertEquals(9, config.maxCnxns());
         assertEquals(
                 "-Dzookeeper.maxCnxns=9", config.entry("maxCnxns").orElseThrow().shown());
-        assertEquals(
-                List.of(Problem.warning(
-                        "zoo.cfg:3 snapCount=500: also given as -Dzookeeper.snapCount=7; the file wins. Remove one.")),
+        assertOnlyWarning(
+                "zoo.cfg:3 snapCount=500: also given as -Dzookeeper.snapCount=7; the file wins. Remove one.",
                 config.problems());
     }
 
@@ -207,9 +216,9 @@ class ConfigTest {
     void aPropertyWithoutPrefixWinsOverTheFile() {
         Config config = Config.parse("zoo.cfg", BASE + "jute.maxbuffer=2000\n", Map.of("jute.maxbuffer", "3000"));
         assertEquals(3000, config.juteMaxBufferBytes());
-        assertEquals(
-                List.of(Problem.warning("zoo.cfg:3 jute.maxbuffer=2000: also given as -Djute.maxbuffer=3000; the system"
-                        + " property wins. Remove one.")),
+        assertOnlyWarning(
+                "zoo.cfg:3 jute.maxbuffer=2000: also given as -Djute.maxbuffer=3000; the system"
+                        + " property wins. Remove one.",
                 config.problems());
     }
 
@@ -217,10 +226,8 @@ class ConfigTest {
     void aFileOnlyKeyHasNoEffectAsASystemProperty() {
         Config config = Config.parse("zoo.cfg", BASE, Map.of("zookeeper.tickTime", "5", "java.version", "17"));
         assertEquals(3000, config.tickTimeMillis());
-        assertEquals(
-                List.of(
-                        Problem.warning(
-                                "-Dzookeeper.tickTime=5: has no effect as a system property. Set tickTime in the configuration file.")),
+        assertOnlyWarning(
+                "-Dzookeeper.tickTime=5: has no effect as a system property. Set tickTime in the configuration file.",
                 config.problems());
     }
 
@@ -233,7 +240,7 @@ class ConfigTest {
                         Problem.warning("zoo.cfg:5 colour=***: unknown key, ignored."),
                         Problem.warning(
                                 "zoo.cfg:6 zookeeper.snapCount=5: unknown key, ignored. Here it is written snapCount.")),
-                unused("tickTme=2000\ndatadir=/x\ncolour=red\nzookeeper.snapCount=5\n"));
+                unusedKeys("tickTme=2000\ndatadir=/x\ncolour=red\nzookeeper.snapCount=5\n"));
     }
 
     @Test
@@ -242,25 +249,16 @@ class ConfigTest {
                 List.of(
                         Problem.error("zoo.cfg:4 tickTme=***: unknown key. Did you mean tickTime?"),
                         Problem.error("zoo.cfg:5 colour=***: unknown key. Remove it, or set config.strict=false.")),
-                unused("config.strict=true\ntickTme=1\ncolour=red\n"));
+                unusedKeys("config.strict=true\ntickTme=1\ncolour=red\n"));
     }
 
     @Test
     void unknownSystemPropertiesAreNamedToo() {
-        Config config = Config.parse(
-                "zoo.cfg",
-                BASE,
-                Map.of(
-                        "zookeeper.snapcount",
-                        "1",
-                        "zookeeper.log.dir",
-                        "/l",
-                        "zookeeper.request.timeout",
-                        "3",
-                        "other",
-                        "x"));
-        assertEquals(
-                List.of(Problem.warning("-Dzookeeper.snapcount=***: unknown key, ignored. Did you mean snapCount?")),
+        Map<String, String> properties = Map.of(
+                "zookeeper.snapcount", "1", "zookeeper.log.dir", "/l", "zookeeper.request.timeout", "3", "other", "x");
+        Config config = Config.parse("zoo.cfg", BASE, properties);
+        assertOnlyWarning(
+                "-Dzookeeper.snapcount=***: unknown key, ignored. Did you mean snapCount?",
                 config.unusedKeys(Set.of()));
     }
 
@@ -274,20 +272,16 @@ class ConfigTest {
                         Problem.note(
                                 new ConfigEntry("forceSync", "no", new Origin.FileLine("zoo.cfg", 4)),
                                 "has no effect here, because no chosen plugin has this setting.")),
-                unused("nio.numWorkerThreads=16\nforceSync=no\n"));
+                unusedKeys("nio.numWorkerThreads=16\nforceSync=no\n"));
     }
 
     @Test
     void ignoredKeysThatAffectAvailabilityOrDataAreWarnings() {
-        Problem oracle = unused("oraclePath=/run/oracle\n").get(0);
+        Problem oracle = unusedKeys("oraclePath=/run/oracle\n").get(0);
         assertEquals(Problem.Severity.WARNING, oracle.severity());
         assertTrue(oracle.message().contains("stops serving when either member fails"), oracle::message);
-        assertEquals(
-                Problem.Severity.WARNING,
-                unused("emulate353TTLNodes=true\n").get(0).severity());
-        assertEquals(
-                Problem.Severity.NOTE,
-                unused("emulate353TTLNodes=false\n").get(0).severity());
+        assertEquals(Problem.Severity.WARNING, severityOf("emulate353TTLNodes=true\n"));
+        assertEquals(Problem.Severity.NOTE, severityOf("emulate353TTLNodes=false\n"));
     }
 
     @Test
@@ -300,7 +294,7 @@ class ConfigTest {
     void secretsAreNotShown() {
         assertEquals(
                 "zoo.cfg:3 ssl.keyStore.password=***: has no effect here, because no chosen plugin has this setting.",
-                unused("ssl.keyStore.password=hunter2").get(0).message());
+                unusedKeys("ssl.keyStore.password=hunter2").get(0).message());
         ConfigEntry digest =
                 new ConfigEntry("DigestAuthenticationProvider.superDigest", "super:abc", new Origin.Application());
         assertEquals("DigestAuthenticationProvider.superDigest=***", digest.shown());
@@ -320,7 +314,7 @@ class ConfigTest {
                 "metricsSecret"
             })
     void aSecretIsNotShownBecauseItsKeyIsMisspeltOrUnknown(String key) {
-        String message = unused(key + "=hunter2").get(0).message();
+        String message = unusedKeys(key + "=hunter2").get(0).message();
         assertTrue(message.startsWith("zoo.cfg:3 " + key + "=***: unknown key"), message);
         assertEquals(key + "=***", new ConfigEntry(key, "hunter2", new Origin.Application()).shown());
     }
@@ -338,10 +332,8 @@ class ConfigTest {
 
     @Test
     void authenticationThatIsEnforcedNamesASchemeForIt() {
-        assertEquals(
-                List.of(
-                        Problem.error(
-                                "zoo.cfg:3 enforce.auth.enabled=true: requires an authentication scheme. Add enforce.auth.schemes=<scheme>,...")),
+        assertOnlyError(
+                "zoo.cfg:3 enforce.auth.enabled=true: requires an authentication scheme. Add enforce.auth.schemes=<scheme>,...",
                 problems("enforce.auth.enabled=true\n"));
     }
 
@@ -349,21 +341,18 @@ class ConfigTest {
     void theOnlyRequiredSchemeMustNotBeDisabled() {
         String digest = "enforce.auth.enabled=true\nenforce.auth.schemes=digest\nDigestAuthenticationProvider.enabled=";
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "true\n")));
-        assertEquals(1, Problem.errorsOf(problems(digest + "false\n")).size());
+        assertEquals(1, errorCount(problems(digest + "false\n")));
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nenforce.auth.schemes=digest,sasl\n")));
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nauth.digest.enabled=true\n")));
-        assertEquals(
-                1,
-                Problem.errorsOf(problems(digest + "true\nauth.digest.enabled=false\n"))
-                        .size());
+        assertEquals(1, errorCount(problems(digest + "true\nauth.digest.enabled=false\n")));
     }
 
     @Test
     void aPortForTlsMayBeTheOnlyOne() {
-        Config alone = Config.parse("zoo.cfg", "dataDir=/data\nsecureClientPort=2281\n", Map.of());
-        assertEquals(List.of(), alone.problems());
-        assertEquals(OptionalInt.of(2281), alone.secureClientPort());
-        assertEquals(OptionalInt.empty(), alone.clientPort());
+        Config tlsOnly = Config.parse("zoo.cfg", "dataDir=/data\nsecureClientPort=2281\n", Map.of());
+        assertEquals(List.of(), tlsOnly.problems());
+        assertEquals(OptionalInt.of(2281), tlsOnly.secureClientPort());
+        assertEquals(OptionalInt.empty(), tlsOnly.clientPort());
         assertEquals(OptionalInt.empty(), parse(BASE).secureClientPort());
         Config embedded = Config.builder()
                 .dataDir(Path.of("/data"))
@@ -371,9 +360,8 @@ class ConfigTest {
                 .build();
         assertEquals(OptionalInt.empty(), embedded.clientPort());
 
-        assertEquals(
-                List.of(Problem.error(
-                        "zoo.cfg:3 secureClientPortAddress=::1: has no port. Add secureClientPort=2281.")),
+        assertOnlyError(
+                "zoo.cfg:3 secureClientPortAddress=::1: has no port. Add secureClientPort=2281.",
                 problems("secureClientPortAddress=::1\n"));
         int port = parse(BASE).clientPort().orElseThrow();
         assertTrue(
@@ -395,11 +383,10 @@ class ConfigTest {
 
     @Test
     void pluginKeysAreLeftToPluginValidation() {
-        assertEquals(List.of(), unused("storage.mapdb.mmmap=1\nplugin.storge=x\n"));
-        assertEquals(
-                List.of(Problem.warning(
-                        "zoo.cfg:3 config.strikt=***: unknown key, ignored. Did you mean config.strict?")),
-                unused("config.strikt=1"));
+        assertEquals(List.of(), unusedKeys("storage.mapdb.mmmap=1\nplugin.storge=x\n"));
+        assertOnlyWarning(
+                "zoo.cfg:3 config.strikt=***: unknown key, ignored. Did you mean config.strict?",
+                unusedKeys("config.strikt=1"));
     }
 
     @Test
@@ -420,9 +407,8 @@ class ConfigTest {
         assertEquals(
                 List.of("argument 1 clientPort=http: expected a whole number from 0 to 65535."),
                 Problem.errorsOf(Config.read(List.of("http", "/data"), Map.of()).problems()));
-        assertEquals(
-                List.of(Problem.error(
-                        "expected <zoo.cfg> or <port> <dataDir> [tickTime] [maxClientCnxns], got 0 arguments.")),
+        assertOnlyError(
+                "expected <zoo.cfg> or <port> <dataDir> [tickTime] [maxClientCnxns], got 0 arguments.",
                 Config.read(List.of(), Map.of()).problems());
     }
 
@@ -430,9 +416,7 @@ class ConfigTest {
     void aFileIsReadFromDisk(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("my.cfg"), BASE + "tickTime=x\n");
         Config config = Config.read(List.of(file.toString()), Map.of());
-        assertEquals(
-                List.of(Problem.error("my.cfg:3 tickTime=x: expected a whole number, at least 1 (ms).")),
-                config.problems());
+        assertOnlyError("my.cfg:3 tickTime=x: expected a whole number, at least 1 (ms).", config.problems());
         // An operator needs the path to change the file.
         assertEquals(
                 file.toAbsolutePath().toString(), config.text("config.file").orElseThrow());
@@ -440,10 +424,8 @@ class ConfigTest {
 
     @Test
     void quorumLinkKeysCountAsUsedIfTheConsensusDeclaresThem() {
-        Config config = Config.parse(
-                "zoo.cfg",
-                "dataDir=/data\nclientPort=1\ncnxTimeout=1\nquorumListenOnAllIPs=true\nelectionPortBindRetry=5\n",
-                Map.of());
+        Config config = parse(
+                "dataDir=/data\nclientPort=1\ncnxTimeout=1\nquorumListenOnAllIPs=true\nelectionPortBindRetry=5\n");
         assertEquals(
                 List.of(), config.unusedKeys(Set.of("cnxTimeout", "quorumListenOnAllIPs", "electionPortBindRetry")));
         assertEquals(3, config.unusedKeys(Set.of()).size());
@@ -452,11 +434,11 @@ class ConfigTest {
     @Test
     void aMissingFileIsTheOnlyError(@TempDir Path directory) {
         Path file = directory.resolve("none.cfg");
-        assertEquals(
-                List.of(Problem.error(file + ": there is no such file. Check the path.")),
+        assertOnlyError(
+                file + ": there is no such file. Check the path.",
                 Config.read(List.of(file.toString()), Map.of()).problems());
-        assertEquals(
-                List.of(Problem.error(directory + ": cannot be read, because it is a directory.")),
+        assertOnlyError(
+                directory + ": cannot be read, because it is a directory.",
                 Config.read(List.of(directory.toString()), Map.of()).problems());
     }
 
@@ -468,8 +450,8 @@ class ConfigTest {
         assertEquals(List.of(), config.unusedKeys(Set.of()));
         assertEquals(OptionalInt.of(0), config.clientPort());
         assertEquals(50, config.tickTimeMillis());
-        assertEquals(
-                List.of(Problem.error("tickTime=x: expected a whole number, at least 1 (ms).")),
+        assertOnlyError(
+                "tickTime=x: expected a whole number, at least 1 (ms).",
                 Config.of(Map.of("dataDir", "/data", "tickTime", "x")).problems());
     }
 
@@ -489,12 +471,9 @@ class ConfigTest {
                     "sslQuorum=true",
                     "admin.forceHttps=true",
                     "metricsProvider.httpsPort=7001")) {
-                assertEquals(
-                        1, Problem.errorsOf(unused(key + "=/ca.pem\n" + tls)).size(), tls);
+                assertEquals(1, errorCount(unusedKeys(key + "=/ca.pem\n" + tls)), tls);
             }
-            assertEquals(
-                    Problem.Severity.WARNING,
-                    unused(key + "=/ca.pem\nsslQuorum=false").get(0).severity());
+            assertEquals(Problem.Severity.WARNING, severityOf(key + "=/ca.pem\nsslQuorum=false"));
         }
         assertEquals(
                 List.of(),
@@ -515,9 +494,6 @@ class ConfigTest {
 
     @Test
     void aKeyWhoseOmissionWouldDeleteZnodesIsAnError() {
-        assertEquals(
-                1,
-                Problem.errorsOf(unused("extendedTypesEnabled=true\nemulate353TTLNodes=true"))
-                        .size());
+        assertEquals(1, errorCount(unusedKeys("extendedTypesEnabled=true\nemulate353TTLNodes=true")));
     }
 }

@@ -44,22 +44,12 @@ class KeyCatalogueTest {
 
     @Test
     void patternMatchesManyKeys() {
-        assertEquals("server.N", KeyCatalogue.find("server.17").orElseThrow().name());
-        assertEquals(
-                "authProvider.N",
-                KeyCatalogue.find("authProvider.sasl").orElseThrow().name());
-        assertEquals(
-                "metricsProvider.*",
-                KeyCatalogue.find("metricsProvider.somethingElse").orElseThrow().name());
-        assertEquals(
-                "metricsProvider.className",
-                KeyCatalogue.find("metricsProvider.className").orElseThrow().name());
-        assertEquals(
-                "ssl.quorum.keyStore.location",
-                KeyCatalogue.find("ssl.quorum.keyStore.location").orElseThrow().name());
-        assertEquals(
-                "ssl.keyStore.location",
-                KeyCatalogue.find("ssl.keyStore.location").orElseThrow().name());
+        assertEquals("server.N", catalogueName("server.17"));
+        assertEquals("authProvider.N", catalogueName("authProvider.sasl"));
+        assertEquals("metricsProvider.*", catalogueName("metricsProvider.somethingElse"));
+        assertEquals("metricsProvider.className", catalogueName("metricsProvider.className"));
+        assertEquals("ssl.quorum.keyStore.location", catalogueName("ssl.quorum.keyStore.location"));
+        assertEquals("ssl.keyStore.location", catalogueName("ssl.keyStore.location"));
         assertEquals(Optional.empty(), KeyCatalogue.find("server."));
         assertEquals(Optional.empty(), KeyCatalogue.find("ssl.nothing"));
         assertEquals(Optional.empty(), KeyCatalogue.find("serverx"));
@@ -80,16 +70,16 @@ class KeyCatalogueTest {
 
     @Test
     void everyKeyBelongsToZookitOrToApache() {
-        Set<String> theirs = new TreeSet<>();
+        Set<String> apacheKeys = new TreeSet<>();
         for (List<String> names : List.of(ApacheNames.PREFIXED, ApacheNames.FILE, ApacheNames.BARE)) {
             for (String name : names) {
-                KeyCatalogue.find(name).ifPresent(key -> theirs.add(key.name()));
+                KeyCatalogue.find(name).ifPresent(key -> apacheKeys.add(key.name()));
             }
         }
         for (Key key : all()) {
             // Those strings lack key patterns, keys of clients, scripts and libraries, and keys that are newer than
             // that release.
-            boolean known = theirs.contains(key.name())
+            boolean isApacheKey = apacheKeys.contains(key.name())
                     || key.name().startsWith("ssl.x509.clientCert")
                     || (key.isPattern()
                             && !key.name().startsWith("limits.")
@@ -100,7 +90,7 @@ class KeyCatalogueTest {
                     || key.name().startsWith("multiRead.")
                     || key.name().equals("kerberos.shutdownTimeoutMs")
                     || key.name().equals("jute.maxbuffer.extrasize");
-            assertEquals(!known, key.isOurs(), key.name());
+            assertEquals(!isApacheKey, key.isOurs(), key.name());
         }
     }
 
@@ -121,5 +111,9 @@ class KeyCatalogueTest {
         assertEquals(Optional.empty(), NearestName.of("colour", names));
         assertEquals(Optional.empty(), NearestName.of("", names));
         assertEquals(" Did you mean dataDir?", NearestName.question("dataDi", names));
+    }
+
+    private static String catalogueName(String key) {
+        return KeyCatalogue.find(key).orElseThrow().name();
     }
 }

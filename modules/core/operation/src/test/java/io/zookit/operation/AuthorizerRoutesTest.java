@@ -94,25 +94,13 @@ class AuthorizerRoutesTest {
                 int compared = each.getValue().opcode() == OpCode.GET_ACL.code() ? 2 : Integer.MAX_VALUE;
                 String byAcl = prefix(run(each.getValue(), permissions, true), compared);
                 String name = each.getKey() + " with permissions " + permissions;
-                assertEquals(
-                        byAcl,
-                        prefix(
-                                run(
-                                        each.getValue(),
-                                        tree(Acl.OPEN_UNSAFE, true),
-                                        new AccessControl(Map.of(), plugins, false)),
-                                compared),
-                        name);
+                String withOpenAcl =
+                        run(each.getValue(), tree(Acl.OPEN_UNSAFE, true), new AccessControl(Map.of(), plugins, false));
+                assertEquals(byAcl, prefix(withOpenAcl, compared), name);
                 if (each.getValue().kind() != Kind.REVEALS_NOTHING) {
-                    assertEquals(
-                            byAcl,
-                            prefix(
-                                    run(
-                                            each.getValue(),
-                                            tree(Acl.READ_UNSAFE, true),
-                                            new AccessControl(Map.of(), plugins, true)),
-                                    compared),
-                            name);
+                    String withSkipAcl = run(
+                            each.getValue(), tree(Acl.READ_UNSAFE, true), new AccessControl(Map.of(), plugins, true));
+                    assertEquals(byAcl, prefix(withSkipAcl, compared), name);
                 }
             }
         }

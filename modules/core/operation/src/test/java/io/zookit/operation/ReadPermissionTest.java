@@ -260,16 +260,10 @@ class ReadPermissionTest {
         ErrorCode result;
         if (request instanceof WriteRequest<?> write) {
             TxnHeader header = new TxnHeader(caller.sessionId(), 1, LAST_ZXID + 1, 0);
-            MemberChange members = (wish, zxid) -> new MembershipAnswer.Proposable("members");
-            Txn txn = write.prepare(new PrepareContext(
-                    header,
-                    new PendingTree(tree),
-                    List.of(),
-                    true,
-                    true,
-                    members,
-                    limits,
-                    new AccessCheck(access, limits.listener())));
+            MemberChange members = (change, zxid) -> new MembershipAnswer.Proposable("members");
+            AccessCheck check = new AccessCheck(access, limits.listener());
+            Txn txn = write.prepare(
+                    new PrepareContext(header, new PendingTree(tree), List.of(), true, true, members, limits, check));
             txn = write.finish(txn);
             Outcome outcome = tree.apply(header, txn, TreeListener.NONE);
             result = outcome.error();

@@ -21,6 +21,8 @@ import io.zookit.spi.auth.AuthStep;
 import io.zookit.spi.auth.AuthUnavailableException;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ChangesRequest;
+import io.zookit.wire.ConnectResponse;
+import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +125,7 @@ class AuthPluginTest {
     @Test
     void aWrongStepOfSaslEndsTheConnection() {
         sasl(client, "alice");
-        assertEquals(ErrorCode.AUTH_FAILED.code(), sasl(client, "not me").error());
+        assertError(ErrorCode.AUTH_FAILED, sasl(client, "not me"));
         assertTrue(client.isClosedByServer());
     }
 
@@ -143,10 +145,8 @@ class AuthPluginTest {
         create(client, "/mine", CREATOR_ONLY);
         assertEquals(0, client.getData("/mine", true).error());
         identitiesValid.set(false);
-        assertEquals(ErrorCode.NO_AUTH.code(), client.getData("/mine", false).error());
-        assertEquals(
-                ErrorCode.INVALID_ACL.code(),
-                create(client, "/more", CREATOR_ONLY).error());
+        assertError(ErrorCode.NO_AUTH, client.getData("/mine", false));
+        assertError(ErrorCode.INVALID_ACL, create(client, "/more", CREATOR_ONLY));
         identitiesValid.set(true);
         sasl(client, "alice");
         sasl(client, "me");
@@ -156,13 +156,11 @@ class AuthPluginTest {
     @Test
     void aFailingSchemeDeniesOnlyItsOwnClients() {
         Acl broken = new Acl(Permissions.ALL, new Id("broken", "x"));
-        assertEquals(ErrorCode.INVALID_ACL.code(), create(client, "/no", broken).error());
+        assertError(ErrorCode.INVALID_ACL, create(client, "/no", broken));
         assertEquals(0, client.call(OpCode.WHO_AM_I, writer -> {}).error());
         for (String credentials : List.of("throw", "no identity", "no reason")) {
             try (RawClient other = RawClient.open(server.clientAddress())) {
-                assertEquals(
-                        ErrorCode.AUTH_FAILED.code(),
-                        authenticate(other, "broken", credentials).error());
+                assertError(ErrorCode.AUTH_FAILED, authenticate(other, "broken", credentials));
                 assertTrue(other.isClosedByServer());
             }
         }
@@ -215,8 +213,7 @@ class AuthPluginTest {
             authenticate(late, "token", "expired");
             int xid = late.request(OpCode.SET_WATCHES, writer -> {
                 writer.writeLong(0);
-                writer.writeInt(1);
-                writer.writeString("/mine");
+                writer.writeStrings(List.of("/mine"));
                 writer.writeInt(0);
                 writer.writeInt(0);
             });
@@ -243,11 +240,8 @@ class AuthPluginTest {
         long lastZxid = Math.max(
                 client.read().zxid(), client.setData("/public", "x", -1).zxid());
         try (RawClient resumed = RawClient.connect(server.clientAddress())) {
-            resumed.handshake(
-                    lastZxid,
-                    30_000,
-                    client.session().sessionId(),
-                    client.session().password());
+            ConnectResponse session = client.session();
+            resumed.handshake(lastZxid, 30_000, session.sessionId(), session.password());
             authenticate(resumed, "token", "alice-renewed");
             resumed.request(OpCode.SET_WATCHES, writer -> {
                 writer.writeLong(lastZxid);
@@ -292,11 +286,7 @@ class AuthPluginTest {
             reader.exists("/mine", true);
             long hidden = create(client, "/mine", CREATOR_ONLY).zxid();
             assertTrue(reader.exists("/", false).zxid() < hidden);
-            Frame read = reader.call(OpCode.MULTI_READ, writer -> {
-                writer.writeInt(-1);
-                writer.writeBoolean(true);
-                writer.writeInt(-1);
-            });
+            Frame read = reader.call(OpCode.MULTI_READ, writer -> writeMultiHeader(writer, OpCode.ERROR));
             assertEquals(hidden, read.zxid());
         }
     }
@@ -311,17 +301,13 @@ class AuthPluginTest {
         try (RawClient other = RawClient.open(server.clientAddress())) {
             other.call(OpCode.MULTI, writer -> {
                 for (int i = 0; i <= 10_000; i++) {
-                    writer.writeInt(OpCode.CREATE.code());
-                    writer.writeBoolean(false);
-                    writer.writeInt(-1);
+                    writeMultiHeader(writer, OpCode.CREATE);
                     writer.writeString("/" + i);
                     writer.writeBuffer(new byte[0]);
                     writer.writeAcls(List.of(new Acl(Permissions.ALL, new Id("token", "alice"))));
                     writer.writeInt(0);
                 }
-                writer.writeInt(-1);
-                writer.writeBoolean(true);
-                writer.writeInt(-1);
+                writeMultiHeader(writer, OpCode.ERROR);
             });
             assertEquals(0, other.create("/served", "", 0).error());
         }
@@ -480,5 +466,16 @@ class AuthPluginTest {
         public AuthScheme create(PluginContext context) {
             return product;
         }
+    }
+
+    private static void assertError(ErrorCode expected, Frame response) {
+        assertEquals(expected.code(), response.error());
+    }
+
+    /** A header with the code {@code ERROR} ends the multi. */
+    private static void writeMultiHeader(JuteWriter writer, OpCode code) {
+        writer.writeInt(code.code());
+        writer.writeBoolean(code == OpCode.ERROR);
+        writer.writeInt(-1);
     }
 }

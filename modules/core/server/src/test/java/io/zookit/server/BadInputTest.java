@@ -8,6 +8,7 @@ import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
 import io.zookit.wire.JuteWriter;
+import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -128,14 +129,15 @@ class BadInputTest {
 
     @Test
     void dataUpToTheLimitOfAFrameIsStoredAndOneByteMoreClosesTheConnection() {
+        // The header, path, data length, world:anyone ACL and flags of a create request. A stat has 68 bytes.
         int overhead = 8 + 4 + "/big".length() + 4 + 4 + 4 + 4 + 5 + 4 + 6 + 4;
-        int most = 1_048_575 - overhead;
+        int maxDataBytes = 1_048_575 - overhead;
         try (RawClient client = RawClient.open(server.address())) {
-            assertEquals(0, create(client, "/big", most).error());
-            assertEquals(4 + most + 68, client.getData("/big", false).body().length);
+            assertEquals(0, create(client, "/big", maxDataBytes).error());
+            assertEquals(4 + maxDataBytes + 68, client.getData("/big", false).body().length);
             client.request(OpCode.CREATE, writer -> {
                 writer.writeString("/bih");
-                writer.writeBuffer(new byte[most + 1]);
+                writer.writeBuffer(new byte[maxDataBytes + 1]);
                 writer.writeAcls(Acl.OPEN_UNSAFE);
                 writer.writeInt(0);
             });
@@ -156,9 +158,9 @@ class BadInputTest {
     void aWrongPasswordAndAnUnknownSessionAreRefusedAlike() {
         long session = bystander.session().sessionId();
         for (long id : new long[] {session, session + 1_000}) {
-            try (RawClient thief = RawClient.connect(server.address())) {
-                assertEquals(0, thief.handshake(0, 10_000, id, new byte[16]).timeoutMillis());
-                assertTrue(thief.isClosedByServer());
+            try (RawClient client = RawClient.connect(server.address())) {
+                assertEquals(0, client.handshake(0, 10_000, id, new byte[16]).timeoutMillis());
+                assertTrue(client.isClosedByServer());
             }
         }
     }
@@ -186,12 +188,12 @@ class BadInputTest {
         try (RawClient client = RawClient.open(server.address())) {
             client.send(writer -> auth(writer, "ip", "x"));
             Frame reply = client.read();
-            assertEquals(-4, reply.xid());
+            assertEquals(Xid.AUTH, reply.xid());
         }
     }
 
     private static void auth(JuteWriter writer, String scheme, String credentials) {
-        writer.writeInt(-4);
+        writer.writeInt(Xid.AUTH);
         writer.writeInt(OpCode.AUTH.code());
         writer.writeInt(0);
         writer.writeString(scheme);
@@ -200,7 +202,7 @@ class BadInputTest {
 
     private static void assertDenied(RawClient client) {
         Frame reply = client.read();
-        assertEquals(-4, reply.xid());
+        assertEquals(Xid.AUTH, reply.xid());
         assertEquals(0, reply.zxid());
         assertEquals(ErrorCode.AUTH_FAILED.code(), reply.error());
         assertTrue(client.isClosedByServer());

@@ -80,8 +80,8 @@ class EnsembleTest {
                 assertEquals(
                         Integer.toString(round),
                         new String(client.read().reader().readBuffer(), StandardCharsets.UTF_8));
-                assertEquals(ErrorCode.NO_NODE.code(), client.read().error());
-                assertEquals(ErrorCode.MARSHALLING_ERROR.code(), client.read().error());
+                assertError(ErrorCode.NO_NODE, client.read());
+                assertError(ErrorCode.MARSHALLING_ERROR, client.read());
             }
         }
     }
@@ -94,22 +94,16 @@ class EnsembleTest {
                 RawClient third = RawClient.connect(ensemble.address(ensemble.leader()))) {
             first.create("/mine", "", EPHEMERAL);
             ConnectResponse session = first.session();
-            assertEquals(
-                    session.sessionId(),
-                    second.handshake(0, 10_000, session.sessionId(), session.password())
-                            .sessionId());
+            assertResumes(second, session);
             first.request(OpCode.MULTI, body -> {
-                part(body, OpCode.DELETE, false);
+                writeMultiHeader(body, OpCode.DELETE, false);
                 body.writeString("/mine");
                 body.writeInt(-1);
-                part(body, OpCode.ERROR, true);
+                writeMultiHeader(body, OpCode.ERROR, true);
             });
-            assertTrue(first.isClosedByServer(), "it hears nothing of an error, so that it connects anew");
+            assertTrue(first.isClosedByServer(), "the old connection is closed without an error response");
             assertEquals(0, second.create("/second", "", EPHEMERAL).error());
-            assertEquals(
-                    session.sessionId(),
-                    third.handshake(0, 10_000, session.sessionId(), session.password())
-                            .sessionId());
+            assertResumes(third, session);
             second.request(OpCode.SET_DATA, body -> {
                 body.writeString("/mine");
                 body.writeBuffer(new byte[0]);
@@ -120,15 +114,13 @@ class EnsembleTest {
             assertEquals(0, third.call(OpCode.CLOSE_SESSION, body -> {}).error());
             try (RawClient other = RawClient.open(ensemble.address(ensemble.follower()))) {
                 sync(other, "/");
-                assertEquals(
-                        ErrorCode.NO_NODE.code(), other.exists("/mine", false).error());
-                assertEquals(
-                        ErrorCode.NO_NODE.code(), other.exists("/second", false).error());
+                assertError(ErrorCode.NO_NODE, other.exists("/mine", false));
+                assertError(ErrorCode.NO_NODE, other.exists("/second", false));
             }
         }
     }
 
-    private static void part(JuteWriter body, OpCode code, boolean last) {
+    private static void writeMultiHeader(JuteWriter body, OpCode code, boolean last) {
         body.writeInt(code.code());
         body.writeBoolean(last);
         body.writeInt(-1);
@@ -138,15 +130,17 @@ class EnsembleTest {
     void aWrongPasswordOrAnUnknownSessionIsRefusedByAFollower() {
         try (TestEnsemble ensemble = TestEnsemble.start(directory, 3, "plugin.storage", "memory");
                 RawClient owner = RawClient.open(ensemble.address(0));
-                RawClient guessing = RawClient.connect(ensemble.address(ensemble.follower()));
-                RawClient inventing = RawClient.connect(ensemble.address(ensemble.follower()))) {
+                RawClient wrongPassword = RawClient.connect(ensemble.address(ensemble.follower()));
+                RawClient unknownSession = RawClient.connect(ensemble.address(ensemble.follower()))) {
             ConnectResponse session = owner.session();
             assertEquals(
                     0,
-                    guessing.handshake(0, 10_000, session.sessionId(), new byte[16])
+                    wrongPassword
+                            .handshake(0, 10_000, session.sessionId(), new byte[16])
                             .timeoutMillis());
-            assertTrue(guessing.isClosedByServer());
-            assertEquals(0, inventing.handshake(0, 10_000, 77, new byte[16]).timeoutMillis());
+            assertTrue(wrongPassword.isClosedByServer());
+            assertEquals(
+                    0, unknownSession.handshake(0, 10_000, 77, new byte[16]).timeoutMillis());
         }
     }
 
@@ -188,10 +182,7 @@ class EnsembleTest {
             ensemble.awaitServing();
             assertNotEquals(leader, ensemble.leader());
             try (RawClient again = RawClient.connect(ensemble.address(follower))) {
-                assertEquals(
-                        session.sessionId(),
-                        again.handshake(0, 10_000, session.sessionId(), session.password())
-                                .sessionId());
+                assertResumes(again, session);
                 assertEquals("kept", data(again, "/mine"));
                 assertEquals(0, again.create("/more", "", 0).error());
                 ensemble.start(leader);
@@ -251,5 +242,14 @@ class EnsembleTest {
         } catch (UncheckedIOException lost) {
             throw new AssertionError("a server has closed a connection", lost);
         }
+    }
+
+    private static void assertError(ErrorCode expected, Frame response) {
+        assertEquals(expected.code(), response.error());
+    }
+
+    private static void assertResumes(RawClient client, ConnectResponse session) {
+        ConnectResponse response = client.handshake(0, 10_000, session.sessionId(), session.password());
+        assertEquals(session.sessionId(), response.sessionId());
     }
 }

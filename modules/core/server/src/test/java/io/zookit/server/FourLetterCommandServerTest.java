@@ -85,18 +85,13 @@ class FourLetterCommandServerTest {
             });
 
             String metrics = sendCommand(server, "mntr");
-            Map.of(
-                            "sum_node_created_watch_count",
-                            3,
-                            "sum_node_changed_watch_count",
-                            2,
-                            "sum_node_deleted_watch_count",
-                            1,
-                            "sum_a_write_per_namespace",
-                            10,
-                            "cnt_fsynctime",
-                            7)
-                    .forEach((name, value) -> assertTrue(metrics.contains("zk_" + name + "\t" + value + "\n"), name));
+            Map<String, Integer> expected = Map.of(
+                    "sum_node_created_watch_count", 3,
+                    "sum_node_changed_watch_count", 2,
+                    "sum_node_deleted_watch_count", 1,
+                    "sum_a_write_per_namespace", 10,
+                    "cnt_fsynctime", 7);
+            expected.forEach((name, value) -> assertTrue(metrics.contains("zk_" + name + "\t" + value + "\n"), name));
         }
     }
 

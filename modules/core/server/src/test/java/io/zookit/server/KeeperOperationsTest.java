@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
@@ -21,8 +22,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ClickHouse Keeper's operations on a standalone server, byte by byte. */
+/**
+ * ClickHouse Keeper's operations on a standalone server, byte by byte. {@code hex} encodes the expected fields. Each result of a
+ * multi starts with its opcode (-1 for a failure), a done flag and an error code.
+ */
 class KeeperOperationsTest {
+
+    private static final int CREATE = OpCode.CREATE.code();
+    private static final int GET_DATA = OpCode.GET_DATA.code();
+    private static final int FILTERED_LIST = 500;
+    private static final int CHECK_NOT_EXISTS = 501;
+    private static final int CREATE_IF_NOT_EXISTS = 502;
+    private static final int REMOVE_RECURSIVE = 503;
+    private static final int CHECK_STAT = 504;
+    private static final int TRY_REMOVE = 505;
+    private static final int LIST_WITH_DATA = 506;
+    private static final int LIST_RECURSIVE = 507;
 
     private static final byte ALL = 0;
     private static final byte PERSISTENT = 1;
@@ -69,7 +84,9 @@ class KeeperOperationsTest {
         assertFalse(exists("/keeper") || exists(KeeperClient.FLAGS));
         assertEquals(
                 Set.of("a", "zookeeper"),
-                Set.copyOf(client.call(8, "/", false).reader().readStrings()));
+                Set.copyOf(client.call(OpCode.GET_CHILDREN.code(), "/", false)
+                        .reader()
+                        .readStrings()));
         client.raw.create("/keeper", "", 0);
         assertEquals("fff0", client.flags());
         client.raw.create(KeeperClient.FLAGS, "a", 0);
@@ -86,104 +103,108 @@ class KeeperOperationsTest {
     void aDisabledPluginServesNothing() {
         start("protocol.keeper.enabled", "false");
         assertEquals("", client.flags());
-        assertEquals(-6, client.call(503, "/a", 100).error());
+        assertResult(ErrorCode.UNIMPLEMENTED, REMOVE_RECURSIVE, "/a", 100);
     }
 
     @Test
     void theFormOfMultiReadIsChosenPerConnection() {
         start();
-        assertEquals(hex(-1, false, -101, -101), client.parts(OpCode.MULTI_READ, part(4, "/none", false)));
+        assertEquals(hex(-1, false, -101, -101), client.parts(OpCode.MULTI_READ, part(GET_DATA, "/none", false)));
         client.flags();
         assertEquals(
                 hex(4, false, -101, 3, false, -101, 12, false, -101, 12, false, 0, 1, "b", stat("/a")),
                 client.parts(
                         OpCode.MULTI_READ,
-                        part(4, "/none", false),
-                        part(3, "/none", true),
-                        part(500, "/none", false, ALL),
-                        part(500, "/a", true, ALL)));
+                        part(GET_DATA, "/none", false),
+                        part(OpCode.EXISTS.code(), "/none", true),
+                        part(FILTERED_LIST, "/none", false, ALL),
+                        part(FILTERED_LIST, "/a", true, ALL)));
         try (KeeperClient other = new KeeperClient(server.address())) {
-            assertEquals(hex(-1, false, -101, -101), other.parts(OpCode.MULTI_READ, part(4, "/none", false)));
+            assertEquals(hex(-1, false, -101, -101), other.parts(OpCode.MULTI_READ, part(GET_DATA, "/none", false)));
             other.raw.create("/none", "", 0);
             other.raw.create("/a/new", "", 0);
         }
-        assertEquals(
-                hex(1, 3, "/none"), HexFormat.of().formatHex(client.raw.read().body()));
-        assertEquals(hex(4, 3, "/a"), HexFormat.of().formatHex(client.raw.read().body()));
+        assertEquals(hex(1, 3, "/none"), nextEvent());
+        assertEquals(hex(4, 3, "/a"), nextEvent());
     }
 
     @Test
     void listsAreFilteredAndNeedReadPermissionOnWhatTheyReveal() {
         start();
         client.raw.create("/a/e", "data", 1);
-        assertEquals(hex(1, "b", stat("/a")), body(500, "/a", false, PERSISTENT));
+        assertEquals(hex(1, "b", stat("/a")), body(FILTERED_LIST, "/a", false, PERSISTENT));
         assertEquals(
-                hex(1, "e", stat("/a"), 1, stat("/a/e"), 1, "data"), body(506, "/a", false, EPHEMERAL, true, true));
-        assertEquals(hex(1, "c", stat("/a/b"), 0, 1, "x"), body(506, "/a/b", false, ALL, false, true));
-        client.call(1, create("/a/secret", "", Permissions.CREATE));
+                hex(1, "e", stat("/a"), 1, stat("/a/e"), 1, "data"),
+                body(LIST_WITH_DATA, "/a", false, EPHEMERAL, true, true));
+        assertEquals(hex(1, "c", stat("/a/b"), 0, 1, "x"), body(LIST_WITH_DATA, "/a/b", false, ALL, false, true));
+        client.call(CREATE, create("/a/secret", "", Permissions.CREATE));
         client.raw.create("/a/secret/below", "", 0);
         assertEquals(
-                3, client.call(500, "/a", false, ALL).reader().readStrings().size());
-        assertEquals(-102, client.call(500, "/a", false, PERSISTENT).error());
-        assertEquals(-102, client.call(506, "/a", false, ALL, true, false).error());
-        List<String> paths = client.call(507, "/a", -1).reader().readStrings();
+                3,
+                client.call(FILTERED_LIST, "/a", false, ALL)
+                        .reader()
+                        .readStrings()
+                        .size());
+        assertResult(ErrorCode.NO_AUTH, FILTERED_LIST, "/a", false, PERSISTENT);
+        assertResult(ErrorCode.NO_AUTH, LIST_WITH_DATA, "/a", false, ALL, true, false);
+        List<String> paths = client.call(LIST_RECURSIVE, "/a", -1).reader().readStrings();
         assertEquals(Set.of("/a/b", "/a/e"), Set.copyOf(paths.subList(0, 2)));
         assertEquals(List.of("/a/b/c"), paths.subList(2, paths.size()));
-        assertEquals(1, client.call(507, "/a", 1).reader().readStrings().size());
+        assertEquals(
+                1, client.call(LIST_RECURSIVE, "/a", 1).reader().readStrings().size());
     }
 
     @Test
     void conditionsAndConditionalWritesWorkOutsideAMulti() {
         start();
-        assertEquals(-110, client.call(501, "/a", -1).error());
-        assertEquals(0, client.call(501, "/a", 7).error());
-        assertEquals(0, client.call(501, "/no/parent", -1).error());
-        assertEquals(0, client.call(504, "/a", 0, stat("/a")).error());
-        assertEquals(-103, client.call(504, "/a", -1, stat("/a/b")).error());
-        assertEquals(-101, client.call(504, "/none", -1, stat("/a")).error());
+        assertResult(ErrorCode.NODE_EXISTS, CHECK_NOT_EXISTS, "/a", -1);
+        assertResult(ErrorCode.OK, CHECK_NOT_EXISTS, "/a", 7);
+        assertResult(ErrorCode.OK, CHECK_NOT_EXISTS, "/no/parent", -1);
+        assertResult(ErrorCode.OK, CHECK_STAT, "/a", 0, stat("/a"));
+        assertResult(ErrorCode.BAD_VERSION, CHECK_STAT, "/a", -1, stat("/a/b"));
+        assertResult(ErrorCode.NO_NODE, CHECK_STAT, "/none", -1, stat("/a"));
         Stat before = stat("/a");
-        assertEquals(hex("/a/b"), body(502, create("/a/b")));
-        assertEquals("", body(505, "/a/b", -1) + body(505, "/a/b/c", 5) + body(505, "/no/parent", -1));
+        assertEquals(hex("/a/b"), body(CREATE_IF_NOT_EXISTS, create("/a/b")));
+        assertEquals(
+                "", body(TRY_REMOVE, "/a/b", -1) + body(TRY_REMOVE, "/a/b/c", 5) + body(TRY_REMOVE, "/no/parent", -1));
         assertEquals(before, stat("/a"));
         assertTrue(exists("/a/b/c"));
-        assertEquals("", body(505, "/a/b/c", 0));
+        assertEquals("", body(TRY_REMOVE, "/a/b/c", 0));
         assertFalse(exists("/a/b/c"));
-        assertEquals(hex("/a/new"), body(502, create("/a/new")));
+        assertEquals(hex("/a/new"), body(CREATE_IF_NOT_EXISTS, create("/a/new")));
         assertTrue(exists("/a/new"));
-        assertEquals(-101, client.call(502, create("/no/parent")).error());
-        assertEquals(-5, client.call(502, "/truncated").error());
+        assertResult(ErrorCode.NO_NODE, CREATE_IF_NOT_EXISTS, create("/no/parent"));
+        assertResult(ErrorCode.MARSHALLING_ERROR, CREATE_IF_NOT_EXISTS, "/truncated");
     }
 
     @Test
     void createIfNotExistsNeedsNoPermissionForAnExistingZnode() {
         start();
         int readOnly = 1;
-        assertEquals(
-                0,
-                client.call(OpCode.SET_ACL.code(), "/", 1, readOnly, "world", "anyone", -1)
-                        .error());
-        assertEquals(hex("/a"), body(502, create("/a")));
-        assertEquals(-102, client.call(502, create("/new")).error());
+        assertResult(ErrorCode.OK, OpCode.SET_ACL.code(), "/", 1, readOnly, "world", "anyone", -1);
+        assertEquals(hex("/a"), body(CREATE_IF_NOT_EXISTS, create("/a")));
+        assertResult(ErrorCode.NO_AUTH, CREATE_IF_NOT_EXISTS, create("/new"));
     }
 
     @Test
     void aPartOfAMultiSeesTheEarlierOnes() {
         start();
         Stat twoChildren = new Stat(-1, -1, -1, -1, -1, 2, -1, -1, -1, 2, -1);
+        String results = hex(ok(CREATE), "/a/n", ok(CREATE_IF_NOT_EXISTS), "/a/n/m", ok(CHECK_STAT))
+                + hex(ok(OpCode.CHECK.code()), ok(REMOVE_RECURSIVE), ok(CHECK_NOT_EXISTS), ok(TRY_REMOVE))
+                + hex(ok(CREATE), "/a");
         assertEquals(
-                hex(
-                        1, false, 0, "/a/n", 502, false, 0, "/a/n/m", 504, false, 0, 13, false, 0, 503, false, 0, 501,
-                        false, 0, 505, false, 0, 1, false, 0, "/a"),
+                results,
                 client.parts(
                         OpCode.MULTI,
-                        part(1, create("/a/n")),
-                        part(502, create("/a/n/m")),
-                        part(504, "/a", -1, twoChildren),
-                        part(13, "/a", 0),
-                        part(503, "/a", 5),
-                        part(501, "/a", -1),
-                        part(505, "/a", -1),
-                        part(1, create("/a"))));
+                        part(CREATE, create("/a/n")),
+                        part(CREATE_IF_NOT_EXISTS, create("/a/n/m")),
+                        part(CHECK_STAT, "/a", -1, twoChildren),
+                        part(OpCode.CHECK.code(), "/a", 0),
+                        part(REMOVE_RECURSIVE, "/a", 5),
+                        part(CHECK_NOT_EXISTS, "/a", -1),
+                        part(TRY_REMOVE, "/a", -1),
+                        part(CREATE, create("/a"))));
         assertEquals(0, stat("/a").numChildren());
     }
 
@@ -192,29 +213,32 @@ class KeeperOperationsTest {
         start();
         assertEquals(
                 hex(-1, false, 0, 0, -1, false, -101, -101, -1, false, -2, -2),
-                client.parts(OpCode.MULTI, part(503, "/a", 100), part(13, "/a/b", -1), part(502, create("/n"))));
+                client.parts(
+                        OpCode.MULTI,
+                        part(REMOVE_RECURSIVE, "/a", 100),
+                        part(OpCode.CHECK.code(), "/a/b", -1),
+                        part(CREATE_IF_NOT_EXISTS, create("/n"))));
         assertTrue(exists("/a/b/c"));
     }
 
     @Test
     void aRecursiveRemoveIsAtomicAndBounded() {
         start("jute.maxbuffer", "4096");
-        assertEquals(-111, client.call(503, "/a", 2).error());
-        assertEquals(-8, client.call(503, "/", 100).error());
-        assertEquals(-8, client.call(503, "/zookeeper", 100).error());
-        client.call(1, create("/a/b/kept", "", Permissions.READ));
-        assertEquals(-102, client.call(503, "/a", 100).error());
-        client.call(2, "/a/b/kept", -1);
+        assertResult(ErrorCode.NOT_EMPTY, REMOVE_RECURSIVE, "/a", 2);
+        assertResult(ErrorCode.BAD_ARGUMENTS, REMOVE_RECURSIVE, "/", 100);
+        assertResult(ErrorCode.BAD_ARGUMENTS, REMOVE_RECURSIVE, "/zookeeper", 100);
+        client.call(CREATE, create("/a/b/kept", "", Permissions.READ));
+        assertResult(ErrorCode.NO_AUTH, REMOVE_RECURSIVE, "/a", 100);
+        client.call(OpCode.DELETE.code(), "/a/b/kept", -1);
         for (int i = 0; i < 5; i++) {
             client.raw.create("/a/" + "n".repeat(1000) + i, "", 0);
         }
-        assertEquals(-111, client.call(503, "/a", -1).error());
+        assertResult(ErrorCode.NOT_EMPTY, REMOVE_RECURSIVE, "/a", -1);
         assertTrue(exists("/a/b/c"));
         client.raw.exists("/a/b", true);
         client.raw.exists("/a/b/c", true);
-        assertEquals(hex(2, 3, "/a/b/c"), body(503, "/a/b", 2));
-        assertEquals(
-                hex(2, 3, "/a/b"), HexFormat.of().formatHex(client.raw.read().body()));
+        assertEquals(hex(2, 3, "/a/b/c"), body(REMOVE_RECURSIVE, "/a/b", 2));
+        assertEquals(hex(2, 3, "/a/b"), nextEvent());
         assertEquals(0, client.raw.read().error());
         client.close();
         server.close();
@@ -230,12 +254,16 @@ class KeeperOperationsTest {
         client.raw.create(
                 "/zookeeper/quota/a/zookeeper_limits", "count=-1,bytes=-1=;byteHardLimit=-1;countHardLimit=3", 0);
         client.raw.create("/zookeeper/quota/a/zookeeper_stats", "count=0,bytes=0", 0);
-        assertEquals(-125, client.call(502, create("/a/new")).error());
+        assertResult(ErrorCode.QUOTA_EXCEEDED, CREATE_IF_NOT_EXISTS, create("/a/new"));
         List<Object> large = create("/large", "x".repeat(300_000), Permissions.ALL);
-        assertEquals(-100, client.call(502, large).error());
+        assertResult(ErrorCode.API_ERROR, CREATE_IF_NOT_EXISTS, large);
         assertEquals(
                 hex(-1, false, 0, 0, -1, false, -100, -100, -1, false, -2, -2),
-                client.parts(OpCode.MULTI, part(503, "/a/b", 100), part(502, large), part(501, "/none", -1)));
+                client.parts(
+                        OpCode.MULTI,
+                        part(REMOVE_RECURSIVE, "/a/b", 100),
+                        part(CREATE_IF_NOT_EXISTS, large),
+                        part(CHECK_NOT_EXISTS, "/none", -1)));
         assertTrue(exists("/a/b/c"));
     }
 
@@ -243,12 +271,12 @@ class KeeperOperationsTest {
     void aLongFilteredListHasTheStatAndTheDataOfEachName() {
         start();
         List<?> creates = IntStream.range(0, 11_000)
-                .mapToObj(i -> part(1, create("/a/b/c/" + i, "" + i, Permissions.ALL)))
+                .mapToObj(i -> part(CREATE, create("/a/b/c/" + i, "" + i, Permissions.ALL)))
                 .toList();
         client.parts(OpCode.MULTI, creates);
         client.raw.create("/a/b/c/ephemeral", "", 1);
-        JuteReader reply =
-                client.call(506, "/a/b/c", false, PERSISTENT, true, true).reader();
+        JuteReader reply = client.call(LIST_WITH_DATA, "/a/b/c", false, PERSISTENT, true, true)
+                .reader();
         List<String> names = reply.readStrings();
         assertEquals(11_001, reply.readStat().numChildren());
         assertEquals(11_000, reply.readInt());
@@ -261,17 +289,10 @@ class KeeperOperationsTest {
         start("multiRead.maxResponseBytes", "600000");
         client.flags();
         client.raw.setData("/a/b/c", "x".repeat(500_000), -1);
-        assertEquals(0, client.call(506, "/a/b", false, ALL, false, true).error());
+        assertResult(ErrorCode.OK, LIST_WITH_DATA, "/a/b", false, ALL, false, true);
         for (int count : List.of(2, 200)) {
-            assertEquals(
-                    -8,
-                    client.call(
-                                    22,
-                                    Collections.nCopies(count, part(506, "/a/b", false, ALL, false, true)),
-                                    -1,
-                                    true,
-                                    -1)
-                            .error());
+            List<?> lists = Collections.nCopies(count, part(LIST_WITH_DATA, "/a/b", false, ALL, false, true));
+            assertResult(ErrorCode.BAD_ARGUMENTS, OpCode.MULTI_READ.code(), lists, -1, true, -1);
         }
         try (RawClient monitor = RawClient.connect(server.address())) {
             monitor.sendBytes(RawClient.word("mntr"));
@@ -286,8 +307,8 @@ class KeeperOperationsTest {
         String large = "y".repeat(70_000);
         client.raw.setData("/a/b", large, -1);
         List<Object> reads = List.of(
-                Collections.nCopies(500, List.of(part(4, "/a", false), part(4, "/none", false))),
-                part(4, "/a/b", false));
+                Collections.nCopies(500, List.of(part(GET_DATA, "/a", false), part(GET_DATA, "/none", false))),
+                part(GET_DATA, "/a/b", false));
         String results =
                 hex(4, false, 0, "x", stat("/a"), 4, false, -101).repeat(500) + hex(4, false, 0, large, stat("/a/b"));
         assertTrue(results.repeat(20).equals(client.parts(OpCode.MULTI_READ, Collections.nCopies(20, reads))));
@@ -316,7 +337,12 @@ class KeeperOperationsTest {
             stalled.flags();
             announce(stalled, 1 << 27, OpCode.MULTI_READ);
             assertEquals(0, client.raw.setData("/a", "x".repeat(900), -1).error());
-            client.send(OpCode.MULTI_READ.code(), Collections.nCopies(100, part(3, "/a", false)), -1, true, -1);
+            client.send(
+                    OpCode.MULTI_READ.code(),
+                    Collections.nCopies(100, part(OpCode.EXISTS.code(), "/a", false)),
+                    -1,
+                    true,
+                    -1);
         }
         assertEquals(0, client.raw.read().error());
     }
@@ -324,5 +350,19 @@ class KeeperOperationsTest {
     /** Sends only the length and the header of a request. */
     private static void announce(KeeperClient sender, int length, OpCode code) {
         sender.raw.sendBytes(HexFormat.of().parseHex(hex(length, 1, code.code())));
+    }
+
+    /** Returns the next frame's body, which for a watch event is its type, the session state and the path. */
+    private String nextEvent() {
+        return HexFormat.of().formatHex(client.raw.read().body());
+    }
+
+    /** Returns the header of a successful result of a multi. */
+    private static List<Object> ok(int opcode) {
+        return List.of(opcode, false, 0);
+    }
+
+    private void assertResult(ErrorCode expected, int opcode, Object... fields) {
+        assertEquals(expected.code(), client.call(opcode, fields).error());
     }
 }

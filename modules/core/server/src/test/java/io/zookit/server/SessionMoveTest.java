@@ -113,7 +113,7 @@ class SessionMoveTest {
 
     @Test
     void missedEventsAreCheckedAgainstTheAclOfTheirTime() {
-        RawClient other = openPlainSession(ensemble.leader());
+        RawClient other = plainClient(ensemble.leader());
         other.create("/b", "", 0);
         setPermissions(other, Permissions.ALL & ~Permissions.READ);
         other.setData("/b", "hidden", -1);
@@ -133,7 +133,7 @@ class SessionMoveTest {
 
     @Test
     void anExpiredTokenAheadOfItsRenewalDoesNotDisturbTheReplay() {
-        openPlainSession(ensemble.leader()).call(OpCode.CREATE, body -> {
+        plainClient(ensemble.leader()).call(OpCode.CREATE, body -> {
             body.writeString("/token");
             body.writeBuffer(null);
             body.writeAcls(List.of(new Acl(Permissions.ALL, new Id("token", "alice"))));
@@ -191,7 +191,7 @@ class SessionMoveTest {
         assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
         assertEquals(
                 ErrorCode.NO_NODE.code(),
-                openPlainSession(initialMember).exists("/e/late", false).error());
+                plainClient(initialMember).exists("/e/late", false).error());
     }
 
     @Test
@@ -201,7 +201,7 @@ class SessionMoveTest {
         move(initialMember, 1);
         send(1, OpCode.RECONFIG, body -> body.writeRaw(new byte[20], 0, 20));
         assertEquals(Kind.CLOSE, nextNonHeartbeat(relay));
-        assertEquals(0, openPlainSession(initialMember).exists("/f", false).error());
+        assertEquals(0, plainClient(initialMember).exists("/f", false).error());
     }
 
     @Test
@@ -226,7 +226,7 @@ class SessionMoveTest {
 
     @Test
     void heartbeatsAdvanceTheCursorOfAnIdleSession() {
-        long zxid = openPlainSession(initialMember).create("/h", "", 0).zxid();
+        long zxid = plainClient(initialMember).create("/h", "", 0).zxid();
         for (int i = 0; readNotice(relay).zxid() < zxid; i++) {
             assertTrue(i < 10);
         }
@@ -252,7 +252,7 @@ class SessionMoveTest {
         return client;
     }
 
-    private RawClient openPlainSession(int member) {
+    private RawClient plainClient(int member) {
         RawClient client = connect(member);
         client.handshake(0, TIMEOUT_MILLIS, 0, new byte[16]);
         return client;
@@ -260,7 +260,7 @@ class SessionMoveTest {
 
     private RawClient attemptMove(int member, int attemptNumber) {
         // Opening a session brings the member up to date.
-        openPlainSession(member);
+        plainClient(member);
         RawClient client = connect(member);
         ConnectRequest request = new ConnectRequest(
                 protocolVersion, 0, TIMEOUT_MILLIS, session.sessionId(), session.password(), false, true);

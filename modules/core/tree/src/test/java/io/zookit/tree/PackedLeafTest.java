@@ -38,13 +38,13 @@ class PackedLeafTest extends DataTreeFixture {
     private record Proposal(TxnHeader header, Txn txn) {}
 
     /** A snapshot in progress, whose blocks are loaded into another tree. */
-    private static final class SnapshotCopy {
+    private static final class Copy {
         final DataTree tree;
         final TreeLoader loader;
         final BlockEncoder blocks;
         final SnapshotWalk walk;
 
-        SnapshotCopy(DataTree source, TreeOptions options) {
+        Copy(DataTree source, TreeOptions options) {
             tree = new DataTree(options);
             loader = tree.startLoad();
             blocks = new BlockEncoder(source.hashSalt(), new BlockDecoder(loader)::decode);
@@ -85,7 +85,7 @@ class PackedLeafTest extends DataTreeFixture {
             TreeModel model = atStart.copy();
             PendingTree pending = new PendingTree(current);
             Deque<Proposal> inFlight = new ArrayDeque<>();
-            SnapshotCopy copy = new SnapshotCopy(current, new TreeOptions(true, true, 99));
+            Copy copy = new Copy(current, new TreeOptions(true, true, 99));
             for (int txnsLeft = 6_000; txnsLeft > 0 || !inFlight.isEmpty(); txnsLeft--) {
                 if (txnsLeft > 0) {
                     zxid++;
@@ -162,7 +162,7 @@ class PackedLeafTest extends DataTreeFixture {
             }
         }
         TreeModel atStart = TreeModel.of(tree);
-        SnapshotCopy copy = new SnapshotCopy(tree, tree.options());
+        Copy copy = new Copy(tree, tree.options());
         copy.walk.step(10);
         apply(++zxid, delete("/gone"));
         assertMatches(atStart, copy.finish());
@@ -189,7 +189,7 @@ class PackedLeafTest extends DataTreeFixture {
         new Random(1).nextBytes(data);
         add(path, 0, OPEN);
         tree.apply(new TxnHeader(1, 0, -2, time), new Txn.SetData(OpCode.SET_DATA, path, data, -3), heard);
-        for (DataTree each : List.of(tree, new SnapshotCopy(tree, tree.options()).finish())) {
+        for (DataTree each : List.of(tree, new Copy(tree, tree.options()).finish())) {
             Znode node = each.find(path);
             assertEquals(packed, node instanceof PackedLeaf);
             assertEquals(new PersistedStat(1, -2, 1001, time, -3, 0, 0, 0, 1), node.persistedStat());
@@ -204,7 +204,7 @@ class PackedLeafTest extends DataTreeFixture {
             add("/" + i, 0, aclOf(i));
         }
         assertInstanceOf(ZnodeObject.class, tree.find("/" + (count - 1)));
-        DataTree copy = new SnapshotCopy(tree, tree.options()).finish();
+        DataTree copy = new Copy(tree, tree.options()).finish();
         for (int i = 0; i < count; i++) {
             assertEquals(aclOf(i), copy.find("/" + i).acl());
         }
@@ -214,11 +214,9 @@ class PackedLeafTest extends DataTreeFixture {
     @Test
     void digestsCanBeDisabledAndEnabledBetweenSnapshots() {
         add("/a", 10, OPEN);
-        DataTree without = new SnapshotCopy(tree, new TreeOptions(false, true)).finish();
+        DataTree without = new Copy(tree, new TreeOptions(false, true)).finish();
         assertEquals(0, without.digest());
-        assertEquals(
-                tree.digest(),
-                new SnapshotCopy(without, tree.options()).finish().digest());
+        assertEquals(tree.digest(), new Copy(without, tree.options()).finish().digest());
     }
 
     @Test
@@ -226,7 +224,7 @@ class PackedLeafTest extends DataTreeFixture {
         for (int i = 0; i < 50_000; i++) {
             add("/" + i, 100, OPEN);
         }
-        DataTree copy = new SnapshotCopy(tree, tree.options()).finish();
+        DataTree copy = new Copy(tree, tree.options()).finish();
         assertMatches(TreeModel.of(tree), copy);
         assertEquals(tree.heapBytes(HeapLayout.COMPACT), copy.heapBytes(HeapLayout.COMPACT));
     }
@@ -252,9 +250,7 @@ class PackedLeafTest extends DataTreeFixture {
 
     @Test
     void blocksWithoutASaltLeaveTheSaltOfTheTree() {
-        assertEquals(
-                7,
-                new SnapshotCopy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
+        assertEquals(7, new Copy(tree, new TreeOptions(true, true, 7)).finish().hashSalt());
     }
 
     @ParameterizedTest

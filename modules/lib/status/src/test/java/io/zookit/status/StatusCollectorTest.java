@@ -120,10 +120,10 @@ class StatusCollectorTest {
         EnsembleStatus status = collect("zk1:2181");
         assertEquals(EnsembleStatus.Health.DEGRADED, status.health());
         assertEquals(0, status.faultTolerance());
-        assertEquals(
-                List.of("Server 3 has a heap that is too small for the data, and does not count toward the fault"
-                        + " tolerance."),
-                status.problems());
+        assertProblems(
+                status,
+                "Server 3 has a heap that is too small for the data, and does not count toward the fault"
+                        + " tolerance.");
     }
 
     @Test
@@ -134,9 +134,7 @@ class StatusCollectorTest {
                 serving(1, "follower")
                         .set(Field.CERTIFICATE_SECONDS, 3 * 86_400)
                         .set(Field.RENEWAL_SECONDS, -1));
-        assertEquals(
-                List.of("Server 1 has a certificate that expires in 3 days."),
-                collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 1 has a certificate that expires in 3 days.");
         assertEquals(1, collect("zk1").faultTolerance());
         addZookit("zk1:2181", serving(1, "follower").set(Field.QUORUM_CERTIFICATE_SECONDS, -1));
         assertEquals(Health.DEGRADED, collect("zk1").health());
@@ -149,9 +147,7 @@ class StatusCollectorTest {
         MemberStatus.Builder member =
                 serving(1, "follower").set(Field.CERTIFICATE_PROBLEM, true).set(Field.PLUGIN_WARNINGS, "the cause");
         addZookit("zk1:2181", member);
-        assertEquals(
-                List.of("Server 1 has a certificate problem: the cause."),
-                collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 1 has a certificate problem: the cause.");
         assertEquals(1, collect("zk1").faultTolerance());
         addZookit("zk1:2181", member.set(Field.QUORUM_CERTIFICATE_REJECTED, true));
         assertEquals(0, collect("zk1").faultTolerance());
@@ -164,7 +160,7 @@ class StatusCollectorTest {
         EnsembleStatus status = collector.collect(
                 Endpoint.parseAll("zk1"),
                 (server, id) -> id == 3 ? WriteCheck.Result.TIMED_OUT : WriteCheck.Result.COMPLETED);
-        assertEquals(List.of("Server 3 did not complete a write in time."), status.problems());
+        assertProblems(status, "Server 3 did not complete a write in time.");
         assertEquals(0, status.faultTolerance());
     }
 
@@ -193,19 +189,11 @@ class StatusCollectorTest {
         addHealthyEnsemble();
         addZookit("zk1:2181", serving(1, "follower").set(Field.DIGEST, "mismatch"));
         addZookit("zk3:2181", serving(3, "follower").set(Field.DIGEST, "mismatch"));
-        assertEquals(
-                List.of(true, false, true),
-                collect("zk1").members().stream()
-                        .map(EnsembleStatus.Member::diverged)
-                        .toList());
+        assertEquals(List.of(true, false, true), divergedFlags(collect("zk1")));
         addZookit(
                 "zk2:2181",
                 serving(2, "leader").peer(1, PeerField.DIGEST_MAJORITY, true).peer(3, PeerField.DIGEST_MAJORITY, true));
-        assertEquals(
-                List.of(false, true, false),
-                collect("zk1").members().stream()
-                        .map(EnsembleStatus.Member::diverged)
-                        .toList());
+        assertEquals(List.of(false, true, false), divergedFlags(collect("zk1")));
     }
 
     private EnsembleStatus collect(String servers) throws InterruptedException {
@@ -334,7 +322,7 @@ class StatusCollectorTest {
         addZookit("zk2:2182", serving(2, "follower"));
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:down", states(status));
-        assertEquals(List.of("Server 3 is down (connection refused)."), status.problems());
+        assertProblems(status, "Server 3 is down (connection refused).");
         assertEquals(0, status.faultTolerance());
     }
 
@@ -373,8 +361,7 @@ class StatusCollectorTest {
         EnsembleStatus status = collect("zk1");
         assertEquals(2L, status.leader().orElseThrow().id());
         assertFalse(status.splitBrain());
-        assertEquals(
-                List.of("Server 1 also acts as a leader. If this persists, it is a split brain."), status.problems());
+        assertProblems(status, "Server 1 also acts as a leader. If this persists, it is a split brain.");
     }
 
     @Test
@@ -443,9 +430,7 @@ class StatusCollectorTest {
     void aServerThatLoadsItsDataIsStarting() throws InterruptedException {
         addHealthyEnsemble();
         network.servers.put("zk3:2181", command -> NOT_SERVING + "loading\u001b[2J 40%\n");
-        assertEquals(
-                List.of("Server 3 is starting (loading?[2J 40%)."),
-                collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 3 is starting (loading?[2J 40%).");
     }
 
     @Test
@@ -458,12 +443,11 @@ class StatusCollectorTest {
                 serving(3, "follower").set(Field.HEAP_HEADROOM_BYTES, 9).set(Field.HEAP_LIMIT_BYTES, 100));
         EnsembleStatus status = collect("zk1");
         assertEquals(Health.DEGRADED, status.health());
-        assertEquals(
-                List.of(
-                        "Server 1 has a digest mismatch: its data differs from the leader's.",
-                        "Server 1 has a full disk and rejects writes.",
-                        "Server 3 has a nearly full heap."),
-                status.problems());
+        assertProblems(
+                status,
+                "Server 1 has a digest mismatch: its data differs from the leader's.",
+                "Server 1 has a full disk and rejects writes.",
+                "Server 3 has a nearly full heap.");
     }
 
     @Test
@@ -535,13 +519,10 @@ class StatusCollectorTest {
         addZookit("zk3:2181", restricted(3, "follower"));
         assertEquals(Health.UNKNOWN, collect("zk1").health());
         addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "newer"));
-        assertEquals(
-                List.of("Server 3 reports the alarm newer."), collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 3 reports the alarm newer.");
         addZookit("zk3:2181", restricted(3, "follower").set(Field.ALARMS, "plugin_not_ready"));
         assertEquals(Health.DEGRADED, collect("zk1").health());
-        assertEquals(
-                List.of("Server 3 fails a readiness check; see its /readyz."),
-                collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 3 fails a readiness check; see its /readyz.");
     }
 
     @Test
@@ -553,11 +534,10 @@ class StatusCollectorTest {
             assertEquals(Health.UNAVAILABLE, status.health(), servers);
             assertEquals(true, status.fields().get("split_brain"));
             assertNull(status.faultTolerance());
-            assertEquals(
-                    List.of(
-                            "Server 1 leads the servers [1] in epoch 1005.",
-                            "Server 2 leads the servers [2, 3] in epoch 5."),
-                    status.problems());
+            assertProblems(
+                    status,
+                    "Server 1 leads the servers [1] in epoch 1005.",
+                    "Server 2 leads the servers [2, 3] in epoch 5.");
         }
         network.unreachableHosts.add("zk3");
         assertFalse(collect("zk2").splitBrain());
@@ -599,9 +579,7 @@ class StatusCollectorTest {
         addHealthyEnsemble();
         MemberStatus.Builder details = serving(3, "follower").set(Field.DIFFERING_SETTINGS, "skipACL (server 1)");
         addZookit("zk3:2181", details);
-        assertEquals(
-                List.of("Server 3 differs from other members in skipACL (server 1)."),
-                collect("zk1").problems());
+        assertProblems(collect("zk1"), "Server 3 differs from other members in skipACL (server 1).");
 
         addZookit("zk3:2181", restricted(3, "follower").conditions(details.build()));
         assertEquals(Health.DEGRADED, collect("zk1").health());
@@ -661,5 +639,13 @@ class StatusCollectorTest {
         assertEquals(Set.of(1L, 2L), collect("zk1").dependable());
         addZookit("zk1:2181", serving(1, "follower").set(Field.DISK_HEADROOM_BYTES, 0));
         assertEquals(Set.of(1L, 2L, 3L), collect("zk1").dependable());
+    }
+
+    private static void assertProblems(EnsembleStatus status, String... expected) {
+        assertEquals(List.of(expected), status.problems());
+    }
+
+    private static List<Boolean> divergedFlags(EnsembleStatus status) {
+        return status.members().stream().map(EnsembleStatus.Member::diverged).toList();
     }
 }

@@ -51,12 +51,13 @@ class KeyFormsTest {
     }
 
     private ServerTls open(String... settings) {
-        Map<String, String> given = new HashMap<>();
-        given.put("ssl.trustStore.location", directory.resolve("ca.pem").toString());
-        for (int i = 0; i < settings.length; i += 2) {
-            given.put("ssl." + settings[i], settings[i + 1]);
+        Map<String, String> values = new HashMap<>();
+        values.put("ssl.trustStore.location", directory.resolve("ca.pem").toString());
+        for (String setting : settings) {
+            String[] keyAndValue = setting.split("=", 2);
+            values.put("ssl." + keyAndValue[0], keyAndValue[1]);
         }
-        return ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), given), ServerClock.system());
+        return ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system());
     }
 
     private void assertServes(String... settings) throws Exception {
@@ -82,28 +83,25 @@ class KeyFormsTest {
 
     @Test
     void onePemFileWithEverything() throws Exception {
-        assertServes(
-                "keyStore.location",
-                file("server.pem", "a remark\n", server.getPrivateKeyPEM(), server.getCertificatePathPEM()));
+        assertServes("keyStore.location="
+                + file("server.pem", "a remark\n", server.getPrivateKeyPEM(), server.getCertificatePathPEM()));
     }
 
     @Test
     void theFilesOfASecretLoadUnchanged() throws Exception {
         KeyFiles.secret(directory.resolve("tls"), server, authority);
         String secret = directory.resolve("tls").toString();
-        assertServes("keyStore.location", secret, "trustStore.location", secret);
-        assertServes("keyStore.location", secret + "/tls.crt", "trustStore.location", secret + "/ca.crt");
+        assertServes("keyStore.location=" + secret, "trustStore.location=" + secret);
+        assertServes("keyStore.location=" + secret + "/tls.crt", "trustStore.location=" + secret + "/ca.crt");
     }
 
     @Test
     void traditionalKeyFormatsLoad() throws Exception {
-        assertServes(
-                "keyStore.location",
-                file("ec.pem", server.getCertificatePathPEM(), KeyFiles.oldKey(server, "EC PRIVATE KEY")));
+        assertServes("keyStore.location="
+                + file("ec.pem", server.getCertificatePathPEM(), KeyFiles.oldKey(server, "EC PRIVATE KEY")));
         X509Bundle rsa = KeyFiles.builder().rsa2048().subject("CN=rsa").buildIssuedBy(authority);
-        assertServes(
-                "keyStore.location",
-                file("rsa.pem", rsa.getCertificatePathPEM(), KeyFiles.oldKey(rsa, "RSA PRIVATE KEY")));
+        assertServes("keyStore.location="
+                + file("rsa.pem", rsa.getCertificatePathPEM(), KeyFiles.oldKey(rsa, "RSA PRIVATE KEY")));
     }
 
     @Test
@@ -120,9 +118,9 @@ class KeyFormsTest {
                         scheme, cipher.doFinal(server.getKeyPair().getPrivate().getEncoded()))
                 .getEncoded();
         String pem = file("e.pem", server.getCertificatePathPEM(), KeyFiles.pem("ENCRYPTED PRIVATE KEY", encrypted));
-        assertServes("keyStore.location", pem, "keyStore.password", "hunter2");
-        assertServes("keyStore.location", pem, "keyStore.passwordPath", file("password", "hunter2\n"));
-        assertTrue(refusal("keyStore.location", pem, "keyStore.password", "hunter22")
+        assertServes("keyStore.location=" + pem, "keyStore.password=hunter2");
+        assertServes("keyStore.location=" + pem, "keyStore.passwordPath=" + file("password", "hunter2\n"));
+        assertTrue(refusal("keyStore.location=" + pem, "keyStore.password=hunter22")
                 .contains("ssl.keyStore.password does not open it"));
     }
 
@@ -134,29 +132,21 @@ class KeyFormsTest {
             String trusted = KeyFiles.authorities(directory.resolve("ca-" + type), type, authority)
                     .toString();
             assertServes(
-                    "keyStore.location",
-                    keys,
-                    "keyStore.password",
-                    "changeit",
-                    "trustStore.location",
-                    trusted,
-                    "trustStore.password",
-                    "changeit");
+                    "keyStore.location=" + keys,
+                    "keyStore.password=changeit",
+                    "trustStore.location=" + trusted,
+                    "trustStore.password=changeit");
             assertServes(
-                    "keyStore.location", keys, "keyStore.password", "changeit", "keyStore.type", type.toLowerCase());
-            String wrong = refusal("keyStore.location", keys, "keyStore.password", "hunter2");
+                    "keyStore.location=" + keys, "keyStore.password=changeit", "keyStore.type=" + type.toLowerCase());
+            String wrong = refusal("keyStore.location=" + keys, "keyStore.password=hunter2");
             assertTrue(wrong.contains("the password does not open " + keys), wrong);
-            String noKey = refusal("keyStore.location", trusted, "keyStore.password", "changeit");
+            String noKey = refusal("keyStore.location=" + trusted, "keyStore.password=changeit");
             assertTrue(noKey.contains("no private key"), noKey);
             String noAuthority = refusal(
-                    "keyStore.location",
-                    keys,
-                    "keyStore.password",
-                    "changeit",
-                    "trustStore.location",
-                    keys,
-                    "trustStore.password",
-                    "changeit");
+                    "keyStore.location=" + keys,
+                    "keyStore.password=changeit",
+                    "trustStore.location=" + keys,
+                    "trustStore.password=changeit");
             assertTrue(noAuthority.contains("has no CA certificate"), noAuthority);
         }
     }
@@ -166,21 +156,21 @@ class KeyFormsTest {
         String missing = directory.resolve("none.pem").toString();
         assertEquals(
                 "ssl.keyStore.location: there is no file " + missing + ". Correct the path.",
-                refusal("keyStore.location", missing));
-        assertTrue(refusal("keyStore.location", file("empty.pem")).contains("is empty"));
-        assertTrue(refusal("keyStore.location", file("alone.pem", server.getCertificatePEM()))
+                refusal("keyStore.location=" + missing));
+        assertTrue(refusal("keyStore.location=" + file("empty.pem")).contains("is empty"));
+        assertTrue(refusal("keyStore.location=" + file("alone.pem", server.getCertificatePEM()))
                 .contains("there is no file " + directory.resolve("alone.key")));
-        assertTrue(refusal("keyStore.location", file("key.pem", server.getPrivateKeyPEM()))
+        assertTrue(refusal("keyStore.location=" + file("key.pem", server.getPrivateKeyPEM()))
                 .contains("has no certificate"));
-        assertTrue(refusal("keyStore.location", file("noise.p12", "noise")).contains("is not a valid PKCS12 store"));
+        assertTrue(refusal("keyStore.location=" + file("noise.p12", "noise")).contains("is not a valid PKCS12 store"));
         X509Bundle other = KeyFiles.issued("other", authority);
-        assertTrue(refusal("keyStore.location", file("two.pem", other.getPrivateKeyPEM(), server.getCertificatePEM()))
+        assertTrue(refusal("keyStore.location=" + file("two.pem", other.getPrivateKeyPEM(), server.getCertificatePEM()))
                 .contains("do not belong together"));
         X509Bundle rsa = KeyFiles.builder().rsa2048().subject("CN=rsa").buildIssuedBy(authority);
-        assertTrue(refusal("keyStore.location", file("kinds.pem", rsa.getPrivateKeyPEM(), server.getCertificatePEM()))
+        assertTrue(refusal("keyStore.location=" + file("kinds.pem", rsa.getPrivateKeyPEM(), server.getCertificatePEM()))
                 .contains("do not belong together"));
         String old = "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END RSA PRIVATE KEY-----\n";
-        assertTrue(refusal("keyStore.location", file("old.pem", server.getCertificatePEM(), old))
+        assertTrue(refusal("keyStore.location=" + file("old.pem", server.getCertificatePEM(), old))
                 .contains("openssl pkcs8 -topk8"));
         assertTrue(refusal().contains("ssl.keyStore.location: required for a TLS port"));
     }
@@ -191,24 +181,22 @@ class KeyFormsTest {
         String end = "\n-----END CERTIFICATE-----\n";
         String key = server.getPrivateKeyPEM();
         String broken = file("broken.pem", key, begin + "AA==AAAA" + end);
-        String message = refusal("keyStore.location", broken);
+        String message = refusal("keyStore.location=" + broken);
         assertTrue(
                 message.contains("a certificate in " + broken + " is corrupt or not supported (no base64: "), message);
         String open = file("open.pem", key, begin + "AA==\n" + begin + "AAAA" + end);
         assertEquals(
                 "ssl.keyStore.location: a certificate in " + open
                         + " is corrupt or not supported (its line -----END CERTIFICATE----- is missing).",
-                refusal("keyStore.location", open));
+                refusal("keyStore.location=" + open));
         String trusted = refusal(
-                "keyStore.location",
-                file("server.pem", key, server.getCertificatePEM()),
-                "trustStore.location",
-                broken);
+                "keyStore.location=" + file("server.pem", key, server.getCertificatePEM()),
+                "trustStore.location=" + broken);
         assertTrue(trusted.contains("ssl.trustStore.location: a certificate in " + broken), trusted);
 
         String chain = file("chain.crt", server.getCertificatePEM());
         file("chain.key", "-----BEGIN PRIVATE KEY-----\nAA==AAAA\n-----END PRIVATE KEY-----\n");
-        String ofKey = refusal("keyStore.location", chain);
+        String ofKey = refusal("keyStore.location=" + chain);
         assertTrue(ofKey.contains("the private key of " + chain + " is corrupt (no base64: "), ofKey);
     }
 
@@ -216,38 +204,37 @@ class KeyFormsTest {
     @Test
     void aCertificateWithoutItsFirstOrLastLineIsRejected() throws Exception {
         String keys = file("server.pem", server.getPrivateKeyPEM(), server.getCertificatePathPEM());
-        String whole = KeyFiles.authority("another").getCertificatePEM();
-        String first = whole.lines().findFirst().orElseThrow();
-        String last = whole.lines().reduce((before, line) -> line).orElseThrow();
-        String withoutLast = whole.replace(last, "");
-        String withoutFirst = whole.replace(first, "");
+        String complete = KeyFiles.authority("another").getCertificatePEM();
+        String first = complete.lines().findFirst().orElseThrow();
+        String last = complete.lines().reduce((before, line) -> line).orElseThrow();
+        String withoutLast = complete.replace(last, "");
+        String withoutFirst = complete.replace(first, "");
         String atTheEnd = file("end.pem", authority.getCertificatePEM(), withoutLast);
         String inTheMiddle = file("middle.pem", withoutLast, authority.getCertificatePEM());
         for (String trusted : List.of(atTheEnd, inTheMiddle)) {
             assertEquals(
                     "ssl.trustStore.location: a certificate in " + trusted + " is corrupt or not supported (its line "
                             + last + " is missing).",
-                    refusal("keyStore.location", keys, "trustStore.location", trusted));
+                    refusal("keyStore.location=" + keys, "trustStore.location=" + trusted));
         }
-        String begun = file("begun.pem", authority.getCertificatePEM(), withoutFirst);
-        String message = refusal("keyStore.location", keys, "trustStore.location", begun);
+        String withoutBegin = file("begun.pem", authority.getCertificatePEM(), withoutFirst);
+        String message = refusal("keyStore.location=" + keys, "trustStore.location=" + withoutBegin);
         assertTrue(
-                message.contains(begun + " is corrupt or not supported (its line " + first + " is missing)"), message);
+                message.contains(withoutBegin + " is corrupt or not supported (its line " + first + " is missing)"),
+                message);
         String chain = file("chain.pem", server.getPrivateKeyPEM(), server.getCertificatePEM(), withoutLast);
-        assertTrue(refusal("keyStore.location", chain)
+        assertTrue(refusal("keyStore.location=" + chain)
                 .contains("a certificate in " + chain + " is corrupt or not supported"));
         assertServes(
-                "keyStore.location",
-                keys,
-                "trustStore.location",
-                file("twice.pem", authority.getCertificatePEM(), last));
+                "keyStore.location=" + keys,
+                "trustStore.location=" + file("twice.pem", authority.getCertificatePEM(), last));
     }
 
     @Test
     void truncatedPrivateKeyIsNotReportedAsMissing() throws Exception {
         String key = server.getPrivateKeyPEM().replace("-----END PRIVATE KEY-----", "");
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
-        String message = refusal("keyStore.location", keys);
+        String message = refusal("keyStore.location=" + keys);
         assertTrue(
                 message.contains("the private key of " + keys + " is corrupt (its line -----END PRIVATE KEY-----"),
                 message);
@@ -260,9 +247,8 @@ class KeyFormsTest {
         content.writeBytes(authority.getCertificate().getEncoded());
         content.writeBytes(new byte[] {0x30, 0x00});
         assertServes(
-                "keyStore.location",
-                file("server.pem", server.getPrivateKeyPEM(), server.getCertificatePathPEM()),
-                "trustStore.location",
-                file("trusted.pem", KeyFiles.pem("TRUSTED CERTIFICATE", content.toByteArray())));
+                "keyStore.location=" + file("server.pem", server.getPrivateKeyPEM(), server.getCertificatePathPEM()),
+                "trustStore.location="
+                        + file("trusted.pem", KeyFiles.pem("TRUSTED CERTIFICATE", content.toByteArray())));
     }
 }

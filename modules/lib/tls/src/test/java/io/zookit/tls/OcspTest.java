@@ -29,14 +29,11 @@ class OcspTest {
     void aRevokedCertificateIsRefused() throws Exception {
         X509Bundle authority = KeyFiles.authority("authority");
         KeyFiles.secret(directory, KeyFiles.issued("server", authority), authority);
-        ServerTls server = ServerTls.open(
-                PluginUnderTest.settings(
-                        ServerTls.settings("ssl."),
-                        Map.of(
-                                "ssl.keyStore.location", directory.toString(),
-                                "ssl.trustStore.location", directory.toString(),
-                                "ssl.ocsp", "true")),
-                ServerClock.system());
+        String files = directory.toString();
+        Map<String, String> values =
+                Map.of("ssl.keyStore.location", files, "ssl.trustStore.location", files, "ssl.ocsp", "true");
+        ServerTls server =
+                ServerTls.open(PluginUnderTest.settings(ServerTls.settings("ssl."), values), ServerClock.system());
         X509Bundle unverifiable;
         try (OcspResponder responder = new OcspResponder(authority)) {
             unverifiable = responder.issue("unverifiable");

@@ -65,9 +65,7 @@ class RenewalTest {
     }
 
     private void start(Map<String, String> settings) {
-        Map<String, String> values = new HashMap<>(settings);
-        values.put("ssl.keyStore.location", directory.toString());
-        values.put("ssl.trustStore.location", directory.toString());
+        Map<String, String> values = withStores(directory, settings);
         quorumTls = PeerTls.open(PluginUnderTest.settings(PeerTls.settings(), Map.copyOf(values)), clock);
         quorumTls.check(HOST);
         values.put("sslQuorum", "true");
@@ -110,14 +108,9 @@ class RenewalTest {
         assertEquals(
                 expected.getCertificate(),
                 clientPortTls.material().orElseThrow().chain().get(0));
-        assertEquals(
-                Duration.between(
-                                        quorumTls.health().now(),
-                                        expected.getCertificate().getNotAfter().toInstant())
-                                .toHours()
-                        / 24.0,
-                quorumTls.certificateDays(),
-                0.1);
+        Instant expiry = expected.getCertificate().getNotAfter().toInstant();
+        Duration remaining = Duration.between(quorumTls.health().now(), expiry);
+        assertEquals(remaining.toHours() / 24.0, quorumTls.certificateDays(), 0.1);
     }
 
     private void assertHealthy() {
@@ -190,28 +183,25 @@ class RenewalTest {
         assertHealthy();
     }
 
-    private enum RotationStep {
-        TRUST_BOTH,
-        TRUST_NEW,
-        NEW_LEAF
-    }
-
     @Test
     void theFilesOfACaRotationMayArriveInAnyOrder() throws Exception {
         X509Bundle next = leaf(200).buildIssuedBy(nextRoot);
-        for (List<RotationStep> order : List.of(
-                List.of(RotationStep.TRUST_BOTH, RotationStep.NEW_LEAF, RotationStep.TRUST_NEW),
-                List.of(RotationStep.NEW_LEAF, RotationStep.TRUST_BOTH, RotationStep.TRUST_NEW),
-                List.of(RotationStep.TRUST_BOTH, RotationStep.TRUST_NEW, RotationStep.NEW_LEAF),
-                List.of(RotationStep.TRUST_NEW, RotationStep.NEW_LEAF),
-                List.of(RotationStep.NEW_LEAF, RotationStep.TRUST_NEW))) {
-            for (RotationStep step : order) {
-                switch (step) {
-                    case TRUST_BOTH -> trust(root, nextRoot);
-                    case TRUST_NEW -> trust(nextRoot);
-                    case NEW_LEAF -> install(next);
-                }
-                assertFalse(quorumTls.isRejected(), order::toString);
+        Map<String, Executable> steps = Map.of(
+                "trust both",
+                () -> trust(root, nextRoot),
+                "trust new",
+                () -> trust(nextRoot),
+                "new leaf",
+                () -> install(next));
+        for (String order : List.of(
+                "trust both, new leaf, trust new",
+                "new leaf, trust both, trust new",
+                "trust both, trust new, new leaf",
+                "trust new, new leaf",
+                "new leaf, trust new")) {
+            for (String step : order.split(", ")) {
+                assertDoesNotThrow(steps.get(step));
+                assertFalse(quorumTls.isRejected(), order);
             }
             assertInUse(next);
             assertHealthy();
@@ -223,15 +213,7 @@ class RenewalTest {
 
     @Test
     void aClientPortWithItsOwnStoresMayUseAnotherCaThanItsClients() throws Exception {
-        clientPortTls = ServerTls.open(
-                PluginUnderTest.settings(
-                        ServerTls.settings("ssl."),
-                        Map.of(
-                                "ssl.keyStore.location",
-                                directory.toString(),
-                                "ssl.trustStore.location",
-                                directory.toString())),
-                clock);
+        clientPortTls = clientPort(Map.of());
         X509Bundle web =
                 certificate("public", 200).addExtendedKeyUsageServerAuth().buildIssuedBy(nextRoot);
         install(web);
@@ -303,8 +285,10 @@ class RenewalTest {
         writeAndRefresh("ca.crl", "text");
         assertContains("ca.crl is not a certificate revocation list", refusal(() -> start(Map.of())));
         assertContains("ca.crl is not", refusal(() -> start(Map.of("ssl.clientAuth", "none"))));
-        assertContains("ca.crl is not", refusal(() -> clientPort("want")));
-        assertContains("ca.crl is not", clientPort("none").health().reloadFailure());
+        assertContains("ca.crl is not", refusal(() -> clientPort(Map.of("ssl.clientAuth", "want"))));
+        assertContains(
+                "ca.crl is not",
+                clientPort(Map.of("ssl.clientAuth", "none")).health().reloadFailure());
 
         writeAndRefresh("ca.crl", "\n");
         start(Map.of());
@@ -323,15 +307,16 @@ class RenewalTest {
         return Optional.ofNullable(assertThrows(SettingException.class, start).getMessage());
     }
 
-    private ServerTls clientPort(String clientAuth) {
+    private ServerTls clientPort(Map<String, String> settings) {
         return ServerTls.open(
-                PluginUnderTest.settings(
-                        ServerTls.settings("ssl."),
-                        Map.of(
-                                "ssl.keyStore.location", directory.toString(),
-                                "ssl.trustStore.location", directory.toString(),
-                                "ssl.clientAuth", clientAuth)),
-                clock);
+                PluginUnderTest.settings(ServerTls.settings("ssl."), withStores(directory, settings)), clock);
+    }
+
+    private static Map<String, String> withStores(Path files, Map<String, String> settings) {
+        Map<String, String> values = new HashMap<>(settings);
+        values.put("ssl.keyStore.location", files.toString());
+        values.put("ssl.trustStore.location", files.toString());
+        return values;
     }
 
     @Test
@@ -356,14 +341,8 @@ class RenewalTest {
     }
 
     private static ClientTls client(Path files, String crl) {
-        return ClientTls.open(
-                PluginUnderTest.settings(
-                        ClientTls.settings("ssl."),
-                        Map.of(
-                                "ssl.keyStore.location", files.toString(),
-                                "ssl.trustStore.location", files.toString(),
-                                "ssl.crl", crl)),
-                "ssl.");
+        Map<String, String> values = withStores(files, Map.of("ssl.crl", crl));
+        return ClientTls.open(PluginUnderTest.settings(ClientTls.settings("ssl."), values), "ssl.");
     }
 
     @Test

@@ -114,21 +114,9 @@ class CapturedElectionTest {
                 new ElectionNotification(
                         PeerState.FOLLOWING, 2, 0x300000004L, 5, 3, ElectionNotification.WITHOUT_VERSION, null),
                 oldest);
-        ElectionNotification unversioned = read(ByteBuffer.allocate(40)
-                .putInt(0)
-                .putLong(2)
-                .putLong(7)
-                .putLong(5)
-                .putLong(6)
-                .putInt(0x77));
+        ElectionNotification unversioned = read(notificationStart(40, 0).putInt(0x77));
         assertEquals(new ElectionNotification(PeerState.LOOKING, 2, 7, 5, 6, 0, null), unversioned);
-        ByteBuffer first = ByteBuffer.allocate(44)
-                .putInt(3)
-                .putLong(2)
-                .putLong(7)
-                .putLong(5)
-                .putLong(6)
-                .putInt(1);
+        ByteBuffer first = notificationStart(44, 3).putInt(1);
         assertEquals(new ElectionNotification(PeerState.OBSERVING, 2, 7, 5, 6, 1, null), read(first));
     }
 
@@ -139,13 +127,7 @@ class CapturedElectionTest {
             Arrays.fill(bytes, (byte) 0xee);
             assertThrows(WireFormatException.class, () -> ElectionNotification.read(JuteReader.of(bytes)));
         }
-        ByteBuffer config = ByteBuffer.allocate(44)
-                .putInt(0)
-                .putLong(2)
-                .putLong(7)
-                .putLong(5)
-                .putLong(6)
-                .putInt(2);
+        ByteBuffer config = notificationStart(44, 0).putInt(2);
         config.putInt(40, 1000);
         assertThrows(WireFormatException.class, () -> read(config));
     }
@@ -175,5 +157,11 @@ class CapturedElectionTest {
         try (InputStream in = CapturedElectionTest.class.getResourceAsStream("/vectors/election/" + file)) {
             return in.readAllBytes();
         }
+    }
+
+    /** Starts a notification with a state, leader 2, zxid 7, round 5 and epoch 6. The caller appends the version. */
+    private static ByteBuffer notificationStart(int capacity, int state) {
+        ByteBuffer bytes = ByteBuffer.allocate(capacity).putInt(state);
+        return bytes.putLong(2).putLong(7).putLong(5).putLong(6);
     }
 }

@@ -43,8 +43,7 @@ class CapturedExchangeTest {
 
     @Test
     void aFollowerAppliesADiff() throws IOException {
-        History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        RecordingServer server = replayAsLearner("follower-diff-15txns", 2, new StoredState(1, 1, history), false);
+        RecordingServer server = replayAsLearner("follower-diff-15txns", 2, firstEpochUpTo(13), false);
         assertEquals(Zxid.of(2, 15), server.node.committedZxid());
         assertEquals(15, server.appended.size());
     }
@@ -73,9 +72,8 @@ class CapturedExchangeTest {
 
     @Test
     void aFollowerForwardsRequestsAndGetsResponses() throws IOException {
-        History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        RecordingServer server = replayAsLearner(
-                "follower-requests-sync-sessionmoved-revalidate", 1, new StoredState(1, 1, history), false);
+        RecordingServer server =
+                replayAsLearner("follower-requests-sync-sessionmoved-revalidate", 1, firstEpochUpTo(13), false);
         assertEquals(Zxid.of(2, 15), server.node.committedZxid());
         assertEquals(1, server.synced);
         assertEquals(List.of("1000011519d7777 false"), server.revalidated);
@@ -83,9 +81,7 @@ class CapturedExchangeTest {
 
     @Test
     void observerAppliesADiffAndReceivesCommits() throws IOException {
-        History history = new History(0, Zxid.of(1, 6), List.of(Zxid.of(1, 6)));
-        RecordingServer server =
-                replayAsLearner("observer-diff-inform-revalidate", 4, new StoredState(1, 1, history), false);
+        RecordingServer server = replayAsLearner("observer-diff-inform-revalidate", 4, firstEpochUpTo(6), false);
         assertEquals(Zxid.of(2, 15), server.node.committedZxid());
         assertEquals(PeerState.OBSERVING, server.node.state());
         assertEquals(1, server.synced);
@@ -152,6 +148,10 @@ class CapturedExchangeTest {
                 info.serverId(),
                 info.protocolVersion() & ~(LearnerInfo.SESSION_FENCING | LearnerInfo.BLOCK_TRANSFER),
                 0);
+    }
+
+    private static StoredState firstEpochUpTo(int counter) {
+        return new StoredState(1, 1, new History(0, Zxid.of(1, counter), List.of(Zxid.of(1, counter))));
     }
 
     private static List<QuorumMessage> acks(List<QuorumMessage> messages) {
@@ -239,8 +239,7 @@ class CapturedExchangeTest {
     /** Returns server 3 at the start of the second epoch, with the captured leader's history of the first. */
     private static RecordingServer leaderOfSecondEpoch() throws IOException {
         RecordingServer server = new RecordingServer(false);
-        History history = new History(0, Zxid.of(1, 13), List.of(Zxid.of(1, 13)));
-        server.start(LEADER, membershipOf("follower-diff-15txns.s2c.bin"), new StoredState(1, 1, history));
+        server.start(LEADER, membershipOf("follower-diff-15txns.s2c.bin"), firstEpochUpTo(13));
         for (QuorumMessage message : messages(captured("observer-diff-inform-revalidate.s2c.bin"))) {
             if (message instanceof QuorumMessage.Proposal proposal) {
                 server.onDisk.put(proposal.zxid(), proposal.txn());

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,14 +54,7 @@ class LoadDriverTest {
     void setsGoRoundOverTheZnodesThatLoadHasMade() throws Exception {
         ScriptedServer server = new ScriptedServer(Script.HONEST);
         try (server) {
-            LoadPlan plan = new LoadPlan(
-                    List.of(server.address()),
-                    List.of(ProcessHandle.current().pid()),
-                    Scenario.parse("set-5-2x4"),
-                    0,
-                    7,
-                    Duration.ZERO,
-                    Duration.ofMillis(50));
+            LoadPlan plan = plan(server, "set-5-2x4", 7, Duration.ZERO, Duration.ofMillis(50));
             LoadDriver.load(plan);
             assertEquals(1 + 1 + 2 + 2 * 7, server.znodes().size());
             LoadResult result = LoadDriver.measure(plan);
@@ -76,14 +70,7 @@ class LoadDriverTest {
     void multiSetsTheConfiguredNumberOfZnodes() throws Exception {
         ScriptedServer server = new ScriptedServer(Script.HONEST);
         try (server) {
-            LoadPlan plan = new LoadPlan(
-                    List.of(server.address()),
-                    List.of(ProcessHandle.current().pid()),
-                    Scenario.parse("multi-5-1x2"),
-                    0,
-                    20,
-                    Duration.ZERO,
-                    Duration.ofMillis(50));
+            LoadPlan plan = plan(server, "multi-5-1x2", 20, Duration.ZERO, Duration.ofMillis(50));
             LoadDriver.load(plan);
             server.znodes().replaceAll((path, data) -> path.startsWith("/load/0000/") ? new byte[0] : data);
             LoadResult result = LoadDriver.measure(plan);
@@ -107,30 +94,23 @@ class LoadDriverTest {
 
     @Test
     void responsesMayBeFragmented() throws Exception {
-        byte[][] kept = new byte[1][];
-        Script halves = (number, reply) -> {
+        byte[][] withheld = new byte[1][];
+        Script fragmenting = (number, reply) -> {
             // The second half of each reply goes with the next one; every third request gets all that is due.
             if (number < 3) {
                 return reply;
             }
-            byte[] before = kept[0] == null ? new byte[0] : kept[0];
+            byte[] before = withheld[0] == null ? new byte[0] : withheld[0];
             int cut = number % 3 == 0 ? reply.length : 7;
-            kept[0] = Arrays.copyOfRange(reply, cut, reply.length);
+            withheld[0] = Arrays.copyOfRange(reply, cut, reply.length);
             return ByteBuffer.allocate(before.length + cut)
                     .put(before)
                     .put(reply, 0, cut)
                     .array();
         };
-        try (ScriptedServer server = new ScriptedServer(halves)) {
-            LoadPlan plan = new LoadPlan(
-                    List.of(server.address()),
-                    List.of(ProcessHandle.current().pid()),
-                    Scenario.parse("create-100-1x6"),
-                    0,
-                    // With the two creates of directories a multiple of three.
-                    301,
-                    Duration.ZERO,
-                    Duration.ZERO);
+        try (ScriptedServer server = new ScriptedServer(fragmenting)) {
+            // The 301 znodes and their two directories make the number of requests a multiple of three.
+            LoadPlan plan = plan(server, "create-100-1x6", 301, Duration.ZERO, Duration.ZERO);
             LoadDriver.load(plan);
             assertEquals(304, server.znodes().size());
         }
@@ -158,15 +138,11 @@ class LoadDriverTest {
         }
     }
 
-    private interface Change {
-        void apply(ByteBuffer reply);
-    }
-
-    /** Spoils the twentieth reply of each connection. */
-    private static void assertFails(String message, Change change) throws Exception {
+    /** Corrupts the twentieth reply of each connection. */
+    private static void assertFails(String message, Consumer<ByteBuffer> change) throws Exception {
         Script script = (number, reply) -> {
             if (number == 20) {
-                change.apply(ByteBuffer.wrap(reply));
+                change.accept(ByteBuffer.wrap(reply));
             }
             return reply;
         };
@@ -178,14 +154,13 @@ class LoadDriverTest {
     }
 
     private static LoadPlan plan(ScriptedServer server, String scenario) {
-        Scenario parsed = Scenario.parse(scenario);
-        return new LoadPlan(
-                List.of(server.address()),
-                List.of(ProcessHandle.current().pid()),
-                parsed,
-                0,
-                parsed.inFlight(),
-                Duration.ofMillis(20),
-                Duration.ofMillis(100));
+        return plan(
+                server, scenario, Scenario.parse(scenario).inFlight(), Duration.ofMillis(20), Duration.ofMillis(100));
+    }
+
+    private static LoadPlan plan(
+            ScriptedServer server, String scenario, int znodes, Duration warmUp, Duration measured) {
+        List<Long> pids = List.of(ProcessHandle.current().pid());
+        return new LoadPlan(List.of(server.address()), pids, Scenario.parse(scenario), 0, znodes, warmUp, measured);
     }
 }

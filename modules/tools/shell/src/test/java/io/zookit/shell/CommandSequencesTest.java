@@ -47,6 +47,14 @@ class CommandSequencesTest {
                 List.of("-server", server.connectString()), Map.of(), NO_TERMINAL, in, printer(out), printer(err));
     }
 
+    private int runWithArguments(List<String> arguments, Settings settings) throws IOException {
+        return Main.run(arguments, Map.of(), settings, InputStream.nullInputStream(), printer(out), printer(err));
+    }
+
+    private void assertStderr(String... expected) {
+        assertEquals(List.of(expected), lines(err));
+    }
+
     private static PrintStream printer(ByteArrayOutputStream bytes) {
         return new PrintStream(bytes, true, StandardCharsets.UTF_8);
     }
@@ -60,12 +68,10 @@ class CommandSequencesTest {
         server.close();
         server = new LocalServer(directory, Map.of("limits.dataBytes", "1"));
         run("create /a x");
-        assertEquals(
-                List.of(
-                        "KeeperErrorCode = APIError for /a",
-                        "API_ERROR: /a: the server refused the write because of its data limit, or a lack of"
-                                + " disk space or memory."),
-                lines(err));
+        assertStderr(
+                "KeeperErrorCode = APIError for /a",
+                "API_ERROR: /a: the server refused the write because of its data limit, or a lack of"
+                        + " disk space or memory.");
     }
 
     @Test
@@ -78,18 +84,16 @@ class CommandSequencesTest {
                 "connect localhost:port",
                 "getEphemerals");
         assertEquals(0, exitCode);
-        assertEquals(
-                List.of(
-                        "Created /here",
-                        "Path must not end with / character",
-                        "Path must not end with / character",
-                        "-v needs a smaller number than 99999999999",
-                        "localhost:port: port is not a valid port"),
-                lines(err));
+        assertStderr(
+                "Created /here",
+                "Path must not end with / character",
+                "Path must not end with / character",
+                "-v needs a smaller number than 99999999999",
+                "localhost:port: port is not a valid port");
         assertTrue(lines(out).contains("[/here]"), out.toString(StandardCharsets.UTF_8));
     }
 
-    private List<String> results() {
+    private List<String> outputAfterConnect() {
         return lines(out).stream()
                 .dropWhile(line -> !line.startsWith("WatchedEvent"))
                 .skip(1)
@@ -100,7 +104,7 @@ class CommandSequencesTest {
     @Test
     void valuesAreStoredWholeAndTheLastLineIsTheLastResult() throws IOException {
         run("create /a", "set /a -- 100", "get /a", "set /a -- -s", "get /a", "set /a \"{\\\"k\\\": 1}\"", "get /a");
-        assertEquals(List.of("100", "-s", "{\"k\": 1}"), results());
+        assertEquals(List.of("100", "-s", "{\"k\": 1}"), outputAfterConnect());
     }
 
     @Test
@@ -120,7 +124,7 @@ class CommandSequencesTest {
         }
         out.reset();
         assertEquals(0, run("get /a", "ls /a", "set /a new 0", "get /a"));
-        assertEquals(List.of("old", "[]", "new"), results());
+        assertEquals(List.of("old", "[]", "new"), outputAfterConnect());
     }
 
     @Test
@@ -128,9 +132,8 @@ class CommandSequencesTest {
         run("create -p /app/a");
         Settings terminal = new Settings(true, false, "vi", null, "");
         for (String path : List.of("", "/app/", "/app//a")) {
-            List<String> words = List.of("-server", server.connectString(), "deleteall", path);
-            InputStream in = InputStream.nullInputStream();
-            assertEquals(Main.EXIT_FAILED, Main.run(words, Map.of(), terminal, in, printer(out), printer(err)), path);
+            List<String> arguments = List.of("-server", server.connectString(), "deleteall", path);
+            assertEquals(Main.EXIT_FAILED, runWithArguments(arguments, terminal), path);
             assertEquals(Main.EXIT_FAILED, run("cd /app", "deleteall '" + path + "'"), path);
         }
         assertEquals(0, run("cd /app", "cd /", "get app/a"));
@@ -141,20 +144,17 @@ class CommandSequencesTest {
         assertEquals(
                 0,
                 run("connect " + server.connectString() + "/x/y", "ls /a", "create -p /a/b 1", "get /a/c", "get /a/b"));
-        assertEquals(
-                List.of(
-                        "Node does not exist: /a",
-                        "The chroot /x/y does not exist. To create it, run: create -p /",
-                        "Created /a/b",
-                        "Node does not exist: /a/c"),
-                lines(err));
+        assertStderr(
+                "Node does not exist: /a",
+                "The chroot /x/y does not exist. To create it, run: create -p /",
+                "Created /a/b",
+                "Node does not exist: /a/c");
     }
 
     @Test
     void helpOptionPrintsTheUsageWithoutConnecting() throws IOException {
-        List<String> words = List.of("-server", server.connectString(), "--help");
-        assertEquals(
-                0, Main.run(words, Map.of(), NO_TERMINAL, InputStream.nullInputStream(), printer(out), printer(err)));
+        List<String> arguments = List.of("-server", server.connectString(), "--help");
+        assertEquals(0, runWithArguments(arguments, NO_TERMINAL));
         assertTrue(lines(out).get(0).startsWith("Usage: "), lines(out).get(0));
     }
 
@@ -174,17 +174,15 @@ class CommandSequencesTest {
                 assertTrue(Thread.interrupted());
             }
         }
-        assertEquals(
-                List.of("Interrupted.", "Interrupted.", "Interrupted.", ErrorMessages.MAY_HAVE_HAPPENED), lines(err));
+        assertStderr("Interrupted.", "Interrupted.", "Interrupted.", ErrorMessages.MAY_HAVE_HAPPENED);
     }
 
     /** Otherwise the data would be stored without its non-ASCII characters. */
     @Test
     void aCommandWithUndecodableCharactersIsRefused() throws IOException {
-        List<String> words = List.of("-server", server.connectString(), "create", "/a", "gr\uFFFD\uFFFDe");
-        InputStream in = InputStream.nullInputStream();
+        List<String> arguments = List.of("-server", server.connectString(), "create", "/a", "gr\uFFFD\uFFFDe");
 
-        assertEquals(Main.EXIT_FAILED, Main.run(words, Map.of(), NO_TERMINAL, in, printer(out), printer(err)));
+        assertEquals(Main.EXIT_FAILED, runWithArguments(arguments, NO_TERMINAL));
         assertTrue(lines(err).get(0).contains("LC_ALL"), err.toString(StandardCharsets.UTF_8));
         assertEquals(Main.EXIT_FAILED, run("create /a gr\uFFFDe"));
         assertEquals(Main.EXIT_FAILED, run("get /a"));
@@ -262,23 +260,16 @@ class CommandSequencesTest {
 
     @Test
     void aMistypedCommandAtATerminalGetsOneLine() throws IOException {
-        List<String> words = List.of("-server", server.connectString(), "lss");
+        List<String> arguments = List.of("-server", server.connectString(), "lss");
         Settings terminal = new Settings(true, false, "vi", null, "");
-        assertEquals(
-                Main.EXIT_UNKNOWN_COMMAND,
-                Main.run(words, Map.of(), terminal, InputStream.nullInputStream(), printer(out), printer(err)));
-        assertEquals(List.of("Command not found: lss. Run help to list the commands."), lines(err));
+        assertEquals(Main.EXIT_UNKNOWN_COMMAND, runWithArguments(arguments, terminal));
+        assertStderr("Command not found: lss. Run help to list the commands.");
     }
 
     @Test
     void aQuotaIsProtectedLikeTheQuotaDirectory() throws IOException {
-        assertEquals(
-                0,
-                run(
-                        "addauth digest ann:secret",
-                        "create /a",
-                        "setAcl /zookeeper/quota auth::cdrw,world:anyone:r",
-                        "setquota -n 5 /a"));
+        String restrictQuotas = "setAcl /zookeeper/quota auth::cdrw,world:anyone:r";
+        assertEquals(0, run("addauth digest ann:secret", "create /a", restrictQuotas, "setquota -n 5 /a"));
         assertEquals(Main.EXIT_FAILED, run("setquota -n 500 /a"));
         assertEquals(Main.EXIT_FAILED, run("delete /zookeeper/quota/a/zookeeper_limits"));
         assertEquals(0, run("addauth digest ann:secret", "delquota /a"));

@@ -200,14 +200,8 @@ class DamageSweepTest {
                 assertEquals(readEverything(create(kind, disk)), viewed);
                 assertTrue(file.equals(newest) || !viewed.equals(CORRUPT), "only the newest log file can fail open");
                 if (!file.endsWith("value.other")) {
-                    assertArrayEquals(
-                            VALUE,
-                            create(kind, disk)
-                                    .archive()
-                                    .orElseThrow()
-                                    .values()
-                                    .orElseThrow()
-                                    .get("other"));
+                    StorageArchive archive = create(kind, disk).archive().orElseThrow();
+                    assertArrayEquals(VALUE, archive.values().orElseThrow().get("other"));
                 }
             });
         }

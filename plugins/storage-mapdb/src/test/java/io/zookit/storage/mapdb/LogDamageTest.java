@@ -94,10 +94,8 @@ final class LogDamageTest {
             int sealBytes = file.equals(Storages.logFile(7)) ? FrameLayout.HEADER_BYTES : 0;
             for (int offset = 0; offset < usedLength(content) - sealBytes; offset++) {
                 disk.flip(file, offset);
-                CorruptStorageException e = assertThrows(
-                        CorruptStorageException.class,
-                        () -> readAll(disk),
-                        "a changed byte at " + offset + " of " + file);
+                String change = "a changed byte at " + offset + " of " + file;
+                CorruptStorageException e = assertThrows(CorruptStorageException.class, () -> readAll(disk), change);
                 assertTrue(e.getMessage().contains(file.toString()), e.getMessage());
                 assertTrue(e.getMessage().contains("offset "), e.getMessage());
                 disk.content(file, content);

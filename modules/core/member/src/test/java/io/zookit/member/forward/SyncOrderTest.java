@@ -34,34 +34,19 @@ class SyncOrderTest {
         fixture.commit();
         fixture.replies.flush();
 
-        List<String> sentAfterConnect = client.transport.frames().stream()
-                .skip(1)
-                .map(SyncOrderTest::describe)
-                .toList();
-        assertEquals(
-                List.of(
-                        response(1, ErrorCode.OK.code()),
-                        response(2, ErrorCode.NO_NODE.code()),
-                        event(WatchEventType.NODE_CREATED.code()),
-                        response(1, ErrorCode.OK.code())),
-                sentAfterConnect,
-                "sync, exists, watch event, create");
+        List<ByteBuffer> frames = client.transport.frames();
+        assertEquals(5, frames.size(), "connect, sync, exists, watch event, create");
+        assertHeader(1, ErrorCode.OK, frames.get(1));
+        assertHeader(2, ErrorCode.NO_NODE, frames.get(2));
+        assertHeader(Xid.NOTIFICATION, ErrorCode.OK, frames.get(3));
+        assertEquals(WatchEventType.NODE_CREATED.code(), frames.get(3).getInt(ReplyHeader.BYTES));
+        assertHeader(1, ErrorCode.OK, frames.get(4));
         assertEquals(0, client.connection.waitingCount());
         assertEquals(0, fixture.state.watches().watchCount());
     }
 
-    /** Formats a frame, which starts with the xid, the zxid and the error code. An event continues with its type. */
-    private static String describe(ByteBuffer frame) {
-        int xid = frame.getInt(0);
-        int errorCode = frame.getInt(Integer.BYTES + Long.BYTES);
-        return xid == Xid.NOTIFICATION ? event(frame.getInt(ReplyHeader.BYTES)) : response(xid, errorCode);
-    }
-
-    private static String event(int type) {
-        return "event " + type;
-    }
-
-    private static String response(int xid, int errorCode) {
-        return "xid " + xid + ", error " + errorCode;
+    private static void assertHeader(int xid, ErrorCode error, ByteBuffer frame) {
+        assertEquals(xid, frame.getInt(0));
+        assertEquals(error.code(), frame.getInt(ReplyHeader.BYTES - Integer.BYTES));
     }
 }

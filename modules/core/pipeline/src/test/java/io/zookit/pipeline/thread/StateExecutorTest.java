@@ -134,19 +134,15 @@ class StateExecutorTest {
         int itemsPerThread = 50_000;
         CountDownLatch ended = new CountDownLatch(threads);
         for (int t = 0; t < threads; t++) {
-            boolean inline = t % 2 == 0;
-            new Thread(() -> {
-                        for (int i = 0; i < itemsPerThread; i++) {
-                            submitted.add(i);
-                            if (inline) {
-                                executor.runInline();
-                            } else {
-                                executor.schedule();
-                            }
-                        }
-                        ended.countDown();
-                    })
-                    .start();
+            Runnable notify = t % 2 == 0 ? executor::runInline : executor::schedule;
+            Runnable producer = () -> {
+                for (int i = 0; i < itemsPerThread; i++) {
+                    submitted.add(i);
+                    notify.run();
+                }
+                ended.countDown();
+            };
+            new Thread(producer).start();
         }
         assertTrue(ended.await(60, TimeUnit.SECONDS));
         home.shutdown();

@@ -16,10 +16,17 @@ class LinearizabilityCheckerTest {
 
     @SafeVarargs
     @SuppressWarnings("varargs")
-    private static Verdict check(Operation<Question, Answer>... operations) {
-        return CHECKER.check(ZNODE, Arrays.asList(operations));
+    private static void assertLinearizable(Operation<Question, Answer>... operations) {
+        assertEquals(Verdict.LINEARIZABLE, CHECKER.check(ZNODE, Arrays.asList(operations)));
     }
 
+    @SafeVarargs
+    @SuppressWarnings("varargs")
+    private static void assertNotLinearizable(Operation<Question, Answer>... operations) {
+        assertEquals(Verdict.NOT_LINEARIZABLE, CHECKER.check(ZNODE, Arrays.asList(operations)));
+    }
+
+    /** Returns an operation that is invoked and completes at the given times. */
     private static Operation<Question, Answer> at(long begin, long end, Question question, Answer answer) {
         return new Operation<>(1, begin, end, question, answer);
     }
@@ -50,106 +57,83 @@ class LinearizabilityCheckerTest {
 
     @Test
     void emptyHistoryIsLinearizable() {
-        assertEquals(Verdict.LINEARIZABLE, check());
+        assertLinearizable();
     }
 
     @Test
     void sequentialHistoryIsLinearizable() {
-        assertEquals(
-                Verdict.LINEARIZABLE,
-                check(
-                        at(0, 1, create("a"), done()),
-                        at(2, 3, read(), value("a", 0)),
-                        at(4, 5, set("b"), new Answer.DoneWith(1)),
-                        at(6, 7, read(), value("b", 1)),
-                        at(8, 9, new Question.Delete(1), done()),
-                        at(10, 11, read(), new Answer.NoNode())));
+        assertLinearizable(
+                at(0, 1, create("a"), done()),
+                at(2, 3, read(), value("a", 0)),
+                at(4, 5, set("b"), new Answer.DoneWith(1)),
+                at(6, 7, read(), value("b", 1)),
+                at(8, 9, new Question.Delete(1), done()),
+                at(10, 11, read(), new Answer.NoNode()));
     }
 
     @Test
     void staleReadIsNotLinearizable() {
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(
-                        at(0, 1, create("a"), done()),
-                        at(2, 3, set("b"), new Answer.DoneWith(1)),
-                        at(4, 5, read(), value("a", 0))));
+        assertNotLinearizable(
+                at(0, 1, create("a"), done()),
+                at(2, 3, set("b"), new Answer.DoneWith(1)),
+                at(4, 5, read(), value("a", 0)));
     }
 
     @Test
     void aReadThatOverlapsAWriteMaySeeEither() {
         for (Answer seen : List.of(value("a", 0), value("b", 1))) {
-            assertEquals(
-                    Verdict.LINEARIZABLE,
-                    check(
-                            at(0, 1, create("a"), done()),
-                            at(2, 9, set("b"), new Answer.DoneWith(1)),
-                            at(4, 5, read(), seen)));
+            assertLinearizable(
+                    at(0, 1, create("a"), done()), at(2, 9, set("b"), new Answer.DoneWith(1)), at(4, 5, read(), seen));
         }
     }
 
     @Test
     void readsRegressingDuringAWriteAreNotLinearizable() {
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(
-                        at(0, 1, create("a"), done()),
-                        at(2, 9, set("b"), new Answer.DoneWith(1)),
-                        at(3, 4, read(), value("b", 1)),
-                        at(5, 6, read(), value("a", 0))));
+        assertNotLinearizable(
+                at(0, 1, create("a"), done()),
+                at(2, 9, set("b"), new Answer.DoneWith(1)),
+                at(3, 4, read(), value("b", 1)),
+                at(5, 6, read(), value("a", 0)));
     }
 
     @Test
     void twoSuccessfulCreatesAreNotLinearizable() {
-        assertEquals(Verdict.NOT_LINEARIZABLE, check(at(0, 5, create("a"), done()), at(1, 6, create("b"), done())));
-        assertEquals(
-                Verdict.LINEARIZABLE,
-                check(at(0, 5, create("a"), done()), at(1, 6, create("b"), new Answer.NodeExists())));
+        assertNotLinearizable(at(0, 5, create("a"), done()), at(1, 6, create("b"), done()));
+        assertLinearizable(at(0, 5, create("a"), done()), at(1, 6, create("b"), new Answer.NodeExists()));
     }
 
     @Test
     void aWriteWithoutAResponseMayTakeEffectLateOrNever() {
         Operation<Question, Answer> first = at(0, 1, create("a"), done());
         Operation<Question, Answer> lost = unanswered(2, set("b"));
-        assertEquals(Verdict.LINEARIZABLE, check(first, lost, at(90, 91, read(), value("a", 0))));
-        assertEquals(
-                Verdict.LINEARIZABLE,
-                check(first, lost, at(50, 51, read(), value("a", 0)), at(90, 91, read(), value("b", 1))));
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(first, lost, at(50, 51, read(), value("b", 1)), at(90, 91, read(), value("a", 0))));
+        assertLinearizable(first, lost, at(90, 91, read(), value("a", 0)));
+        assertLinearizable(first, lost, at(50, 51, read(), value("a", 0)), at(90, 91, read(), value("b", 1)));
+        assertNotLinearizable(first, lost, at(50, 51, read(), value("b", 1)), at(90, 91, read(), value("a", 0)));
     }
 
     @Test
     void aWriteWithoutAResponseTakesEffectAtMostOnce() {
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(
-                        at(0, 1, create("a"), done()),
-                        unanswered(2, set("b")),
-                        at(3, 4, read(), value("b", 1)),
-                        at(5, 6, read(), value("b", 2))));
+        assertNotLinearizable(
+                at(0, 1, create("a"), done()),
+                unanswered(2, set("b")),
+                at(3, 4, read(), value("b", 1)),
+                at(5, 6, read(), value("b", 2)));
     }
 
     @Test
     void aWriteWithoutAResponseCannotBeSeenBeforeItStarts() {
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(at(0, 1, create("a"), done()), at(2, 3, read(), value("b", 1)), unanswered(4, set("b"))));
+        assertNotLinearizable(at(0, 1, create("a"), done()), at(2, 3, read(), value("b", 1)), unanswered(4, set("b")));
     }
 
     @Test
     void aConditionalWriteThatMissedItsVersionChangesNothing() {
-        assertEquals(
-                Verdict.LINEARIZABLE,
-                check(
-                        at(0, 1, create("a"), done()),
-                        at(2, 3, new Question.SetData("b", 7), new Answer.BadVersion()),
-                        at(4, 5, new Question.Delete(7), new Answer.BadVersion()),
-                        at(6, 7, read(), value("a", 0))));
-        assertEquals(
-                Verdict.NOT_LINEARIZABLE,
-                check(at(0, 1, create("a"), done()), at(2, 3, new Question.SetData("b", 0), new Answer.BadVersion())));
+        assertLinearizable(
+                at(0, 1, create("a"), done()),
+                at(2, 3, new Question.SetData("b", 7), new Answer.BadVersion()),
+                at(4, 5, new Question.Delete(7), new Answer.BadVersion()),
+                at(6, 7, read(), value("a", 0)));
+        assertNotLinearizable(
+                at(0, 1, create("a"), done()), at(2, 3, new Question.SetData("b", 0), new Answer.BadVersion()));
     }
 
     @Test
@@ -199,9 +183,9 @@ class LinearizabilityCheckerTest {
                     };
             long begin = instant - random.nextInt(60);
             boolean answered = random.nextInt(20) != 0;
-            boolean done = answered || random.nextBoolean();
+            boolean takesEffect = answered || random.nextBoolean();
             Answer answer = answer(state, question);
-            if (done) {
+            if (takesEffect) {
                 state = ZNODE.step(state, question, null);
             }
             history.add(

@@ -49,8 +49,16 @@ final class StoragesOfOneServerTest {
 
     private String file = "";
 
-    private String place(String storage) {
+    private String argument(String storage) {
         return storage + ":" + directory.resolve(file);
+    }
+
+    private DataLocation location(String storage) {
+        return DataLocation.parse(argument(storage), tools);
+    }
+
+    private String convertSettingAside(int exitCode, String from, String to) {
+        return run(exitCode, "convert", "--set-aside", argument(from), argument(to));
     }
 
     private String run(int exitCode, String... arguments) {
@@ -62,11 +70,9 @@ final class StoragesOfOneServerTest {
     }
 
     /** Writes to a storage as a server would. */
-    private void serve(String storage, long first, long last, long atMillis) {
-        try (Storage open = Plugins.loadStorage(
-                DataLocation.parse(place(storage), tools).config(),
-                tools.pluginSource(),
-                Surroundings.ofMachine("test"))) {
+    private void writeLog(String storage, long first, long last, long atMillis) {
+        try (Storage open =
+                Plugins.loadStorage(location(storage).config(), tools.pluginSource(), Surroundings.ofMachine("test"))) {
             open.open();
             for (long zxid = first; zxid <= last; zxid++) {
                 TxnHeader header = new TxnHeader(zxid, 1, zxid, atMillis);
@@ -80,9 +86,10 @@ final class StoragesOfOneServerTest {
 
     /** Returns the findings of the comparison for two formats: empty if this storage is the newest. */
     private List<String> refusals(String storage) {
-        DataLocation place = DataLocation.parse(place(storage), tools);
-        try (DataLocation.Opened opened = place.read(tools)) {
-            return new StorageComparison(place.config(), other -> new DataLocation("", other).load(tools), id -> false)
+        DataLocation location = location(storage);
+        try (DataLocation.Opened opened = location.read(tools)) {
+            return new StorageComparison(
+                            location.config(), other -> new DataLocation("", other).load(tools), id -> false)
                     .newerThan(opened.storage());
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
@@ -91,19 +98,18 @@ final class StoragesOfOneServerTest {
 
     /** Leaves both formats and no record, as release 1.1.0 does. */
     private void convertLikeAnEarlierRelease() {
-        serve("files", 1, 5, MINUTE);
-        serve("mapdb", 1, 5, MINUTE);
-        try (DataLocation.Opened source =
-                DataLocation.parse(place("files"), tools).open(tools)) {
+        writeLog("files", 1, 5, MINUTE);
+        writeLog("mapdb", 1, 5, MINUTE);
+        try (DataLocation.Opened source = location("files").open(tools)) {
             source.storage().values().put(StoredExtent.GIVEN_TO, "mapdb".getBytes(StandardCharsets.UTF_8));
         }
     }
 
     private void assertOnlyStorage(String storage) throws IOException {
-        DataLocation place = DataLocation.parse(directory.toString(), tools);
-        assertEquals(storage, place.storage());
-        assertEquals(Set.of(storage), DirectoryInventory.scan(place.config()).withData());
-        assertEquals(Optional.of(storage), place.ownership().exclusiveOwner());
+        DataLocation location = DataLocation.parse(directory.toString(), tools);
+        assertEquals(storage, location.storage());
+        assertEquals(Set.of(storage), DirectoryInventory.scan(location.config()).withData());
+        assertEquals(Optional.of(storage), location.ownership().exclusiveOwner());
     }
 
     private void assertOnlyServedBy(String newest, String older) {
@@ -112,7 +118,7 @@ final class StoragesOfOneServerTest {
         assertEquals(1, refusals.size(), refusals::toString);
         String text = refusals.get(0);
         assertTrue(text.contains("plugin.storage=" + newest), text);
-        assertTrue(text.contains("convert --set-aside " + place(newest) + " " + place(older)), text);
+        assertTrue(text.contains("convert --set-aside " + argument(newest) + " " + argument(older)), text);
         assertTrue(text.contains("to another directory"), text);
     }
 
@@ -128,21 +134,21 @@ final class StoragesOfOneServerTest {
     void theSourceOfAnEarlierConversionIsOutdated() {
         convertLikeAnEarlierRelease();
         assertOnlyServedBy("mapdb", "files");
-        serve("mapdb", 6, 9, 2 * MINUTE);
+        writeLog("mapdb", 6, 9, 2 * MINUTE);
         assertOnlyServedBy("mapdb", "files");
     }
 
     @Test
     void convertsInBothDirectionsTwice() throws IOException {
         convertLikeAnEarlierRelease();
-        serve("mapdb", 6, 9, 2 * MINUTE);
-        assertTrue(run(3, "convert", place("mapdb"), place("files")).contains("--set-aside"));
+        writeLog("mapdb", 6, 9, 2 * MINUTE);
+        assertTrue(run(3, "convert", argument("mapdb"), argument("files")).contains("--set-aside"));
         for (long last = 9; last < 17; last += 8) {
-            run(0, "convert", "--set-aside", place("mapdb"), place("files"));
-            serve("files", last + 1, last + 4, last * MINUTE);
+            convertSettingAside(0, "mapdb", "files");
+            writeLog("files", last + 1, last + 4, last * MINUTE);
             assertOnlyStorage("files");
-            run(0, "convert", "--set-aside", place("files"), place("mapdb"));
-            serve("mapdb", last + 5, last + 8, last * MINUTE);
+            convertSettingAside(0, "files", "mapdb");
+            writeLog("mapdb", last + 5, last + 8, last * MINUTE);
             assertOnlyStorage("mapdb");
         }
         List<String> folders = folders();
@@ -156,9 +162,8 @@ final class StoragesOfOneServerTest {
     @Test
     void theWrittenZnodesIncludeThoseInTheCopiedLog() {
         long zxid = (1L << 32) + 2;
-        serve("mapdb", zxid - 1, zxid - 1, MINUTE);
-        try (DataLocation.Opened opened =
-                DataLocation.parse(place("mapdb"), tools).open(tools)) {
+        writeLog("mapdb", zxid - 1, zxid - 1, MINUTE);
+        try (DataLocation.Opened opened = location("mapdb").open(tools)) {
             Txn create = new Txn.Create(OpCode.CREATE2, "/late", new byte[0], Acl.OPEN_UNSAFE, false, 0, 1);
             JuteWriter record = new JuteWriter(100);
             TxnCodec.write(record, new TxnHeader(zxid - 1, 2, zxid, MINUTE), create, null);
@@ -166,25 +171,22 @@ final class StoragesOfOneServerTest {
             opened.storage().log().sync();
         }
 
-        String output = run(0, "convert", place("mapdb"), place("files"));
+        String output = run(0, "convert", argument("mapdb"), argument("files"));
         assertTrue(output.contains("5 znodes written") && output.contains("compared: 5 znodes"), output);
     }
 
     @Test
     void proposalsThatMayBeUncommittedStayInTheLog() {
         long epoch = 1L << 32;
-        serve("files", epoch + 1, epoch + 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
-        try (DataLocation.Opened opened =
-                DataLocation.parse(place("mapdb"), tools).open(tools)) {
+        writeLog("files", epoch + 1, epoch + 5, MINUTE);
+        run(0, "convert", argument("files"), argument("mapdb"));
+        try (DataLocation.Opened opened = location("mapdb").open(tools)) {
             assertEquals(List.of(0L), opened.storage().snapshots().zxids());
             opened.storage().values().put("committed", "100000003 0".getBytes(StandardCharsets.US_ASCII));
         }
 
-        assertTrue(
-                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("5 sessions"));
-        try (DataLocation.Opened opened =
-                DataLocation.parse(place("files"), tools).read(tools)) {
+        assertTrue(convertSettingAside(0, "mapdb", "files").contains("5 sessions"));
+        try (DataLocation.Opened opened = location("files").read(tools)) {
             assertEquals(List.of(epoch + 3), opened.storage().snapshots().zxids());
             assertEquals(epoch + 3, opened.storage().log().firstZxid());
             assertEquals(epoch + 5, opened.storage().log().lastZxid());
@@ -194,33 +196,31 @@ final class StoragesOfOneServerTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aLogThatAnotherProcessWritesIsNotConverted() throws IOException, InterruptedException {
-        serve("files", 1, 5, MINUTE);
+        writeLog("files", 1, 5, MINUTE);
         Process writer = new ProcessBuilder("cat")
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("version-2/log.1").toFile()))
                 .start();
         try {
-            assertTrue(run(3, "convert", place("files"), place("mapdb")).contains("process " + writer.pid()));
+            assertTrue(run(3, "convert", argument("files"), argument("mapdb")).contains("process " + writer.pid()));
         } finally {
             writer.destroyForcibly().waitFor();
         }
-        run(0, "convert", place("files"), place("mapdb"));
+        run(0, "convert", argument("files"), argument("mapdb"));
     }
 
     @Test
     void aRepeatedConversionKeepsTheCurrentData() throws IOException {
         convertLikeAnEarlierRelease();
         List<String> before = folders();
-        assertTrue(
-                run(3, "convert", "--set-aside", place("files"), place("mapdb")).contains("nothing was changed"));
-        serve("mapdb", 6, 9, 2 * MINUTE);
-        run(3, "convert", "--set-aside", place("files"), place("mapdb"));
+        assertTrue(convertSettingAside(3, "files", "mapdb").contains("nothing was changed"));
+        writeLog("mapdb", 6, 9, 2 * MINUTE);
+        convertSettingAside(3, "files", "mapdb");
         assertEquals(before, folders());
 
-        assertTrue(
-                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("9 sessions"));
-        serve("files", 10, 12, 3 * MINUTE);
-        run(3, "convert", "--set-aside", place("mapdb"), place("files"));
+        assertTrue(convertSettingAside(0, "mapdb", "files").contains("9 sessions"));
+        writeLog("files", 10, 12, 3 * MINUTE);
+        convertSettingAside(3, "mapdb", "files");
         assertOnlyStorage("files");
     }
 
@@ -228,33 +228,29 @@ final class StoragesOfOneServerTest {
     @Test
     void newerDataOfUnknownOriginIsNeitherReplacedNorAccepted() throws IOException {
         convertLikeAnEarlierRelease();
-        serve("mapdb", 6, 7, 2 * MINUTE);
-        serve("files", 6, 9, 3 * MINUTE);
+        writeLog("mapdb", 6, 7, 2 * MINUTE);
+        writeLog("files", 6, 9, 3 * MINUTE);
         List<String> before = folders();
-        assertTrue(
-                run(3, "convert", "--set-aside", place("mapdb"), place("files")).contains("has newer data"));
-        serve("mapdb", 8, 20, 4 * MINUTE);
-        assertTrue(
-                run(3, "convert", "--set-aside", place("files"), place("mapdb")).contains("has newer data"));
+        assertTrue(convertSettingAside(3, "mapdb", "files").contains("has newer data"));
+        writeLog("mapdb", 8, 20, 4 * MINUTE);
+        assertTrue(convertSettingAside(3, "files", "mapdb").contains("has newer data"));
         assertEquals(before, folders());
     }
 
     /** Each has writes that the other lacks, so only an operator can choose. */
     @Test
     void divergedStoragesAreBothRefused() {
-        serve("files", 1, 20, 10 * MINUTE);
-        serve("mapdb", 1, 15, 60 * MINUTE);
+        writeLog("files", 1, 20, 10 * MINUTE);
+        writeLog("mapdb", 1, 15, 60 * MINUTE);
         assertEquals(1, refusals("files").size());
         assertEquals(1, refusals("mapdb").size());
-        assertTrue(
-                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("15 sessions"));
+        assertTrue(convertSettingAside(0, "mapdb", "files").contains("15 sessions"));
     }
 
     @Test
     void laterAcceptedEpochInTheOtherStorageBlocksStartup() {
         convertLikeAnEarlierRelease();
-        try (DataLocation.Opened opened =
-                DataLocation.parse(place("files"), tools).open(tools)) {
+        try (DataLocation.Opened opened = location("files").open(tools)) {
             opened.storage().values().put("acceptedEpoch", "7".getBytes(StandardCharsets.US_ASCII));
         }
         assertEquals(1, refusals("mapdb").size());
@@ -264,7 +260,7 @@ final class StoragesOfOneServerTest {
     @Test
     void damagedOlderDataDoesNotStopTheNewer() throws IOException {
         convertLikeAnEarlierRelease();
-        serve("mapdb", 6, 9, 2 * MINUTE);
+        writeLog("mapdb", 6, 9, 2 * MINUTE);
         Path log = directory.resolve("version-2/log.1");
         byte[] bytes = Files.readAllBytes(log);
         bytes[40] ^= 0x55;
@@ -280,7 +276,7 @@ final class StoragesOfOneServerTest {
         byte[] bytes = Files.readAllBytes(snapshots.resolve("log.1"));
         bytes[40] ^= 0x55;
         Files.write(snapshots.resolve("log.1"), bytes);
-        run(3, "convert", "--set-aside", place("files"), place("mapdb"));
+        convertSettingAside(3, "files", "mapdb");
         assertEquals(before, folders());
     }
 
@@ -290,8 +286,8 @@ final class StoragesOfOneServerTest {
         Files.writeString(lost.resolve("log.ff"), "x");
         // Root can still read the directory, and finds no storage name in it.
         assertTrue(lost.toFile().setReadable(false, false) && lost.toFile().setExecutable(false, false));
-        serve("files", 1, 5, MINUTE);
-        run(0, "convert", place("files"), place("mapdb"));
+        writeLog("files", 1, 5, MINUTE);
+        run(0, "convert", argument("files"), argument("mapdb"));
         assertEquals(List.of(), refusals("mapdb"));
         assertTrue(lost.toFile().setReadable(true, true) && lost.toFile().setExecutable(true, true));
     }
@@ -303,12 +299,11 @@ final class StoragesOfOneServerTest {
         file = "zoo.cfg";
         Files.write(directory.resolve(file), List.of("dataDir=" + data, "dataLogDir=" + log, "clientPort=0"));
         convertLikeAnEarlierRelease();
-        serve("mapdb", 6, 9, 2 * MINUTE);
+        writeLog("mapdb", 6, 9, 2 * MINUTE);
 
         String refusal = run(3, "convert", "--set-aside", "mapdb:" + data, "files:" + data);
         assertTrue(refusal.contains("Specify mapdb:PATH/zoo.cfg"), refusal);
-        assertTrue(
-                run(0, "convert", "--set-aside", place("mapdb"), place("files")).contains("9 sessions"));
+        assertTrue(convertSettingAside(0, "mapdb", "files").contains("9 sessions"));
         assertTrue(Files.notExists(log.resolve("version-2/log.1")), "the outdated log is set aside");
         assertEquals(List.of(), refusals("files"));
     }
