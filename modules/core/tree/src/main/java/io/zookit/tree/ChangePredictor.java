@@ -44,8 +44,8 @@ final class ChangePredictor {
         if (parent == null) {
             return;
         }
-        // As in DataTree.replayCreate, only the ACL and the cversion and pzxid of the parent change.
         if (existing != null) {
+            // As in DataTree.replayCreate, only the znode's ACL and the parent's cversion and pzxid change.
             putStat(
                     path,
                     existing,

@@ -150,8 +150,7 @@ public final class CounterAdvance {
         for (Parent parent : low) {
             if (results.next() != ErrorCode.OK) {
                 // The single transaction has failed, so use temporary children. If the budget does not suffice, at
-                // least pass the
-                // restored children.
+                // least pass the restored children.
                 int required = requiresSaved ? parent.target() : parent.counterAboveChildren;
                 ErrorCode result = advanceWithChildren(
                         parent, required - parent.liveCounter <= budget ? required : parent.counterAboveChildren);

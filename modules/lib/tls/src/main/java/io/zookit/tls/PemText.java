@@ -112,8 +112,7 @@ final class PemText {
             blocks.add(new Block(openLabel, ByteBuffer.wrap(file, start, file.length - start), "END"));
         }
         // The DER tag of an object identifier is a control character, which text does not contain. In UTF-16, hyphens
-        // alternate with
-        // zero bytes.
+        // alternate with zero bytes.
         return new PemText(blocks, text.indexOf(Der.OBJECT_IDENTIFIER) >= 0 || text.contains("-\0-\0"));
     }
 

@@ -110,8 +110,7 @@ public record KnownMemberships(@Nullable MembershipText committed, List<Membersh
             return this;
         }
         // An unversioned membership with another quorum may have been in use up to the current epoch. Keep it as
-        // undecided, unless
-        // the new one is later than that.
+        // undecided, unless the new one is later than that.
         KnownMemberships before = committed != null && committed.isUnversioned() && !committed.hasSameQuorumAs(next)
                 ? withUndecided(committed.withVersion(Zxid.of(currentEpoch, 0)))
                 : this;

@@ -139,9 +139,8 @@ public sealed interface DirectoryState {
             return isLogLost ? new LogLost() : hasData ? new Live() : new New();
         }
         // Another storage is present, or the selected one was the source of a conversion. Releases up to 1.1.0 left two
-        // copies,
-        // but wrote neither an exclusive owner nor version-2/mapdb-1. If either exists, the names may decide without
-        // the zxids.
+        // copies, but wrote neither an exclusive owner nor version-2/mapdb-1. If either exists, the names may decide
+        // without the zxids.
         if (found.isExclusive() || found.folders().stream().anyMatch(folder -> folder.isInner() && folder.hasData())) {
             if (StorageOwnership.isStandard(selected) && !hasData) {
                 return ifEmpty(found, selected).map(DirectoryState.class::cast).orElse(new LegacyPair(false));

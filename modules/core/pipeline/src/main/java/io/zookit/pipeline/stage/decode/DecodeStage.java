@@ -138,8 +138,7 @@ public final class DecodeStage {
             }
             if (bytes.remaining() < LENGTH_BYTES + length) {
                 // The frame is incomplete. If it is buffered on the heap, a large write must pass the gate as soon as
-                // its
-                // opcode has arrived. Its rest would otherwise take the memory of the large write in progress.
+                // its opcode has arrived. Its rest would otherwise take the memory of the large write in progress.
                 return !needsReservation
                         || bytes.isDirect()
                         || bytes.remaining() < LENGTH_BYTES + HEADER_BYTES
