@@ -698,7 +698,7 @@ public final class SessionRelay<M> {
         return phase == Phase.SERVING && !search.isActive() && stream.state().obstacle() == null;
     }
 
-    /** Returns whether the session is leaving a member that still serves it, because of {@link #move(long)}. */
+    /** Returns whether the session is leaving a member that still serves it, because of {@link #move(Object, long)}. */
     public boolean isMovingVoluntarily() {
         return isServing() && search.hasMove() && move().cause() == MoveCause.REQUESTED;
     }
