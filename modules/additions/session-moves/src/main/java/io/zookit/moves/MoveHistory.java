@@ -14,7 +14,10 @@ import io.zookit.wire.RelayConnect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a member retains so that a relay can move to it: recent moves, and the outcomes of relays' writes with the states before them. Not thread-safe. */
+/**
+ * Retains what a member needs to accept the session of a relay, which is a gateway or a client that moves its session between
+ * members: the recent moves, the outcomes of relayed writes, and the states of the tree before those writes. Not thread-safe.
+ */
 final class MoveHistory implements MoveLog {
     private static final int MOVE_BYTES = 256;
     private static final int OUTCOME_BYTES = 256;
@@ -34,7 +37,7 @@ final class MoveHistory implements MoveLog {
 
     private RecentVersions versions;
 
-    /** The tokens of the moves. */
+    /** The tokens of the moves. A token identifies a connect request, and is logged as the cxid; see {@link MoveRecords}. */
     private SessionTxnWindow<Integer> moves;
 
     private SessionTxnWindow<Write> writes;
@@ -80,6 +83,10 @@ final class MoveHistory implements MoveLog {
         return true;
     }
 
+    /**
+     * Returns whether a cxid has the mark of a relayed write. {@link RelayConnect#cxid} replaces the high byte with that mark,
+     * so it leaves only marked values unchanged.
+     */
     private static boolean isRelayed(int cxid) {
         return cxid == RelayConnect.cxid(cxid);
     }
@@ -112,6 +119,12 @@ final class MoveHistory implements MoveLog {
         return moves.bytes() + writes.bytes() + versions.bytes();
     }
 
+    /**
+     * Refuses a move if the session has a newer connection, or if the history is too short to rule that out.
+     *
+     * @param cursor the zxid up to which the relay has received all events and all responses to writes
+     * @param token the token of the requested move, which contains the relay's attempt number
+     */
     @Override
     public @Nullable Txn refusal(long sessionId, long cursor, int token) {
         if (moves.after(sessionId, cursor).stream().anyMatch(other -> MoveRecords.supersedes(other, token))) {

@@ -107,22 +107,26 @@ final class DirectoryInspection {
     /** Compares the zxids of the storages, because the file names do not show which of them is current. */
     private List<String> inspectLegacyPair(boolean isCheck) throws IOException {
         try (Storage engine = load(StorageSelection.withoutWrappers(config))) {
-            // Opening a storage of an unknown layout may create or change files.
-            boolean staysClosed =
-                    isCheck && engine.paths().isEmpty() && engine.readOnlyView().isEmpty();
-            boolean isUnused = staysClosed
+            boolean declaresPaths = !engine.paths().isEmpty();
+            // A check must change nothing, but opening a storage of an unknown layout may create or change files.
+            boolean mustNotOpen =
+                    isCheck && !declaresPaths && engine.readOnlyView().isEmpty();
+            // Unused means that the engine has never stored anything here. If it must not be opened, the inventory
+            // decides: it has neither files nor a record of the engine. Otherwise, none of the declared paths may
+            // exist. An engine that declares none counts as used, and is opened below.
+            boolean isUnused = mustNotOpen
                     ? inventory.pathsOf(selected).isEmpty()
                             && !inventory.recorded().contains(selected)
-                    : !engine.paths().isEmpty() && engine.paths().stream().noneMatch(Files::exists);
+                    : declaresPaths && engine.paths().stream().noneMatch(Files::exists);
             if (isUnused) {
                 refuseIfOtherHasData();
                 refuseIfAnyNewer(comparison.newerThanEmpty(engine.location()));
                 return List.of();
             }
-            if (staysClosed) {
+            if (mustNotOpen) {
                 return notCompared("the storage engine " + selected + " has no read-only view");
             }
-            return verifyIsCurrent(engine) ? warnings() : List.of();
+            return inspectContents(engine);
         } catch (StorageException failure) {
             if (!isCheck) {
                 throw failure;
@@ -136,29 +140,32 @@ final class DirectoryInspection {
     }
 
     /**
-     * Throws if another storage has newer data. Returns false if the selected storage is damaged or awaits a leader's data.
-     * It then serves nothing of its own.
+     * Opens the selected storage, compares it with the others, and returns the warnings. A storage that is corrupt or awaits a
+     * leader's data serves nothing of its own, so it is accepted without a comparison or warnings.
+     *
+     * @throws DataDirectoryException if the storage is empty and another one is not, if another one has newer data, or if
+     *     it is the leftover source of a conversion and was not selected explicitly
      */
-    private boolean verifyIsCurrent(Storage engine) throws IOException {
+    private List<String> inspectContents(Storage engine) throws IOException {
         IntegrityOptions options = IntegritySettings.of(config);
         try (InspectedData data = InspectedData.unlocked(engine, options)) {
             if (!data.lostState().isEmpty()
                     || (options.isMember() && data.values().isIncomplete())) {
-                return false;
+                return List.of();
             }
             if (data.isEmpty()) {
                 refuseIfOtherHasData();
             }
             refuseIfAnyNewer(comparison.newerThan(data.requireStorage()));
         } catch (CorruptStorageException | UnreadableStorageException reportedByRecovery) {
-            return false;
+            return List.of();
         }
         if (inventory.converted().contains(selected)
                 && !StorageSelection.isExplicit(config)
                 && inventory.others(selected).isEmpty()) {
             throw refusals.of(new DirectoryState.Refused(DirectoryState.Reason.SOURCE_IN_PLACE, selected));
         }
-        return true;
+        return warnings();
     }
 
     /** Called if the selected storage is empty. */
@@ -180,8 +187,9 @@ final class DirectoryInspection {
         List<String> warnings = new ArrayList<>(UnencodedData.warnings(config));
         Path apacheFolder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         List<FolderContent> folders = inventory.foldersOf(StoredData.FILES);
-        // Apache ZooKeeper does not record where its log is. This is no error, because a restored snapshot has no log
-        // either.
+        // The log is missing if Apache ZooKeeper's folder has data, and all folders are readable but hold neither a log
+        // nor stored values. Apache ZooKeeper does not record where its log is, so dataLogDir may be wrong. This is no
+        // error, because a restored snapshot has no log either.
         boolean lacksLog = folders.stream().anyMatch(folder -> folder.path().equals(apacheFolder) && folder.hasData())
                 && folders.stream().noneMatch(folder -> !folder.isReadable() || folder.hasLog() || folder.hasValues());
         if (selected.equals(StoredData.FILES) && lacksLog) {

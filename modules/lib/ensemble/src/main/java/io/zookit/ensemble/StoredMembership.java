@@ -34,10 +34,18 @@ public final class StoredMembership {
     private final Storage storage;
     private final MemberSettings settings;
     private final MembershipText configured;
-    /** The stored memberships. Used by the log thread once it runs, like {@code linesComment}. */
+    /** The stored memberships. Used by the log thread once it runs, like {@code lineHashes}. */
     private KnownMemberships known;
-    /** See {@link MembershipRules#linesComment}. */
-    private String linesComment;
+    /**
+     * Identifies the configured lines that must not be taken for an edit. It is stored in front of the memberships, and is one of:
+     *
+     * <ul>
+     *   <li>empty: nothing is recorded, as on a new server or after a release up to 1.1.0. {@link #start} replaces this value.
+     *   <li>{@link MembershipRules#NO_LINES}: matches no configured lines.
+     *   <li>one or more hashes of superseded or discarded lines; see {@link MembershipRules#linesComment}.
+     * </ul>
+     */
+    private String lineHashes;
 
     /**
      * Reads the stored value.
@@ -50,7 +58,7 @@ public final class StoredMembership {
         this.configured = settings.configured().toText();
         byte[] value = storage.values().get(StoredValue.MEMBERSHIP.key());
         String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
-        this.linesComment = MembershipRules.linesCommentIn(text);
+        this.lineHashes = MembershipRules.linesCommentIn(text);
         try {
             this.known = KnownMemberships.parseStored(text);
             known.all().forEach(Membership::of);
@@ -71,27 +79,17 @@ public final class StoredMembership {
     /** Recovers the stored memberships and applies the {@link MembershipRules}. Call once, before the log thread starts. */
     public Startup start() {
         StoredHistory history = new StoredHistory(storage);
-        ServerLine self = configured.servers().get(settings.zab().serverId());
-        if (known.committed() == null && self != null && history.isOnlyStandalone()) {
-            // The data of a standalone server counts as the history of an ensemble in which it was the only voter.
-            write(KnownMemberships.of(MembershipText.parse(self.withVote(true).toString())));
-        }
-        if (linesComment.isEmpty()
-                && Zxid.counter(known.version()) == 0
-                && history.isForcedIn(Zxid.epoch(known.version()))) {
-            // Up to 1.1.0, force-quorum stored a version that does not identify a reconfiguration.
-            known = KnownMemberships.of(
-                    Objects.requireNonNull(known.committed()).withVersion(known.version() + 1));
-        }
+        migrate(history);
         Membership undecided = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
         MembershipRules.Source source = source(known.committed());
         if (undecided != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
+            // The lines may only look like an edit because they match the undecided reconfiguration.
             source = source(undecided.toText());
         }
         if (source == MembershipRules.Source.STORED && configured.isUnversioned()) {
-            recordLines();
-        } else if (linesComment.isEmpty()) {
-            linesComment = MembershipRules.NO_LINES;
+            recordLinesAsUnedited();
+        } else if (lineHashes.isEmpty()) {
+            lineHashes = MembershipRules.NO_LINES;
         }
         return switch (source) {
             case CONFIGURATION -> new Startup(settings.configured(), undecided, known);
@@ -104,23 +102,38 @@ public final class StoredMembership {
         };
     }
 
+    /** Converts the data of a standalone server, and a membership that an old release has forced. */
+    private void migrate(StoredHistory history) {
+        ServerLine self = configured.servers().get(settings.zab().serverId());
+        if (known.committed() == null && self != null && history.isOnlyStandalone()) {
+            // The data of a standalone server counts as the history of an ensemble in which it was the only voter.
+            write(KnownMemberships.of(MembershipText.parse(self.withVote(true).toString())));
+        }
+        long version = known.version();
+        if (lineHashes.isEmpty() && Zxid.counter(version) == 0 && history.isForcedIn(Zxid.epoch(version))) {
+            // Up to 1.1.0, force-quorum stored the start of its epoch (counter 0) as the version, which does not
+            // identify a reconfiguration. Adding 1 gives the epoch's first zxid, which force-quorum stores now.
+            known = KnownMemberships.of(
+                    Objects.requireNonNull(known.committed()).withVersion(version + 1));
+        }
+    }
+
     /**
      * Records that the configured lines are no edit. The line that {@code force-quorum} has written does not replace the operator's
      * own, because a configuration manager may restore those at any time.
      */
-    private void recordLines() {
+    private void recordLinesAsUnedited() {
         String current = MembershipRules.linesComment(configured);
         MembershipText committed = known.committed();
         boolean isForced = committed != null
                 && committed.lines().equals(configured.lines())
                 && new StoredHistory(storage).isForcedIn(Zxid.epoch(committed.version()));
-        linesComment =
-                (isForced || linesComment.contains(current)) ? current + linesComment.replace(current, "") : current;
+        lineHashes = (isForced || lineHashes.contains(current)) ? current + lineHashes.replace(current, "") : current;
     }
 
     private MembershipRules.Source source(@Nullable MembershipText stored) {
         return MembershipRules.source(
-                settings.zab().serverId(), settings.zab().reconfigEnabled(), configured, stored, linesComment);
+                settings.zab().serverId(), settings.zab().reconfigEnabled(), configured, stored, lineHashes);
     }
 
     /**
@@ -128,10 +141,11 @@ public final class StoredMembership {
      * ignored, because lines without a version have replaced them.
      */
     private @Nullable Membership recoverLog(long snapshotZxid) {
-        long version = MembershipRules.areDiscarded(configured, linesComment)
-                ? known.version()
-                : Math.max(configured.version(), known.version());
+        boolean areLinesDiscarded = MembershipRules.areDiscarded(configured, lineHashes);
+        long version = areLinesDiscarded ? known.version() : Math.max(configured.version(), known.version());
         if (version == 0 && !known.undecided().isEmpty()) {
+            // The first known version is an undecided one. A version is a zxid, and the scan starts after the given
+            // one, so subtracting 1 makes it find that reconfiguration if it is still in the log.
             version = known.undecided().get(0).version() - 1;
         }
         return version <= 0
@@ -287,18 +301,19 @@ public final class StoredMembership {
     void save(KnownMemberships next, Membership active) {
         MembershipText committed = Objects.requireNonNull(next.committed());
         boolean isNewer = known.committed() == null || next.version() > known.version();
-        boolean supersedes = isNewer
+        // If the active version differs, the saved membership is not the one in use: edited lines may yet replace it.
+        boolean supersedesLines = isNewer
                 && next.version() == active.version()
                 && committed.servers().containsKey(settings.zab().serverId());
-        if (configured.isUnversioned() && (supersedes || committed.lines().equals(configured.lines()))) {
-            recordLines();
+        if (configured.isUnversioned() && (supersedesLines || committed.lines().equals(configured.lines()))) {
+            recordLinesAsUnedited();
         }
         write(next);
     }
 
     private void write(KnownMemberships next) {
         known = next;
-        byte[] value = (linesComment + next.storedText()).getBytes(StandardCharsets.UTF_8);
+        byte[] value = (lineHashes + next.storedText()).getBytes(StandardCharsets.UTF_8);
         if (!Arrays.equals(value, storage.values().get(StoredValue.MEMBERSHIP.key()))) {
             storage.values().put(StoredValue.MEMBERSHIP.key(), value);
         }

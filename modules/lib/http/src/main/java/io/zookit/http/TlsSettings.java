@@ -15,8 +15,10 @@ import javax.net.ssl.SSLException;
  * The TLS settings of an admin or metrics port. ZooKeeper's configuration has separate settings for each such port, and
  * controls client certificates with two boolean settings.
  *
- * @param prefix the prefix of the standard ZooKeeper settings for stores, protocols and cipher suites, such as
- *     {@code ssl.quorum.}
+ * <p>Each setting has a name within its plugin, such as {@code ssl.keyStore.location}. Some also have an alias, which is a key
+ * that ZooKeeper defines: with the prefix {@code ssl.quorum.}, that of the example is {@code ssl.quorum.keyStore.location}.
+ *
+ * @param prefix the prefix of the aliases for stores, protocols and cipher suites, such as {@code ssl.quorum.}
  * @param need the setting that makes a client certificate mandatory
  * @param want the setting that makes the server request a client certificate
  */
@@ -26,27 +28,26 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
     /** As in ZooKeeper, an HTTP port has only one trust store. */
     private static final String SEPARATE_STORE = "ssl.server.trustStore.";
     /**
-     * The prefixes of the settings that have an alias in ZooKeeper's standard configuration. Other ports share those
-     * aliases. All other TLS settings have no such alias and apply only to this port.
+     * The starts of the names that have an alias. An alias may configure other ports too, as {@code ssl.quorum.ciphersuites}
+     * does. The other settings, such as {@code ssl.crl}, can be set only for this port.
      */
-    private static final List<String> STANDARD =
+    private static final List<String> ALIASED =
             List.of("ssl.keyStore.", "ssl.trustStore.", "ssl.enabledProtocols", "ssl.ciphersuites");
 
     /** Returns the TLS settings that the plugin declares in addition to its own. */
     public List<Setting> declared() {
-        Stream<Setting> shared = ServerTls.settings(prefix).stream()
+        Stream<Setting> common = ServerTls.settings(prefix).stream()
                 .filter(setting ->
                         !setting.name().equals(CLIENT_AUTH) && !setting.name().startsWith(SEPARATE_STORE))
-                .map(setting -> STANDARD.stream().anyMatch(setting.name()::startsWith)
-                        ? setting
-                        : withoutAlias(setting.name()));
-        return Stream.concat(Stream.of(need, want), shared).toList();
+                .map(setting ->
+                        ALIASED.stream().anyMatch(setting.name()::startsWith) ? setting : withoutAlias(setting.name()));
+        return Stream.concat(Stream.of(need, want), common).toList();
     }
 
-    /** Declares a setting with the default and description of the client port's key, which does not set it. */
+    /** Declares a setting that takes only its default and description from the client port's key of the same name. */
     private static Setting withoutAlias(String name) {
-        Setting standard = Setting.standard(name, name);
-        return new Setting(name, standard.defaultValue(), standard.description());
+        Setting clientPort = Setting.standard(name, name);
+        return new Setting(name, clientPort.defaultValue(), clientPort.description());
     }
 
     /**
@@ -63,10 +64,13 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
         return translated(HandshakeFailure.reason(failure, "the client", prefix));
     }
 
-    /** Rewrites a message about TLS settings to use the setting names of this port. */
+    /**
+     * Rewrites a message about TLS settings to use the keys of this port. For example, {@code ssl.quorum.clientAuth=want} becomes
+     * {@code admin.needClientAuth=false}.
+     */
     private String translated(String text) {
-        String without = need.aliases().get(0) + "=false";
-        return text.replace(prefix + "clientAuth=want", without).replace(prefix + "clientAuth=none", without);
+        String notRequired = need.aliases().get(0) + "=false";
+        return text.replace(prefix + "clientAuth=want", notRequired).replace(prefix + "clientAuth=none", notRequired);
     }
 
     /** Adapts the settings to the names that {@link ServerTls} expects. */

@@ -31,6 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/**
+ * Tests the recovery plans. An expected plan lists its steps, each as an action and the ids of its servers, one digit for each.
+ * For example, {@code "stop 23, start 2; keeps 2"} stops servers 2 and 3, starts server 2, and keeps the writes of server 2.
+ */
 class PlannerTest {
     private static final String THREE = lines("1", "2", "3");
     private static final String WITH_OBSERVER = lines("1", "2", "3", "4:observer");

@@ -12,6 +12,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes a subtree: lists it, and then deletes the znodes in reverse order, in pipelined batches. A blocking caller
  * uses {@link #run}. An asynchronous caller sends each {@link #next} batch itself and reports the responses. Not thread-safe.
+ *
+ * <p>The factory method selects one of three modes. A limit that a mode does not use is a {@code MAX_VALUE}.
+ *
+ * <pre>
+ * mode      lists                               if a znode still has children
+ * of        the whole subtree                   lists again; fails after RETRIES_MAX repetitions
+ * ofListed  nothing                             fails
+ * step      until leavesMax or a memory limit   leaves the znode for a later step
+ * </pre>
  */
 public final class SubtreeDeletion {
     private static final int BATCH_REQUESTS = 256;
@@ -24,27 +33,43 @@ public final class SubtreeDeletion {
      * A step also deletes this fraction of the children that it lists. Every step has to list them again, so a fixed
      * number would make the total time quadratic.
      */
-    private static final int STEP_DIVISOR = 8;
+    private static final int CHILDREN_DIVISOR = 8;
+
+    /** A step stops listing when the listed names reach this fraction of its memory limit, and stops descending when the unlisted ones do. */
+    private static final int MEMORY_DIVISOR = 8;
 
     /** The znodes to list, or to delete, in this order. */
     public record Batch(boolean isListing, List<String> paths) {}
 
     private final String root;
     private final long bytesMax;
+
+    /** The znodes whose children have yet to be requested. */
     private final PendingNames unlisted;
+
     private final Set<String> unreadable = new HashSet<>();
+
+    /** The znodes to delete. Children are pushed after their parent, so they are deleted first. */
     private PathStack listed = new PathStack();
+
     private int batchRequests = BATCH_REQUESTS;
     private int retriesLeft;
 
     /** Whether a part of the subtree may be left for a later step. */
     private boolean isStep;
 
+    /** The number of leaves after which a step stops listing. */
     private long leavesMax = Integer.MAX_VALUE;
-    private long leaves;
+
+    private long listedLeaves;
     private long listedChars;
+
+    /** Whether the current listing batch has added any children to {@code unlisted}. */
     private boolean batchHasDescended;
+
+    /** Whether a delete has found new children, so that the subtree is listed again after the remaining deletes. */
     private boolean needsRelisting;
+
     private boolean done;
     private int deleted;
 
@@ -126,12 +151,13 @@ public final class SubtreeDeletion {
             retriesLeft--;
             unlisted.push(root);
         }
-        boolean isWithinLimits = leaves < leavesMax && listedChars < bytesMax / STEP_DIVISOR;
+        boolean isWithinLimits = listedLeaves < leavesMax && listedChars < bytesMax / MEMORY_DIVISOR;
         // Listing continues at least until the first leaf, because only a leaf can be deleted.
-        if (!unlisted.isEmpty() && (leaves == 0 || isWithinLimits)) {
+        if (!unlisted.isEmpty() && (listedLeaves == 0 || isWithinLimits)) {
             batchHasDescended = false;
             return new Batch(true, unlisted.take(batchRequests));
         }
+        // The listing is complete, or has reached the limits of a step.
         List<String> paths = new ArrayList<>();
         for (long chars = 0; !listed.isEmpty() && paths.size() < batchRequests && chars < BATCH_CHARS_MAX; ) {
             String path = listed.pop();
@@ -144,13 +170,13 @@ public final class SubtreeDeletion {
     /** Records the children of a znode. Need not be called for a znode that no longer exists. */
     public void recordChildren(String path, List<String> children) {
         if (children.isEmpty()) {
-            leaves++;
-        } else if (batchHasDescended && unlisted.bytes() > bytesMax / STEP_DIVISOR) {
+            listedLeaves++;
+        } else if (batchHasDescended && unlisted.bytes() > bytesMax / MEMORY_DIVISOR) {
             // Memory is short, so a later step takes this znode. One descent for each batch guarantees progress.
             return;
         } else {
             batchHasDescended = true;
-            leavesMax += children.size() / STEP_DIVISOR;
+            leavesMax += children.size() / CHILDREN_DIVISOR;
             unlisted.pushChildren(path, children);
         }
         listed.push(path);

@@ -8,8 +8,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when zeros are appended to the newest log segment. Overwriting them changes no metadata, so the next syncs are faster, and need no free
- * space. The zeros get only the bandwidth that the frames leave of a rate, so that a heavy load does not write each block twice.
- * Not thread-safe.
+ * space. The zeros that follow the last frame are the reserve.
+ *
+ * <p>A token bucket limits the zeros, so that a heavy load does not write each block twice. The bucket, {@code creditBytes},
+ * fills at {@code bytesPerSecond}. Both frames and zeros drain it, but frames never wait for it.
+ *
+ * <p>Not thread-safe.
  */
 final class Preallocator {
     /** The preallocated space in which sessions can still be logged after another program has filled the disk. */
@@ -55,7 +59,7 @@ final class Preallocator {
         pausedUntil = 0;
     }
 
-    /** Extends the segment if a step is due. Without credit, that is when small frames reach the last block. */
+    /** Extends the segment if a step is due. That is when the bucket holds a whole step, or a small frame has reached the last block. */
     void frameWritten(SegmentTail tail, int frameBytes) {
         long now = clock.monotonicNanos();
         updateCredit(Math.min(now - lastFrameNanos, SECOND_NANOS), frameBytes);
@@ -66,7 +70,7 @@ final class Preallocator {
         boolean due =
                 creditBytes >= STEP_BYTES || (frameBytes <= DiskBlocks.BYTES && length == DiskBlocks.roundUp(end));
         if (due && end >= pausedUntil) {
-            // Small steps keep each sync short, but they must exceed the frame for the reserve to grow.
+            // Small steps keep each sync short. Twice the frame replaces the zeros that it has used, and adds as many.
             extend(tail, Math.max(Math.min(2L * frameBytes, creditBytes), 0));
         }
     }
@@ -76,22 +80,27 @@ final class Preallocator {
         return extend(tail, RESERVE_BYTES);
     }
 
+    /** Appends about {@code bytes} zeros, up to the end of a step. Returns whether the segment has grown. */
     private boolean extend(SegmentTail tail, long bytes) {
         long end = tail.end();
         long length = DiskBlocks.roundUp(tail.length());
+        // The request is capped at a full reserve, and then by the configured limits of the zeros and of the segment.
         long wanted = nextStepEnd(Math.min(length + bytes, end + RESERVE_BYTES));
         long limit = Math.min(end + options.growthBytes(), options.segmentBytesMax());
-        long extended = DiskBlocks.roundUp(Math.min(wanted, limit));
-        if (length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2) || extended <= length) {
+        long newLength = DiskBlocks.roundUp(Math.min(wanted, limit));
+        // Half of the configured limit suffices. Otherwise, a small limit would need an extension after every frame.
+        boolean hasEnoughReserve = length - end >= Math.min(RESERVE_BYTES, options.growthBytes() / 2);
+        if (hasEnoughReserve || newLength <= length) {
             return false;
         }
-        // A new segment claims its first step before another program takes the space that was freed for it.
-        if (!space.hasFree(2L * (extended < STEP_BYTES ? STEP_BYTES : RESERVE_BYTES))) {
+        // Twice the reserve must be free, so that the zeros do not take the last free space. A new segment needs only
+        // twice its first step, so that it claims the space that was freed for it before another program does.
+        if (!space.hasFree(2L * (newLength < STEP_BYTES ? STEP_BYTES : RESERVE_BYTES))) {
             pausedUntil = end + DiskBlocks.BYTES;
             return false;
         }
         try {
-            tail.appendZeros(extended);
+            tail.appendZeros(newLength);
             failing = false;
         } catch (StorageException failure) {
             // The free space does not show every quota, and can change at any time.
@@ -105,17 +114,17 @@ final class Preallocator {
             failing = true;
             tail.recoverFromFailedZeros();
         }
-        creditBytes -= extended - length;
+        creditBytes -= newLength - length;
         return tail.length() > length;
     }
 
-    private void updateCredit(long idleNanos, int frameBytes) {
+    private void updateCredit(long elapsedNanos, int frameBytes) {
         bytesSinceSpaceCheck += frameBytes;
         if (bytesSinceSpaceCheck >= STEP_BYTES) {
             bytesSinceSpaceCheck = 0;
             bytesPerSecond = space.hasFree(LOW_SPACE_BYTES) ? BYTES_PER_SECOND : LOW_SPACE_BYTES_PER_SECOND;
         }
-        long earnedBytes = idleNanos * bytesPerSecond / SECOND_NANOS - frameBytes;
+        long earnedBytes = elapsedNanos * bytesPerSecond / SECOND_NANOS - frameBytes;
         creditBytes = Math.max(Math.min(creditBytes + earnedBytes, RESERVE_BYTES), -RESERVE_BYTES);
     }
 

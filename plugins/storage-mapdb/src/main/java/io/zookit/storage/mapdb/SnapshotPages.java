@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   page    a prefix of 128 bytes, then the next bytes of the stream
+ *   prefix  on the first page only, the table header of 64 bytes. Then a table node, and zeros
+ *   node    int 1, the number of nodes in the page
+ *           int, int, int: the offsets in the page of the keys, of the values, and of their end
+ *           keys:   packed 1, the number of keys; long page number
+ *           values: packed 1, the number of values; packed length of the header block; the header block
  *   stream  for each block: int length, int its complement, the block. Then zeros to the end of the page, at least 8
  * </pre>
  *
@@ -29,7 +34,7 @@ final class SnapshotPages {
     private static final int TABLE_SIZE_OFFSET = 16;
     private static final int TABLE_HEADER_BYTES = 64;
 
-    /** Marks the last byte of a variable-length integer of MapDB. */
+    /** Marks the last byte of a packed (variable-length) integer of MapDB. Those written here have one byte. */
     private static final int PACKED = 0x80;
 
     private SnapshotPages() {}
@@ -57,10 +62,11 @@ final class SnapshotPages {
             beginPage(TABLE_HEADER_BYTES);
         }
 
-        /** Writes a table node with one entry: the number of nodes, three offsets, the key and the value. */
+        /** Writes the rest of the prefix, from an offset in the page. The class comment shows the layout. */
         private void beginPage(int start) {
-            int keys = start + 4 * Integer.BYTES;
-            int values = keys + 1 + Long.BYTES;
+            int keys = start + 4 * Integer.BYTES; // after the node count and three offsets
+            int values = keys + Byte.BYTES + Long.BYTES; // after the key count and the key
+            // The value count and the packed length add two bytes to the header block.
             page.clear().position(start);
             page.putInt(1).putInt(keys).putInt(values).putInt(values + 2 + header.length);
             page.put((byte) (PACKED | 1)).putLong(pages);
@@ -93,6 +99,7 @@ final class SnapshotPages {
             append(ByteBuffer.allocate(lengths.capacity()));
             page.put(new byte[page.remaining()]);
             volume.putData(pages * PAGE_BYTES, page.flip());
+            // The table's size is its number of entries, one for each page. Its page count excludes the first page.
             volume.putLong(TABLE_SIZE_OFFSET, pages + 1);
             volume.putLong(SnapshotLayout.TABLE_PAGE_COUNT_OFFSET, pages);
             volume.sync();

@@ -25,7 +25,7 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
         SNAPSHOT
     }
 
-    /** No limit on the number of transactions sent from the log. */
+    /** No limit on the number of transactions sent from the log. The leader passes it until a quorum has its history. */
     static final long WHOLE_LOG = Long.MAX_VALUE;
 
     /**
@@ -40,7 +40,8 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
      * that epoch's whole initial history.
      *
      * @param peerLastZxid the learner's last zxid
-     * @param peerCurrentEpoch the learner's current epoch, or -1 if it did not report one
+     * @param peerCurrentEpoch the learner's current epoch; 0 if it is new or has lost data; -1 if it does not count toward the
+     *     quorum, for example because it reports zxid 0 only to force a snapshot
      * @param history the leader's committed history
      * @param memoryAfterZxid the zxid after which every transaction is in memory
      * @param logTransactionsMax the maximum number of transactions to send from the on-disk log; {@link #WHOLE_LOG}
@@ -52,23 +53,28 @@ record SyncPlan(Source source, boolean truncate, long fromZxid) {
         if (peerLastZxid == last) {
             return new SyncPlan(Source.MEMORY, false, last);
         }
-        if (peerLastZxid <= 0 && peerCurrentEpoch != 0 && logTransactionsMax == WHOLE_LOG && history.afterZxid() == 0) {
+        boolean awaitsQuorum = logTransactionsMax == WHOLE_LOG;
+        if (peerLastZxid <= 0 && peerCurrentEpoch != 0 && awaitsQuorum && history.afterZxid() == 0) {
             // The learner is empty and may be needed for the quorum. Until there is a quorum, no sufficiently recent
-            // snapshot can be taken.
+            // snapshot can be taken, so the log, which is complete, is sent. A learner with epoch 0 is excluded,
+            // because it may hold partial data that only a snapshot replaces.
             return new SyncPlan(memoryAfterZxid == 0 ? Source.MEMORY : Source.LOG, false, 0);
         }
         if (peerLastZxid <= 0) {
-            // The learner requests all data. If it reports no epoch, it may still have acknowledged transactions, and
+            // The learner requests all data. With epoch -1, it may still have acknowledged transactions, and
             // the snapshot must include those transactions. For a learner that is really empty, any snapshot and the
             // transactions after it are sufficient.
             return snapshot(peerCurrentEpoch == -1 ? last : 0, history, logTransactionsMax);
         }
-        boolean epochStart = Zxid.counter(peerLastZxid) == 0;
-        if (peerLastZxid < history.afterZxid() || (epochStart && peerLastZxid > last)) {
+        // A zxid with counter 0 marks the start of an epoch and is no transaction, so no history contains it. Within
+        // the leader's history, it stands for the end of the earlier epochs, and there is nothing to truncate. Beyond
+        // that history, it does not show which transactions the learner has, so a snapshot is needed.
+        boolean isEpochStart = Zxid.counter(peerLastZxid) == 0;
+        if (peerLastZxid < history.afterZxid() || (isEpochStart && peerLastZxid > last)) {
             return snapshot(Math.min(peerLastZxid, last), history, logTransactionsMax);
         }
         long common = history.floor(peerLastZxid);
-        boolean truncate = common != peerLastZxid && !epochStart;
+        boolean truncate = common != peerLastZxid && !isEpochStart;
         if (common >= memoryAfterZxid) {
             return new SyncPlan(Source.MEMORY, truncate, common);
         }

@@ -19,7 +19,17 @@ import java.util.Set;
  * arrived, in a separate budget. When that budget overflows, the connections whose frames have the fewest bytes are
  * reported, so that they can be closed. The other frames can then complete, even if those clients retry.
  *
- * <p>Thread-safe.
+ * <p>A frame is in one of four states until it is released. A slow frame never gets a reservation again.
+ *
+ * <pre>
+ * state        flag        queue               next state
+ * waiting      none        SizeClass.waiting   reserved, when it fits into its size class
+ * reserved     isReserved  none                slow, when it arrives slowly while others wait
+ * slow         isSlow      none                overflowing, when the slow frames exceed their budget
+ * overflowing  isSlow      overflowing         slow, when they are within the budget again
+ * </pre>
+ *
+ * <p>The connection of a frame in a queue is paused. Thread-safe.
  */
 final class ArrivingFrames {
     private static final int MEDIUM_FRAME_BYTES = 64 << 10;
@@ -35,8 +45,8 @@ final class ArrivingFrames {
     /** The consecutive slow checks after which a frame may lose its reservation. */
     private static final int RELEASE_CHECKS = 2;
 
-    /** The same for a frame that could overflow the budget for slow frames by itself, and has more to lose. */
-    private static final int HUGE_RELEASE_CHECKS = 40;
+    /** The same for a frame that needs more than half of the budget for slow frames, and so risks being closed there. */
+    private static final int EXTENDED_RELEASE_CHECKS = 40;
 
     /** The reservations for one range of lengths. Separate queues keep frames from waiting behind much longer ones. */
     private static final class SizeClass {
@@ -59,7 +69,11 @@ final class ArrivingFrames {
         boolean isReserved;
         boolean isSlow;
         int receivedBytes;
+
+        /** The received bytes at the previous check. */
         int checkedBytes;
+
+        /** The number of consecutive checks that found the frame slow. */
         int slowChecks;
 
         Frame(ClientConnection connection, int length, SizeClass sizeClass) {
@@ -103,20 +117,16 @@ final class ArrivingFrames {
         int arrivedBytes = Math.min(length, receivedBytes);
         slowBytes += frame.isSlow ? arrivedBytes - frame.receivedBytes : 0;
         frame.receivedBytes = arrivedBytes;
-        if (frame.isSlow) {
-            return arrivedBytes == length || !hasOverflowed(frame) || pause(frame, overflowing);
-        }
-        if (!frame.isReserved && frame.sizeClass.waiting.isEmpty() && fits(frame)) {
+        if (!frame.isSlow && !frame.isReserved && frame.sizeClass.waiting.isEmpty() && fits(frame)) {
             reserve(frame);
         }
-        return frame.isReserved || pause(frame, frame.sizeClass.waiting);
-    }
-
-    private boolean pause(Frame frame, Set<Frame> queue) {
-        frame.connection.input().paused(true);
-        queue.add(frame);
-        hasWaiters = true;
-        return false;
+        boolean mayRead = frame.isSlow ? (arrivedBytes == length || !hasOverflowed(frame)) : frame.isReserved;
+        if (!mayRead) {
+            frame.connection.input().paused(true);
+            (frame.isSlow ? overflowing : frame.sizeClass.waiting).add(frame);
+            hasWaiters = true;
+        }
+        return mayRead;
     }
 
     private boolean hasOverflowed(Frame frame) {
@@ -176,23 +186,23 @@ final class ArrivingFrames {
      * @return the connections that the caller must close
      */
     synchronized List<ClientConnection> check() {
-        List<Frame> slow = new ArrayList<>();
-        long completeBytes = 0;
+        List<Frame> incompleteSlow = new ArrayList<>();
+        long completeSlowBytes = 0;
         for (Frame frame : frames.values()) {
             if (!frame.connection.input().isPaused() || overflowing.contains(frame)) {
                 measure(frame);
             }
             if (frame.isSlow && frame.receivedBytes < frame.length) {
-                slow.add(frame);
+                incompleteSlow.add(frame);
             } else if (frame.isSlow) {
-                completeBytes += frame.length;
+                completeSlowBytes += frame.length;
             }
         }
         // Complete frames only wait for the server, so they are no reason to close a connection.
-        slow.sort(Comparator.comparingInt(frame -> frame.receivedBytes));
+        incompleteSlow.sort(Comparator.comparingInt(frame -> frame.receivedBytes));
         List<ClientConnection> closing = new ArrayList<>();
-        for (Frame frame : slow) {
-            if (slowBytes - completeBytes > memory.slowFrameBytesMax(frame.isDirect)) {
+        for (Frame frame : incompleteSlow) {
+            if (slowBytes - completeSlowBytes > memory.slowFrameBytesMax(frame.isDirect)) {
                 release(frame.connection);
                 closing.add(frame.connection);
             }
@@ -200,14 +210,15 @@ final class ArrivingFrames {
         return closing;
     }
 
+    /** Measures the progress since the previous check, and takes the reservation from a slow frame that others wait for. */
     private void measure(Frame frame) {
         int gained = frame.receivedBytes - frame.checkedBytes;
         frame.checkedBytes = frame.receivedBytes;
         frame.slowChecks = gained < Math.min(FAST_BYTES, frame.length / FRAME_CHECKS) ? frame.slowChecks + 1 : 0;
-        boolean isHuge = frame.length > memory.slowFrameBytesMax(frame.isDirect) / 2;
+        boolean dominatesSlowBudget = frame.length > memory.slowFrameBytesMax(frame.isDirect) / 2;
         if (frame.isReserved
                 && !frame.sizeClass.waiting.isEmpty()
-                && frame.slowChecks >= (isHuge ? HUGE_RELEASE_CHECKS : RELEASE_CHECKS)) {
+                && frame.slowChecks >= (dominatesSlowBudget ? EXTENDED_RELEASE_CHECKS : RELEASE_CHECKS)) {
             unreserve(frame);
             frame.isSlow = true;
             slowBytes += frame.receivedBytes;
