@@ -9,10 +9,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,7 +23,7 @@ final class RunningMembers {
     /** The count of an empty tree. It includes the root twice, as in ZooKeeper. */
     private static final long BUILT_IN_ZNODES = 5;
 
-    private final SortedMap<Long, Observation> byId = new TreeMap<>();
+    private final NavigableMap<Long, Observation> byId = new TreeMap<>();
 
     RunningMembers(List<Observation> all) {
         for (Observation seen : all) {
