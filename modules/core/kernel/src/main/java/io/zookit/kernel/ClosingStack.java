@@ -79,24 +79,28 @@ public final class ClosingStack implements AutoCloseable {
 
     /**
      * Runs all actions and returns the first failure. Errors are caught too, so that a missing plugin class or an
-     * exhausted heap does not leak a port or a lock.
+     * exhausted heap does not leak a port or a lock. The interrupt status is cleared for each action and restored at
+     * the end, because an action that is interrupted leaves its threads and connections open.
      */
     private @Nullable Throwable closeAll(@Nullable Throwable earlier) {
         closed = true;
         Throwable first = earlier;
+        boolean interrupted = false;
         while (!closings.isEmpty()) {
+            interrupted |= Thread.interrupted();
             try {
                 closings.pop().close();
             } catch (Exception | Error failed) {
-                if (failed instanceof InterruptedException) {
-                    Thread.currentThread().interrupt();
-                }
+                interrupted |= failed instanceof InterruptedException;
                 if (first == null) {
                     first = failed;
                 } else if (first != failed) {
                     first.addSuppressed(failed);
                 }
             }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
         }
         return first;
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,15 @@ class ClosingStackTest {
         stack.push(() -> closed.add("transport"));
         assertSame(error, assertThrows(NoClassDefFoundError.class, stack::close));
         assertEquals(List.of("transport", "storage"), closed);
+    }
+
+    @Test
+    void anInterruptedCallerClosesEverythingAndKeepsItsStatus() {
+        stack.push(() -> closed.add("interrupted: " + Thread.currentThread().isInterrupted()));
+        Thread.currentThread().interrupt();
+        stack.close();
+        assertTrue(Thread.interrupted());
+        assertEquals(List.of("interrupted: false"), closed);
     }
 
     @Test
