@@ -136,7 +136,7 @@ final class TextFormats {
     }
 
     /**
-     * Parses an entry; the inverse of {@link #text}.
+     * Parses an entry of the form {@code scheme:id:permissions}.
      *
      * @throws IllegalArgumentException if it is malformed
      */
