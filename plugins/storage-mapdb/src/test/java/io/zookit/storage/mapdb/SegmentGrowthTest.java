@@ -29,8 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When a segment grows, and when the next one starts. The reserve is its preallocated, unused space. */
+/**
+ * Tests when a log segment grows, and when the next one starts. The <em>reserve</em> is its preallocated, unused space, of up to 4 MiB.
+ * {@link Preallocator} adds it in <em>steps</em> of 256 KiB. A <em>frame</em> is the unit of writing, and holds one record in these tests.
+ */
 final class SegmentGrowthTest {
+    /** 252 KiB, because each step ends one block of 4 KiB before a multiple of 256 KiB. */
     private static final int FIRST_STEP_BYTES = DiskVolume.ZERO_CHUNK_BYTES - DiskBlocks.BYTES;
 
     private final TestClock clock = new TestClock(Instant.EPOCH);
@@ -79,19 +83,26 @@ final class SegmentGrowthTest {
         assertEquals(LongStream.rangeClosed(1, last).boxed().toList(), zxids);
     }
 
+    /** Ten records of 3,000 bytes are written. The name of the data directory makes no difference. */
     @ParameterizedTest
-    @CsvSource({"version-2, 0, 1", "version-2, 8, 5", "version-2, 16, 2", "data, 0, 1", "data, 16, 2"})
+    @CsvSource({
+        "version-2, 0, 1", // No limit.
+        "version-2, 8, 5", // Two records fit into 8 KiB.
+        "version-2, 16, 2", // Five records fit into 16 KiB.
+        "data, 0, 1", // No limit.
+        "data, 16, 2" // Five records fit into 16 KiB.
+    })
     void aRollOrTheSizeLimitStartsASegmentButPreAllocSizeDoesNot(
-            String name, String limit, int expected, @TempDir Path root) {
-        Map<String, String> settings = Map.of("preAllocSize", "8", "txnLogSizeLimitInKb", limit);
-        Path parent = root.resolve(name);
+            String directory, String limitInKb, int expectedSegments, @TempDir Path root) {
+        Map<String, String> settings = Map.of("preAllocSize", "8", "txnLogSizeLimitInKb", limitInKb);
+        Path parent = root.resolve(directory);
         try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), settings, parent, parent)) {
             storage.open();
             appendAndSync(storage, 10, 3_000);
-            assertEquals(expected, segments(storage));
+            assertEquals(expectedSegments, segments(storage));
             storage.log().roll();
             appendAndSync(storage, 1, 1);
-            assertEquals(expected + 1, segments(storage));
+            assertEquals(expectedSegments + 1, segments(storage));
         }
     }
 
@@ -142,7 +153,11 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"511, 4", "512, 252", "8191, 252"})
+    @CsvSource({
+        "511, 4", // Less than twice a step is free, so the file has only the block of its record.
+        "512, 252", // Twice a step is free, which allows the first step.
+        "8191, 252" // Further steps need twice the reserve, which is 8,192 KiB.
+    })
     void onANearlyFullDiskANewSegmentGetsOnlyItsFirstStep(long freeKilobytes, int expectedKilobytes) {
         try (Storage storage = open()) {
             disk.usableBytes(freeKilobytes << 10);
@@ -152,8 +167,14 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** Idle time earns credit for zeros at 8 MiB per second. Each record spends it on one step at most. */
     @ParameterizedTest
-    @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "60000, 252, 4092"})
+    @CsvSource({
+        "0, 252, 252", // Without credit, there is only the first step.
+        "280, 252, 2044", // 2.2 MiB of credit pay for eight steps.
+        "999, 252, 4092", // The credit is capped at the reserve, which is 16 steps.
+        "60000, 252, 4092" // A longer pause earns no more.
+    })
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 100);
@@ -167,8 +188,15 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** Frames and zeros share a rate, so a log keeps its reserve if it grows at up to half of that rate. */
     @ParameterizedTest
-    @CsvSource({"8, 4, true", "8, 6, false", "7, 6, true", "7, 13, true", "7, 20, false"})
+    @CsvSource({
+        "8, 4, true", // With 8 GiB free, the rate is 8 MiB per second.
+        "8, 6, false", // More than half of 8.
+        "7, 6, true", // With less free space, the rate is 26 MiB per second.
+        "7, 13, true", // Half of 26.
+        "7, 20, false" // More than half of 26.
+    })
     void aFasterLogKeepsItsReserveIfTheFreeSpaceIsLow(long freeGigabytes, int megabytesPerSecond, boolean kept) {
         try (Storage storage = open()) {
             int frames = 160;
@@ -213,6 +241,7 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** The parameter is the number of the disk call at which the power fails. */
     @ParameterizedTest
     @CsvSource({"1", "2", "9", "17"})
     void aPowerCutWhileAnIdleLogIsPreallocatedLosesNothing(int call) {
@@ -230,7 +259,13 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"258048, false", "300000, false", "2000000, false", "4000000, false", "2000000, true"})
+    @CsvSource({
+        "258048, false", // The quota ends with the first step, so no zeros fit.
+        "300000, false", // It ends within the second step.
+        "2000000, false", // It ends in the middle of the reserve.
+        "4000000, false", // It ends near the end of the reserve.
+        "2000000, true" // The refused write also discards unsynced data, as NFS can.
+    })
     void anIdleLogAtItsQuotaStaysWritable(long quota, boolean losesCache) {
         QuotaDisk quotaDisk = new QuotaDisk(disk, losesCache);
         try (Storage storage = open(quotaDisk.calls())) {
@@ -317,7 +352,12 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8192", "65536", "262144", "300000"})
+    @CsvSource({
+        "8192", // Early in the first step.
+        "65536", // A round size within the first step.
+        "262144", // A round size, one block after the end of the first step.
+        "300000" // Within the second step.
+    })
     void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
         killAndTruncateTo(length);
         String refusal = assertThrows(CorruptStorageException.class, this::open).getMessage();
@@ -328,6 +368,7 @@ final class SegmentGrowthTest {
     void aCopyWithAnEarlierLengthOfTheFileOpens() {
         killAndTruncateTo(FIRST_STEP_BYTES);
         try (Storage storage = open()) {
+            // After the segment header of 64 bytes, 252 KiB hold 84 whole frames of 3,048 bytes.
             assertRecords(84, storage);
         }
     }
@@ -343,18 +384,22 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 100000000, 1", "3, 1100000, 2", "10, 100000000, 2"})
-    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int kept, long free, int expected) {
+    @CsvSource({
+        "3, 100000000, 1", // The 3 MB that remain are copied to a file that replaces the segment.
+        "3, 1100000, 2", // The free space holds only a copy of the last frame.
+        "10, 100000000, 2" // 10 MB exceed the 8 MiB that a truncation copies at most.
+    })
+    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int keptRecords, long freeBytes, int expectedSegments) {
         try (Storage storage = open()) {
-            appendAndSync(storage, kept + 1, 1_000_000);
-            disk.usableBytes(free);
-            storage.log().truncateAfter(kept);
-            assertEquals(expected, segments(storage));
-            assertRecords(kept, storage);
+            appendAndSync(storage, keptRecords + 1, 1_000_000);
+            disk.usableBytes(freeBytes);
+            storage.log().truncateAfter(keptRecords);
+            assertEquals(expectedSegments, segments(storage));
+            assertRecords(keptRecords, storage);
             appendAndSync(storage, 2, 100);
         }
         try (Storage storage = open()) {
-            assertRecords(kept + 2, storage);
+            assertRecords(keptRecords + 2, storage);
             assertEquals(1, storage.log().unbrokenFrom());
         }
     }
@@ -391,16 +436,20 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** The first record reaches the last sixteenth of the size limit, which is kept as a reserve. */
     @ParameterizedTest
-    @CsvSource({"0, 1", "1000000000, 2"})
-    void theEndOfASegmentIsUsedOnlyOnAFullDisk(long free, int expected) {
+    @CsvSource({
+        "0, 1", // On a full disk, the log continues there.
+        "1000000000, 2" // Otherwise, it starts a new segment.
+    })
+    void theEndOfASegmentIsUsedOnlyOnAFullDisk(long freeBytes, int expectedSegments) {
         segmentBytesMax = 1 << 20;
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 990_000);
             preallocateAfterAPause(storage);
-            disk.usableBytes(free);
+            disk.usableBytes(freeBytes);
             appendAndSync(storage, 100, 100);
-            assertEquals(expected, segments(storage));
+            assertEquals(expectedSegments, segments(storage));
             assertRecords(101, storage);
         }
     }
@@ -431,20 +480,25 @@ final class SegmentGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"8192, 1", "4096, 2"})
-    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expected) throws IOException {
+    @CsvSource({
+        "8192, 1", // The file has the length that its header states, so it grows.
+        "4096, 2" // It is shorter, so the log starts a new segment.
+    })
+    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expectedSegments) throws IOException {
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 100);
         }
         Path file = Storages.logFile(1);
         Storages.preallocate(disk, file, 8_192);
         disk.content(file, Arrays.copyOf(disk.content(file), length));
-        disk.open(file.resolveSibling("spare"), DiskCalls.Access.CREATE).close();
+        // Releases up to 1.2.0 keep this zero-filled file for their next segment. Opening the storage deletes it.
+        Path spare = file.resolveSibling("spare");
+        disk.open(spare, DiskCalls.Access.CREATE).close();
         try (Storage storage = open()) {
             appendAndSync(storage, 5, 5_000);
-            assertEquals(expected, segments(storage));
+            assertEquals(expectedSegments, segments(storage));
             assertRecords(6, storage);
-            assertFalse(disk.files().contains(file.resolveSibling("spare")));
+            assertFalse(disk.files().contains(spare));
         }
     }
 }
