@@ -141,7 +141,8 @@ class PurgePlanTest {
     @Test
     void theConfiguredBudgetCoversBothVolumesTogether() {
         useTwoVolumes(/* dataFree= */ PLENTY, /* logFree= */ PLENTY);
-        // The history from 600 has 200 MiB of log and 2 MiB of snapshots. Each fits into the budget, but their sum does not.
+        // The history from 600 has 200 MiB of log and 2 MiB of snapshots. Each fits into the budget, but their sum does
+        // not.
         assertEquals(700, plan(history(24, 201 * MIB)).base());
     }
 }

@@ -29,7 +29,8 @@ class PendingMembershipTest {
 
     @Test
     void activatesNoReconfigurationThatIsMissingFromItsLog() {
-        List<String> effects = unversioned.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/7 1 2")
+        List<String> effects = unversioned
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/7 1 2")
                 .effectsOf("from -1 ACTIVATE 1/7 leader 3");
         assertEquals(
                 List.of(
@@ -50,7 +51,8 @@ class PendingMembershipTest {
     /** A leader proposes a reconfiguration only after it has committed the previous one. */
     @Test
     void aSecondReconfigurationInTheLogProvesThatTheFirstIsCommitted() {
-        assertEquals(List.of("members [1, 2, 3, 4] version 1/4"), activatedOnLeaderLoss(withTwoReconfigurations(versioned)));
+        assertEquals(
+                List.of("members [1, 2, 3, 4] version 1/4"), activatedOnLeaderLoss(withTwoReconfigurations(versioned)));
     }
 
     /** NEWLEADER names version 1/7, but the log ends at 1/5. */
@@ -63,14 +65,16 @@ class PendingMembershipTest {
     /** NEWLEADER names version 9/0, and the reconfigurations that follow it in the log have lower versions. */
     @Test
     void olderReconfigurationsDoNotProveThatTheMembershipOfNewLeaderIsCommitted() {
-        NodeHistory learner = unversioned.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 9/0 1 2")
+        NodeHistory learner = unversioned
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 9/0 1 2")
                 .then("from -1 RECONFIGURATION 2/1 1 2 3", "from -1 RECONFIGURATION 2/2 2 3");
         assertEquals(List.of(), activatedOnLeaderLoss(learner));
     }
 
     @Test
     void doesNotActivateAMembershipAgainWhenTheLeaderIsLost() {
-        NodeHistory serving = unversioned.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3")
+        NodeHistory serving = unversioned
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3")
                 .then("saved 2 2", "from -1 UPTODATE", "from -1 RECONFIGURATION 2/1 1 2 3 4")
                 .then("from -1 ACTIVATE 2/1 leader 3", "from -1 RECONFIGURATION 2/2 1 2 3");
         assertEquals(List.of(), activatedOnLeaderLoss(serving));
@@ -79,7 +83,8 @@ class PendingMembershipTest {
     /** The first leader names version 2/0 and is lost before UPTODATE. The next leader, on link -2, decides the version. */
     @Test
     void takesTheVersionOfAnInterruptedSynchronizationOnlyIfTheNextLeaderNamesItAgain() {
-        NodeHistory again = unversioned.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3", "saved 2 2")
+        NodeHistory again = unversioned
+                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3", "saved 2 2")
                 .then("cut -1", "time 60", "vote 3 LEADING 3 1/3 round 5 epoch 3")
                 .then("vote 1 FOLLOWING 3 1/3 round 5 epoch 3", "leader -2", "from -2 LEADERINFO 3", "saved 3 2")
                 .then("from -2 DIFF 1/3");

@@ -389,7 +389,8 @@ final class SegmentGrowthTest {
         "3, 1100000, 2", // The free space holds only a copy of the last frame.
         "10, 100000000, 2" // 10 MB exceed the 8 MiB that a truncation copies at most.
     })
-    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int keptRecords, long freeBytes, int expectedSegments) {
+    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(
+            int keptRecords, long freeBytes, int expectedSegments) {
         try (Storage storage = open()) {
             appendAndSync(storage, keptRecords + 1, 1_000_000);
             disk.usableBytes(freeBytes);
@@ -484,7 +485,8 @@ final class SegmentGrowthTest {
         "8192, 1", // The file has the length that its header states, so it grows.
         "4096, 2" // It is shorter, so the log starts a new segment.
     })
-    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expectedSegments) throws IOException {
+    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expectedSegments)
+            throws IOException {
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 100);
         }
