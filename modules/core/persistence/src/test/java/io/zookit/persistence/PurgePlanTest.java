@@ -91,15 +91,13 @@ class PurgePlanTest {
         free = FreeSpace.shared(0);
         // The floor and the next snapshot need 501 MiB, and the history frees 807 MiB.
         floorBytes = 500 * MIB;
-        PurgePlan withoutHistory = plan(ONE_DAY);
-        assertEquals(800, withoutHistory.base());
-        assertFalse(withoutHistory.isForced());
+        assertEquals(800, plan(ONE_DAY).base());
+        assertFalse(plan(ONE_DAY).isForced());
 
         // They need 851 MiB, and base 900 frees 908 MiB.
         floorBytes = 850 * MIB;
-        PurgePlan withTwoSnapshots = plan(ONE_DAY);
-        assertEquals(900, withTwoSnapshots.base());
-        assertTrue(withTwoSnapshots.isForced());
+        assertEquals(900, plan(ONE_DAY).base());
+        assertTrue(plan(ONE_DAY).isForced());
     }
 
     @Test

@@ -22,15 +22,14 @@ import org.junit.jupiter.api.Test;
  */
 class PendingMembershipTest {
     /** The server lines of the learner and its leader have no version, as after an operator has edited them. */
-    private final NodeHistory unversioned = acceptedFollower("reconfig on");
+    private final NodeHistory edited = acceptedFollower("reconfig on");
 
     /** The learner and its leader have the membership of version 1/0. */
     private final NodeHistory versioned = acceptedFollower("version 1/0 reconfig on");
 
     @Test
     void activatesNoReconfigurationThatIsMissingFromItsLog() {
-        List<String> effects = unversioned
-                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/7 1 2")
+        List<String> effects = edited.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 1/7 1 2")
                 .effectsOf("from -1 ACTIVATE 1/7 leader 3");
         assertEquals(
                 List.of(
@@ -51,40 +50,36 @@ class PendingMembershipTest {
     /** A leader proposes a reconfiguration only after it has committed the previous one. */
     @Test
     void aSecondReconfigurationInTheLogProvesThatTheFirstIsCommitted() {
-        assertEquals(
-                List.of("members [1, 2, 3, 4] version 1/4"), activatedOnLeaderLoss(withTwoReconfigurations(versioned)));
+        assertEquals(List.of("members [1, 2, 3, 4] version 1/4"), activatedAtLoss(reconfiguredTwice(versioned)));
     }
 
     /** NEWLEADER names version 1/7, but the log ends at 1/5. */
     @Test
     void provesNoCommitIfTheNewestReconfigurationIsMissingFromTheLog() {
-        NodeHistory learner = withTwoReconfigurations(versioned).then("from -1 NEWLEADER 2 members 1/7 1 2");
-        assertEquals(List.of(), activatedOnLeaderLoss(learner));
+        NodeHistory learner = reconfiguredTwice(versioned).then("from -1 NEWLEADER 2 members 1/7 1 2");
+        assertEquals(List.of(), activatedAtLoss(learner));
     }
 
     /** NEWLEADER names version 9/0, and the reconfigurations that follow it in the log have lower versions. */
     @Test
     void olderReconfigurationsDoNotProveThatTheMembershipOfNewLeaderIsCommitted() {
-        NodeHistory learner = unversioned
-                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 9/0 1 2")
+        NodeHistory learner = edited.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 9/0 1 2")
                 .then("from -1 RECONFIGURATION 2/1 1 2 3", "from -1 RECONFIGURATION 2/2 2 3");
-        assertEquals(List.of(), activatedOnLeaderLoss(learner));
+        assertEquals(List.of(), activatedAtLoss(learner));
     }
 
     @Test
     void doesNotActivateAMembershipAgainWhenTheLeaderIsLost() {
-        NodeHistory serving = unversioned
-                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3")
+        NodeHistory serving = edited.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3")
                 .then("saved 2 2", "from -1 UPTODATE", "from -1 RECONFIGURATION 2/1 1 2 3 4")
                 .then("from -1 ACTIVATE 2/1 leader 3", "from -1 RECONFIGURATION 2/2 1 2 3");
-        assertEquals(List.of(), activatedOnLeaderLoss(serving));
+        assertEquals(List.of(), activatedAtLoss(serving));
     }
 
     /** The first leader names version 2/0 and is lost before UPTODATE. The next leader, on link -2, decides the version. */
     @Test
     void takesTheVersionOfAnInterruptedSynchronizationOnlyIfTheNextLeaderNamesItAgain() {
-        NodeHistory again = unversioned
-                .then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3", "saved 2 2")
+        NodeHistory again = edited.then("from -1 DIFF 1/3", "from -1 NEWLEADER 2 members 2/0 1 2 3", "saved 2 2")
                 .then("cut -1", "time 60", "vote 3 LEADING 3 1/3 round 5 epoch 3")
                 .then("vote 1 FOLLOWING 3 1/3 round 5 epoch 3", "leader -2", "from -2 LEADERINFO 3", "saved 3 2")
                 .then("from -2 DIFF 1/3");
@@ -97,8 +92,8 @@ class PendingMembershipTest {
     /** Those memberships predate the edit. The {@link #versioned} learner activates one after the same events. */
     @Test
     void ignoresTheMembershipsInTheHistoryOfALeaderWithEditedLines() {
-        unversioned.then("from -1 SNAP 1/9").assertIgnores("snapshot-members 1/8 2 3 5");
-        assertEquals(List.of(), activatedOnLeaderLoss(withTwoReconfigurations(unversioned)));
+        edited.then("from -1 SNAP 1/9").assertIgnores("snapshot-members 1/8 2 3 5");
+        assertEquals(List.of(), activatedAtLoss(reconfiguredTwice(edited)));
     }
 
     /**
@@ -110,7 +105,7 @@ class PendingMembershipTest {
         MembershipText missed = MembershipText.parse("server.3=h3:1:2\nversion=100000002");
         MembershipText lines = MembershipText.parse("server.2=h2:1:2\nserver.3=h3:1:2");
         byte[] config = (KnownMemberships.of(missed).voteComments() + lines).getBytes(StandardCharsets.UTF_8);
-        unversioned.effectsOf(node -> {
+        edited.effectsOf(node -> {
             node.voteReceived(3, new ElectionNotification(PeerState.LEADING, 3, Zxid.of(1, 3), 1, 1, config));
             node.received(-1, new QuorumMessage.Diff(Zxid.of(1, 3)));
             assertEquals(
@@ -144,13 +139,13 @@ class PendingMembershipTest {
     }
 
     /** Adds a synchronization with the committed reconfiguration 1/4 and the uncommitted 1/5. */
-    private static NodeHistory withTwoReconfigurations(NodeHistory learner) {
+    private static NodeHistory reconfiguredTwice(NodeHistory learner) {
         return learner.then("from -1 DIFF 1/3", "from -1 RECONFIGURATION 1/4 1 2 3 4")
                 .then("from -1 COMMIT 1/4", "from -1 RECONFIGURATION 1/5 1 2 3");
     }
 
     /** Returns the memberships that the learner activates when the link to its leader closes. */
-    private static List<String> activatedOnLeaderLoss(NodeHistory learner) {
+    private static List<String> activatedAtLoss(NodeHistory learner) {
         return learner.effectsOf("cut -1").stream()
                 .filter(effect -> effect.startsWith("members"))
                 .toList();

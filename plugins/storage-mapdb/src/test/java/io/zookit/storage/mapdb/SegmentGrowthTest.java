@@ -83,15 +83,9 @@ final class SegmentGrowthTest {
         assertEquals(LongStream.rangeClosed(1, last).boxed().toList(), zxids);
     }
 
-    /** Ten records of 3,000 bytes are written. The name of the data directory makes no difference. */
+    /** Writes ten records of 3,000 bytes. A limit of 0 is none, 8 KiB hold two records, and 16 KiB hold five. The directory makes no difference. */
     @ParameterizedTest
-    @CsvSource({
-        "version-2, 0, 1", // No limit.
-        "version-2, 8, 5", // Two records fit into 8 KiB.
-        "version-2, 16, 2", // Five records fit into 16 KiB.
-        "data, 0, 1", // No limit.
-        "data, 16, 2" // Five records fit into 16 KiB.
-    })
+    @CsvSource({"version-2, 0, 1", "version-2, 8, 5", "version-2, 16, 2", "data, 0, 1", "data, 16, 2"})
     void aRollOrTheSizeLimitStartsASegmentButPreAllocSizeDoesNot(
             String directory, String limitInKb, int expectedSegments, @TempDir Path root) {
         Map<String, String> settings = Map.of("preAllocSize", "8", "txnLogSizeLimitInKb", limitInKb);
@@ -152,12 +146,17 @@ final class SegmentGrowthTest {
         }
     }
 
+    /**
+     * Each row gives the free space and the length of the file, in KiB.
+     *
+     * <ul>
+     *   <li>511: less than twice a step is free, so the file has only the block of its record.
+     *   <li>512: twice a step is free, which allows the first step.
+     *   <li>8191: further steps need twice the reserve, which is 8,192 KiB.
+     * </ul>
+     */
     @ParameterizedTest
-    @CsvSource({
-        "511, 4", // Less than twice a step is free, so the file has only the block of its record.
-        "512, 252", // Twice a step is free, which allows the first step.
-        "8191, 252" // Further steps need twice the reserve, which is 8,192 KiB.
-    })
+    @CsvSource({"511, 4", "512, 252", "8191, 252"})
     void onANearlyFullDiskANewSegmentGetsOnlyItsFirstStep(long freeKilobytes, int expectedKilobytes) {
         try (Storage storage = open()) {
             disk.usableBytes(freeKilobytes << 10);
@@ -167,14 +166,17 @@ final class SegmentGrowthTest {
         }
     }
 
-    /** Idle time earns credit for zeros at 8 MiB per second. Each record spends it on one step at most. */
+    /**
+     * Idle time earns credit for zeros at 8 MiB per second. Each record spends it on one step at most.
+     *
+     * <ul>
+     *   <li>0 ms: without credit, there is only the first step.
+     *   <li>280 ms: 2.2 MiB of credit pay for eight steps.
+     *   <li>999 and 60000 ms: the credit is capped at the reserve, which is 16 steps.
+     * </ul>
+     */
     @ParameterizedTest
-    @CsvSource({
-        "0, 252, 252", // Without credit, there is only the first step.
-        "280, 252, 2044", // 2.2 MiB of credit pay for eight steps.
-        "999, 252, 4092", // The credit is capped at the reserve, which is 16 steps.
-        "60000, 252, 4092" // A longer pause earns no more.
-    })
+    @CsvSource({"0, 252, 252", "280, 252, 2044", "999, 252, 4092", "60000, 252, 4092"})
     void aBusyLogBuildsItsReserveInStepsAtALimitedRate(int idleMillis, int firstKilobytes, int laterKilobytes) {
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 100);
@@ -188,15 +190,16 @@ final class SegmentGrowthTest {
         }
     }
 
-    /** Frames and zeros share a rate, so a log keeps its reserve if it grows at up to half of that rate. */
+    /**
+     * Frames and zeros share a rate, so a log keeps its reserve if it grows at up to half of that rate.
+     *
+     * <ul>
+     *   <li>8 GiB free: the rate is 8 MiB per second, which suffices for 4, but not for 6.
+     *   <li>7 GiB free: the rate is 26 MiB per second, which suffices for 13, but not for 20.
+     * </ul>
+     */
     @ParameterizedTest
-    @CsvSource({
-        "8, 4, true", // With 8 GiB free, the rate is 8 MiB per second.
-        "8, 6, false", // More than half of 8.
-        "7, 6, true", // With less free space, the rate is 26 MiB per second.
-        "7, 13, true", // Half of 26.
-        "7, 20, false" // More than half of 26.
-    })
+    @CsvSource({"8, 4, true", "8, 6, false", "7, 6, true", "7, 13, true", "7, 20, false"})
     void aFasterLogKeepsItsReserveIfTheFreeSpaceIsLow(long freeGigabytes, int megabytesPerSecond, boolean kept) {
         try (Storage storage = open()) {
             int frames = 160;
@@ -258,14 +261,9 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** The quota ends with the first step (258048), within the second, or later in the reserve. {@link QuotaDisk} defines {@code losesCache}. */
     @ParameterizedTest
-    @CsvSource({
-        "258048, false", // The quota ends with the first step, so no zeros fit.
-        "300000, false", // It ends within the second step.
-        "2000000, false", // It ends in the middle of the reserve.
-        "4000000, false", // It ends near the end of the reserve.
-        "2000000, true" // The refused write also discards unsynced data, as NFS can.
-    })
+    @CsvSource({"258048, false", "300000, false", "2000000, false", "4000000, false", "2000000, true"})
     void anIdleLogAtItsQuotaStaysWritable(long quota, boolean losesCache) {
         QuotaDisk quotaDisk = new QuotaDisk(disk, losesCache);
         try (Storage storage = open(quotaDisk.calls())) {
@@ -351,13 +349,9 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** Two lengths are within the first step, and two within the second. No step ends at a round size such as 262144. */
     @ParameterizedTest
-    @CsvSource({
-        "8192", // Early in the first step.
-        "65536", // A round size within the first step.
-        "262144", // A round size, one block after the end of the first step.
-        "300000" // Within the second step.
-    })
+    @CsvSource({"8192", "65536", "262144", "300000"})
     void aFileThatEndsWithinPreallocatedSpaceWasTruncated(int length) {
         killAndTruncateTo(length);
         String refusal = assertThrows(CorruptStorageException.class, this::open).getMessage();
@@ -383,24 +377,28 @@ final class SegmentGrowthTest {
         disk.content(Storages.logFile(1), Arrays.copyOf(disk.content(Storages.logFile(1)), length));
     }
 
+    /**
+     * Each record has 1 MB. A split leaves two segments.
+     *
+     * <ul>
+     *   <li>3 records, 100 MB free: they are copied to a file that replaces the segment.
+     *   <li>3 records, 1.1 MB free: the space holds only a copy of the last frame, so the segment is split.
+     *   <li>10 records: they exceed the 8 MiB that a truncation copies at most, so the segment is split.
+     * </ul>
+     */
     @ParameterizedTest
-    @CsvSource({
-        "3, 100000000, 1", // The 3 MB that remain are copied to a file that replaces the segment.
-        "3, 1100000, 2", // The free space holds only a copy of the last frame.
-        "10, 100000000, 2" // 10 MB exceed the 8 MiB that a truncation copies at most.
-    })
-    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(
-            int keptRecords, long freeBytes, int expectedSegments) {
+    @CsvSource({"3, 100000000, 1", "3, 1100000, 2", "10, 100000000, 2"})
+    void aTruncationSplitsASegmentThatIsLargeOrLacksSpaceForACopy(int kept, long freeBytes, int expectedSegments) {
         try (Storage storage = open()) {
-            appendAndSync(storage, keptRecords + 1, 1_000_000);
+            appendAndSync(storage, kept + 1, 1_000_000);
             disk.usableBytes(freeBytes);
-            storage.log().truncateAfter(keptRecords);
+            storage.log().truncateAfter(kept);
             assertEquals(expectedSegments, segments(storage));
-            assertRecords(keptRecords, storage);
+            assertRecords(kept, storage);
             appendAndSync(storage, 2, 100);
         }
         try (Storage storage = open()) {
-            assertRecords(keptRecords + 2, storage);
+            assertRecords(kept + 2, storage);
             assertEquals(1, storage.log().unbrokenFrom());
         }
     }
@@ -437,12 +435,9 @@ final class SegmentGrowthTest {
         }
     }
 
-    /** The first record reaches the last sixteenth of the size limit, which is kept as a reserve. */
+    /** The first record reaches the last sixteenth of the size limit. The log continues there on a full disk, and otherwise starts a segment. */
     @ParameterizedTest
-    @CsvSource({
-        "0, 1", // On a full disk, the log continues there.
-        "1000000000, 2" // Otherwise, it starts a new segment.
-    })
+    @CsvSource({"0, 1", "1000000000, 2"})
     void theEndOfASegmentIsUsedOnlyOnAFullDisk(long freeBytes, int expectedSegments) {
         segmentBytesMax = 1 << 20;
         try (Storage storage = open()) {
@@ -480,13 +475,10 @@ final class SegmentGrowthTest {
         }
     }
 
+    /** The header states a length of 8192. A file of that length grows, and a shorter one is followed by a new segment. */
     @ParameterizedTest
-    @CsvSource({
-        "8192, 1", // The file has the length that its header states, so it grows.
-        "4096, 2" // It is shorter, so the log starts a new segment.
-    })
-    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expectedSegments)
-            throws IOException {
+    @CsvSource({"8192, 1", "4096, 2"})
+    void aPreallocatedSegmentOfAnEarlierReleaseGrowsUnlessItWasShortened(int length, int expected) throws IOException {
         try (Storage storage = open()) {
             appendAndSync(storage, 1, 100);
         }
@@ -498,7 +490,7 @@ final class SegmentGrowthTest {
         disk.open(spare, DiskCalls.Access.CREATE).close();
         try (Storage storage = open()) {
             appendAndSync(storage, 5, 5_000);
-            assertEquals(expectedSegments, segments(storage));
+            assertEquals(expected, segments(storage));
             assertRecords(6, storage);
             assertFalse(disk.files().contains(spare));
         }
