@@ -4,7 +4,7 @@
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit-plugin-parent</artifactId>
-        <version>1.3.0</version>
+        <version>1.4.0</version>
         <relativePath>../../modules/api/plugin-parent/pom.xml</relativePath>
     </parent>
 

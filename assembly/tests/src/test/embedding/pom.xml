@@ -13,13 +13,13 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-junit</artifactId>
-            <version>1.3.0</version>
+            <version>1.4.0</version>
         </dependency>
         <!-- For the embedded server; test servers have their own transport. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-transport-netty</artifactId>
-            <version>1.3.0</version>
+            <version>1.4.0</version>
             <scope>runtime</scope>
         </dependency>
         <dependency>

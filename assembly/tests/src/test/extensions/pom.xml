@@ -18,7 +18,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-junit</artifactId>
-            <version>1.3.0</version>
+            <version>1.4.0</version>
             <scope>test</scope>
         </dependency>
         <dependency>
