@@ -27,7 +27,7 @@ final class AvailabilityComparison {
 
     private AvailabilityComparison() {}
 
-    /** Returns the schedules for the table in {@code modules/testing/benchmarks/METHOD.md}. */
+    /** Returns the schedules that {@code modules/testing/benchmarks/METHOD.md} describes. */
     private static List<FaultSchedule> standardSchedules() {
         FaultSchedule three = FaultSchedule.of(BUILD, BUILD, BUILD).with(Timing.COMPARISON);
         return List.of(

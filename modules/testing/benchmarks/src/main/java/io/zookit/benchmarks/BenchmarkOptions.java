@@ -53,7 +53,7 @@ record BenchmarkOptions(
               (none)               throughput, CPU time and latency of each scenario on one server
               --ensemble           the same on three servers
               --tls                the same on one server with mutual TLS
-              --all                the summary table of the README: each row on each server, with ratios
+              --all                the summary table: each row on each server, with ratios
               --delays             six rows on three servers, with the network and disk delays of one data center and of three zones
               --etcd               sets, gets and idle memory of three members, beside the etcd on the PATH
               --load               run the rows of --only against servers that are already running; needs --ports and --pids

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SummaryRow(
         String name, String title, int members, Kind kind, MeasuredLoad.@Nullable Window window, List<Figure> figures) {
-    /** The rows that the published results compare with the null server. */
+    /** The rows for which the null server sets a target. */
     static final String TARGETS = "sessions,watches,children-100,children-10000,discovery,"
             + "set-100@3,set-100-1x1@3,sessions@3,cold-set-100@3,restart@3";
 

@@ -1,0 +1,94 @@
+#!/usr/bin/env bash
+# Usage: results.sh [SECTION...]
+#
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 50 minutes on two cores.
+# It continues after a failure, and then exits with 1. Progress goes to standard error.
+#
+# Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
+set -euo pipefail
+case "${1:-}" in
+  -h | --help) exec sed -n -e '1d' -e '/^#/!q' -e 's/^# \{0,1\}//p' "$0" ;;
+esac
+cd "$(dirname "$0")"
+
+sections=(three-servers tls delays one-server migrated-members frozen-leader availability capacity footprint large-trees old-directories etcd gateway)
+for name in "$@"; do
+  if [[ " ${sections[*]} " != *" $name "* ]]; then
+    echo "There is no section named $name. The sections are: ${sections[*]}" >&2
+    exit 2
+  fi
+done
+[ $# = 0 ] || sections=("$@")
+
+# Keeps these columns of a table, which are numbered from 1.
+columns() {
+  cut -d'|' -f"1,$(for column in "$@"; do printf '%s,' $((column + 1)); done)20-" | sed 's/$/|/'
+}
+
+availability() {
+  local rows=(
+    "leader killed, 5 s" "all members killed, 1.5 s" "leader paused, 14 s" "leader silently partitioned, 14 s"
+    "all members with stalled syncs, 14 s" "leader transferred, 1.5 s" "follower reconfigured, 5 s"
+    "follower down and leader "{"killed, 1.5 s","paused, 14 s","silently partitioned, 5 s","under large writes, 5 s"}
+    "all members with 80 ms of latency, 5 s"
+  )
+  ./compare.sh --availability --rounds 3 --jobs 2 --rows "^($(IFS='|' && echo "${rows[*]}"))\$"
+}
+
+capacity() {
+  local options=(--capacity --servers "zookit,apache" --java -XX:TieredStopAtLevel=1 --results target/capacity.tsv)
+  rm -f target/capacity.tsv
+  ./compare.sh "${options[@]}" --heaps 256 --only znodes:1000000,watches-one:800000 >&2 &&
+    ./compare.sh "${options[@]}" --heaps 1024 --only values:7200
+}
+
+# Loads a local ensemble directly and through its gateway. The first load of each is the warm-up.
+gateway() (
+  cluster=(../../../assembly/target/zookit/bin/zkCluster.sh)
+  directory=target/gateway-cluster
+  rm -rf "$directory"
+  trap '"${cluster[@]}" stop --dir "$directory" >&2' EXIT
+  ZK_SERVER_HEAP=2048 "${cluster[@]}" start --dir "$directory" --gateway-port 12180 \
+    --client-port 12181 --quorum-port 12888 --election-port 13888 --admin-port 18080 >&2 || exit
+  pids="$(awk 1 "$directory"/*/*.pid | paste -sd, -)"
+  load() {
+    ./compare.sh --load --only get-100,set-100 --pids "$pids" --ports "$@"
+  }
+  load 12180 --rounds 1 --seconds 15 >&2 && through="$(load 12180 --rounds 5 --seconds 1)" || exit
+  load 12181,12182,12183 --rounds 1 --seconds 8 >&2 && direct="$(load 12181,12182,12183 --rounds 5 --seconds 1)" || exit
+  printf '%s\n' "| workload | figure | ratio to direct |" "|---|---|---:|"
+  paste -d '' <(echo "$through") <(echo "$direct") | tail -n +3 |
+    awk -F'|' '{ gsub(/[,*]/, "", $4); gsub(/[,*]/, "", $8); printf "|%s|%s| %.2f |\n", $2, $3, $4 / $8 }'
+)
+
+# A workload has absolute figures in only one table, so the others keep their ratios.
+measure() {
+  case "$1" in
+    three-servers)
+      ./compare.sh --all --servers zookit,apache,apache-netty \
+        --only get-100@3,set-100@3,set-100-1x1@3,sessions@3,curator-lock@3,cold-set-100@3,failover@3,restart@3
+      ;;
+    tls) ./compare.sh --all --servers zookit,apache --only tls-get-100@3,tls-set-100@3,tls-set-100-1x1@3,tls-sessions@3,tls-curator-lock@3 ;;
+    delays) ./compare.sh --delays ;;
+    one-server) ./compare.sh --all --only get-100,set-100,watches,discovery ;;
+    migrated-members) ./compare.sh --all --servers zookit-files,zookit --only set-100@3,set-100-1x1@3 | columns 1 2 5 ;;
+    frozen-leader) ./compare.sh --freeze --rounds 3 | grep '^|' | columns 1 3 4 5 ;;
+    footprint) ./compare.sh --footprint --rounds 2 --seconds 30 | columns 1 2 3 4 5 6 ;;
+    large-trees) ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 ;;
+    old-directories) ./compare.sh --old-directory --rounds 3 --seconds 3 --warm-up 3 ;;
+    etcd) ./compare.sh --etcd --servers zookit | columns 1 2 4 5 ;;
+    *) "$1" ;;
+  esac
+}
+
+failed=()
+for name in "${sections[@]}"; do
+  echo "$(date +%T) Measuring $name" >&2
+  printf '## %s\n\n' "$name"
+  measure "$name" || failed+=("$name")
+  echo
+done
+if [ "${#failed[@]}" -gt 0 ]; then
+  echo "Failed: ${failed[*]}" >&2
+  exit 1
+fi
