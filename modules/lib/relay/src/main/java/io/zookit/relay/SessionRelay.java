@@ -575,7 +575,9 @@ public final class SessionRelay<M> {
     private void attemptFailed(MoveCause reason, long now) {
         effects.cancel(reason);
         // The attempt may still take effect. Members that replay reads then send LEAVE, and earlier builds CLOSE.
+        // A renewal that has taken effect is complete, so it may end with that CLOSE.
         expectsClose |= search.is(Step.HANDSHAKING)
+                && !isRenewing()
                 && reason != MoveCause.REFUSED
                 && !stream.state().memberReplaysReads();
         boolean recovered =

@@ -49,6 +49,18 @@ class SessionRenewalTest extends RelayFixture {
     }
 
     @Test
+    void aDeliberateCloseEndsTheRenewalAfterAnInterruptedAttempt() {
+        relay.clientClosed(now);
+        relay.candidateConnected(now);
+        relay.candidateClosed(now);
+        relay.candidateClosed(now);
+
+        notice(Kind.CLOSE, 10);
+
+        assertEquals(List.of(CloseCause.CLOSED_BY_MEMBER), closes);
+    }
+
+    @Test
     void aWorkingMemberNeedsNoRenewal() {
         notice(Kind.HEARTBEAT, 10);
         assertFalse(relay.clientClosed(now));
