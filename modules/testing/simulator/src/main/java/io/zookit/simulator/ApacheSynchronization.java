@@ -12,26 +12,31 @@ import java.util.List;
  * it shares with the leader. Zookit's code would replace the log. This filter therefore withholds the snapshot and the
  * shared transactions from the process, and delivers a TRUNC to the last of them instead. There is one instance for each
  * link.
+ *
+ * <p>It also applies to any follower of an emulated ZooKeeper leader. That leader runs Zookit's code, and may take the
+ * follower for ZooKeeper because their link has no extensions. A real ZooKeeper leader sends no such snapshot.
  */
 final class ApacheSynchronization {
     private static final long NONE = -1;
 
     private final World world;
     private final SimulatedServer server;
+    private final long peer;
     private boolean follows;
     private long reportedZxid;
 
     /** The last zxid that both histories contain, while messages are being withheld. */
     private long sharedZxid = NONE;
 
-    ApacheSynchronization(World world, SimulatedServer server) {
+    ApacheSynchronization(World world, SimulatedServer server, long peer) {
         this.world = world;
         this.server = server;
+        this.peer = peer;
     }
 
     void sends(QuorumMessage message) {
         if (message instanceof QuorumMessage.FollowerInfo) {
-            follows = world.deployment.isApache(server.id());
+            follows = world.deployment.isApache(server.id()) || world.deployment.isApache(peer);
         } else if (message instanceof QuorumMessage.AckEpoch ack) {
             reportedZxid = ack.lastZxid();
         }

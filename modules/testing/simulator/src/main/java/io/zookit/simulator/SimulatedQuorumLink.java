@@ -71,7 +71,7 @@ final class SimulatedQuorumLink implements Endpoint<SimulatedQuorumLink.Item>, T
         this.peer = peer;
         this.connection = connection;
         this.dialer = dialer;
-        apache = new ApacheSynchronization(world, server);
+        apache = new ApacheSynchronization(world, server, peer);
     }
 
     long name() {
