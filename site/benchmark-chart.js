@@ -1,59 +1,60 @@
-// Draws docs/images/benchmark.svg from the tables of the benchmark results, and prints the README's table of ratios.
+// Draws docs/images/benchmark.svg from the tables of the benchmark results, and prints the README's table.
 import {readFileSync, writeFileSync} from 'node:fs';
 
-const LABELS = {
-  'get 100 B, three servers': 'Reads of 100 bytes',
-  'get 100 B, three servers, TLS': 'Reads with mutual TLS',
-  'set 100 B, three servers': 'Writes of 100 bytes',
-  'set 100 B, three servers, TLS': 'Writes with mutual TLS',
-  'set 100 B, one in flight, three servers': 'Writes, one at a time',
-  'leader killed to next acknowledged write': 'Pause after the leader is killed',
-  'leader frozen to next acknowledged write': 'Pause after the leader freezes',
-};
-const README_LABELS = {
-  'get 100 B, three servers': "Pipelined reads, from the benchmark's own driver",
-  'set 100 B, three servers': 'Pipelined writes, from that driver',
-  'set 100 B, one in flight, three servers': 'One write at a time',
-  'open and close a session, three servers': 'New sessions',
-  'Curator lock handover, 8 sessions, three servers': 'Locks, through Curator',
-};
+// A row has its label, its section of the results, and its workload there.
+const READS = ['Pipelined reads', 'Three servers', 'get 100 B, three servers'];
+const WRITES = ['Pipelined writes', 'Three servers', 'set 100 B, three servers'];
+const LONE_WRITES = ['One write at a time', 'Three servers', 'set 100 B, one in flight, three servers'];
+const FAILOVER = ['Pause after the leader is killed', 'Three servers', 'leader killed to next acknowledged write'];
+const CHART_ROWS = [
+  READS,
+  ['Pipelined reads with mutual TLS', 'TLS', 'get 100 B, three servers, TLS'],
+  WRITES,
+  ['Pipelined writes with mutual TLS', 'TLS', 'set 100 B, three servers, TLS'],
+  LONE_WRITES,
+  FAILOVER,
+];
+const README_ROWS = [
+  READS,
+  WRITES,
+  LONE_WRITES,
+  ['The same, with the delays of three zones', 'Three zones', 'set 100 B, one in flight, three servers'],
+  ['Curator lock handovers', 'Three servers', 'Curator lock handover, 8 sessions, three servers'],
+  FAILOVER,
+];
 const BAR_LEFT = 112;
 const BAR_WIDTH = 320;
 const GROUP_HEIGHT = 80;
 
 const page = readFileSync(new URL('../modules/testing/benchmarks/RESULTS.md', import.meta.url), 'utf8');
-const transports = page.split('\n## ').find(section => section.startsWith("ZooKeeper's Netty transport"));
 
-function findRow(text, workload) {
+function tableOf(section) {
+  const text = page.split(/\n#+ /).find(each => each.startsWith(`${section}\n`)) ?? '';
   return text
     .split('\n')
-    .map(line => line.split('|').slice(1).map(cell => cell.trim()))
-    .find(row => row[0] === workload);
+    .filter(line => line.startsWith('|'))
+    .map(line => line.split('|').slice(1, -1).map(cell => cell.trim()));
 }
 
 function parse(figure) {
-  return Number.parseFloat(figure?.replaceAll(',', ''));
+  return Number.parseFloat(figure.replaceAll(',', ''));
 }
 
-// Where both of ZooKeeper's transports are measured, the one with the higher throughput counts.
-function result(workload) {
-  const both = findRow(transports, workload);
-  const [, unit, zookit, apache, netty] = both ?? findRow(page, workload) ?? [];
-  const figures = [zookit, both && parse(netty) > parse(apache) ? netty : apache];
-  const values = figures.map(parse);
-  if (values.some(Number.isNaN)) {
-    throw new Error(`RESULTS.md has no figures for "${workload}"`);
+// Where both of ZooKeeper's transports are measured, the better one counts.
+function result(section, workload) {
+  const [header, ...rows] = tableOf(section);
+  const row = rows.find(([title]) => title === workload);
+  if (!row) {
+    throw new Error(`RESULTS.md has no figures for "${workload}" under "${section}"`);
   }
-  return { unit, figures, values };
+  const [, unit, zookit] = row;
+  const apache = row.filter((_, column) => header[column].startsWith('apache')).sort((a, b) => parse(a) - parse(b));
+  const figures = [zookit, apache.at(unit === 'ms' ? 0 : -1)];
+  return { unit, figures, values: figures.map(parse) };
 }
 
-function speedup(workload) {
-  const [zookit, apache] = result(workload).values;
-  return `${(zookit / apache).toPrecision(2)} times`;
-}
-
-function group([workload, label], index) {
-  const { unit, figures, values } = result(workload);
+function group([label, section, workload], index) {
+  const { unit, figures, values } = result(section, workload);
   const top = 58 + index * GROUP_HEIGHT;
   const bars = ['Zookit', 'ZooKeeper'].map((server, column) => {
     const width = Math.round((BAR_WIDTH * values[column]) / Math.max(...values));
@@ -66,7 +67,7 @@ function group([workload, label], index) {
   return [`<text x="14" y="${top}"><tspan font-weight="bold">${label}</tspan> (${better} is better)</text>`, ...bars].join('\n');
 }
 
-const groups = Object.entries(LABELS).map(group);
+const groups = CHART_ROWS.map(group);
 const height = 42 + groups.length * GROUP_HEIGHT;
 writeFileSync(
   new URL('../docs/images/benchmark.svg', import.meta.url),
@@ -83,7 +84,8 @@ ${groups.join('\n')}
 `,
 );
 
-console.log('| Speed relative to ZooKeeper | Plaintext | Mutual TLS |\n| --- | --- | --- |');
-for (const [workload, label] of Object.entries(README_LABELS)) {
-  console.log(`| ${label} | ${speedup(workload)} | ${speedup(`${workload}, TLS`)} |`);
+console.log('| Three servers | Zookit | ZooKeeper |\n| --- | ---: | ---: |');
+for (const [label, section, workload] of README_ROWS) {
+  const { unit, figures } = result(section, workload);
+  console.log(`| ${label} (${unit}) | ${figures.join(' | ')} |`);
 }
