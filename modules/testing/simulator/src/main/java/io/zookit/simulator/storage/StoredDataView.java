@@ -158,13 +158,16 @@ public final class StoredDataView {
 
     /**
      * Returns a view of the logged transactions after the last gap in the log, oldest first. Some of these transactions
-     * may be older than the snapshot.
+     * may be older than the snapshot. Like a restart, it includes all that follow the snapshot, even where the log cannot
+     * prove that an epoch has ended without a gap.
      */
     public List<StoredTxn> txns() {
         List<StoredTxn> known = txns;
         if (known == null) {
             known = new ArrayList<>();
-            long first = skipsHistory ? validSnapshotZxid() + 1 : storage.log().unbrokenFrom();
+            long first = skipsHistory
+                    ? validSnapshotZxid() + 1
+                    : Math.min(storage.log().unbrokenFrom(), snapshotZxid + 1);
             if (first != 0) {
                 read(first - 1, known);
             }
