@@ -58,6 +58,8 @@ final class ForkScenario {
         world.checkers.suspend();
         // Time must pass while all servers are down.
         world.again(() -> SETTLE_MICROS, () -> false, () -> {});
+        // A restart that an earlier fault has scheduled must not start a server that this scenario has stopped.
+        runner.runUntil(() -> false, Nemesis.DOWN_MICROS_MAX);
         stop(servers);
         SimulatedServer rival = servers.get(world.options.voters() - 1);
         List<SimulatedServer> others =
