@@ -34,7 +34,7 @@ final class ServerLineEditor {
 
     private void edit() {
         // A server that has never joined cannot distinguish an edit from a new ensemble.
-        if (world.servers.stream().anyMatch(server -> server.storage().epochs().current() == 0)) {
+        if (world.servers.stream().anyMatch(server -> server.durableEpochs().current() == 0)) {
             return;
         }
         SortedMap<Long, Boolean> roles = new TreeMap<>();
