@@ -51,11 +51,15 @@ final class Failovers {
     /** Returns a server's heartbeat timeout. In some runs, server 1 has disabled heartbeats or lacks the extension. */
     static int heartbeatTimeoutMillis(SimulationOptions options, long serverId) {
         RandomStream mixed = options.choice("heartbeats");
-        if (!options.has(Feature.HEARTBEATS) || Deployment.of(options).isApache(serverId)) {
+        // These features rely on leases, which an observer lacks if its master has no extension.
+        boolean needsExtension = options.has(Feature.SESSION_CLOSES)
+                || (options.has(Feature.OBSERVER_MASTERS) && options.has(Feature.RECIPES));
+        if (Deployment.of(options).isApache(serverId)) {
             return ZabSettings.NO_SUPERVISION;
+        } else if (!options.has(Feature.HEARTBEATS)) {
+            return needsExtension ? 0 : ZabSettings.NO_SUPERVISION;
         } else if (options.fixed() == null && serverId == 1 && mixed.percent(MIXED_PERCENT)) {
-            // Closing a session relies on leases, which an observer lacks if its master has no extension.
-            return mixed.coin() || options.has(Feature.SESSION_CLOSES) ? 0 : ZabSettings.NO_SUPERVISION;
+            return mixed.coin() || needsExtension ? 0 : ZabSettings.NO_SUPERVISION;
         }
         return HEARTBEAT_TIMEOUT_MILLIS;
     }
