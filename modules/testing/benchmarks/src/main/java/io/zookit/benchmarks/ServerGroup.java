@@ -134,8 +134,13 @@ final class ServerGroup implements LoadTarget {
 
     /** Suspends a server with SIGSTOP to simulate the loss of its host. */
     void freeze(int place) throws IOException, InterruptedException {
+        // The signal is asynchronous, so the server can still acknowledge a write after kill has returned.
+        String stopAndWait = "kill -STOP $0 && while ps -o state= -p $0 | grep -q '[RSD]'; do :; done";
         Process signal = new ProcessBuilder(
-                        "sh", "-c", "kill -STOP " + servers.get(place).id())
+                        "sh",
+                        "-c",
+                        stopAndWait,
+                        String.valueOf(servers.get(place).id()))
                 .inheritIO()
                 .start();
         if (signal.waitFor() != 0) {
