@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Usage: results.sh [SECTION...]
 #
-# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 50 minutes on two cores.
+# Prints the tables of RESULTS.md, or only those of the named sections. All of them take about 45 minutes on two cores.
 # It continues after a failure, and then exits with 1. Progress goes to standard error.
 #
 # Needs an otherwise idle Linux machine with 12 GB of memory, etcd on the PATH, and what compare.sh --delays needs; see METHOD.md.
@@ -22,14 +22,14 @@ done
 
 # Keeps these columns of a table, which are numbered from 1.
 columns() {
-  cut -d'|' -f"1,$(for column in "$@"; do printf '%s,' $((column + 1)); done)20-" | sed 's/$/|/'
+  cut -d'|' -f"1,$(for column in "$@"; do printf '%s,' $((column + 1)); done)20-" | sed '/./s/$/|/'
 }
 
 availability() {
   local rows=(
     "leader killed, 5 s" "all members killed, 1.5 s" "leader paused, 14 s" "leader silently partitioned, 14 s"
     "all members with stalled syncs, 14 s" "leader transferred, 1.5 s" "follower reconfigured, 5 s"
-    "follower down and leader "{"killed, 1.5 s","paused, 14 s","silently partitioned, 5 s","under large writes, 5 s"}
+    "follower down and leader "{"killed, 1.5 s","paused, 14 s","silently partitioned, 5 s"}
     "all members with 80 ms of latency, 5 s"
   )
   ./compare.sh --availability --rounds 3 --jobs 2 --rows "^($(IFS='|' && echo "${rows[*]}"))\$"
@@ -72,7 +72,7 @@ measure() {
     delays) ./compare.sh --delays ;;
     one-server) ./compare.sh --all --only get-100,set-100,watches,discovery ;;
     migrated-members) ./compare.sh --all --servers zookit-files,zookit --only set-100@3,set-100-1x1@3 | columns 1 2 5 ;;
-    frozen-leader) ./compare.sh --freeze --rounds 3 | grep '^|' | columns 1 3 4 5 ;;
+    frozen-leader) ./compare.sh --freeze --rounds 3 | grep '^|' | columns 1 3 ;;
     footprint) ./compare.sh --footprint --rounds 2 --seconds 30 | columns 1 2 3 4 5 6 ;;
     large-trees) ./compare.sh --large --znodes 5000000 --java -Xmx4g --servers zookit,apache --only restart:1,heap:1,crash:1 --seconds 10 ;;
     old-directories) ./compare.sh --old-directory --rounds 3 --seconds 3 --warm-up 3 ;;
