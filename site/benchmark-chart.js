@@ -18,7 +18,7 @@ const README_ROWS = [
   READS,
   WRITES,
   LONE_WRITES,
-  ['The same, with the delays of three zones', 'Three zones', 'set 100 B, one in flight, three servers'],
+  ['The same, with simulated delays of three zones', 'Three zones', 'set 100 B, one in flight, three servers'],
   ['Curator lock handovers', 'Three servers', 'Curator lock handover, 8 sessions, three servers'],
   FAILOVER,
 ];
