@@ -233,7 +233,12 @@ final class Deployment implements AutoCloseable {
     void awaitService(String moment) throws Exception {
         Waiting.Condition progress = application.progress();
         Duration timeout = isReference() ? OPERATOR_TIMEOUT : OPERATOR_TIMEOUT.multipliedBy(2);
-        awaitUnlessStuck(timeout, () -> progress.holds() && modes().keySet().equals(running()));
+        // As in ZooKeeper, a leader without a quorum stays elected until initLimit, and a voter that starts meanwhile
+        // cannot join it.
+        awaitUnless(
+                () -> isStuck() && !anyWaitsFor(WaitReason.CANNOT_JOIN),
+                timeout,
+                () -> progress.holds() && modes().keySet().equals(running()));
         if (!progress.holds()) {
             outages.add(moment);
         }
@@ -248,13 +253,18 @@ final class Deployment implements AutoCloseable {
 
     /** Waits for a condition, but not once the members that do not serve all wait for an operator. */
     void awaitUnlessStuck(Duration timeout, Waiting.Condition condition) throws Exception {
+        awaitUnless(this::isStuck, timeout, condition);
+    }
+
+    private static void awaitUnless(Waiting.Condition stuck, Duration timeout, Waiting.Condition condition)
+            throws Exception {
         // Most waits are short, and need no queries of the reasons.
         if (Waiting.within(LASTING_WAIT, CHECK_INTERVAL, condition)) {
             return;
         }
         long[] progressNanos = {System.nanoTime()};
         Waiting.within(timeout.minus(LASTING_WAIT), CHECK_INTERVAL.multipliedBy(3), () -> {
-            if (!isStuck()) {
+            if (!stuck.holds()) {
                 progressNanos[0] = System.nanoTime();
             }
             return condition.holds() || System.nanoTime() - progressNanos[0] > LASTING_WAIT.toNanos();
