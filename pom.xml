@@ -6,7 +6,7 @@
 
     <groupId>io.zookit</groupId>
     <artifactId>zookit</artifactId>
-    <version>1.4.0</version>
+    <version>2.0.0-SNAPSHOT</version>
     <packaging>pom</packaging>
     <name>Zookit</name>
     <description>A ZooKeeper-compatible coordination server, assembled from plugins.</description>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit-plugins</artifactId>
-        <version>1.4.0</version>
+        <version>2.0.0-SNAPSHOT</version>
     </parent>
 
     <artifactId>zookit-auth-sasl</artifactId>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.zookit</groupId>
         <artifactId>zookit</artifactId>
-        <version>1.4.0</version>
+        <version>2.0.0-SNAPSHOT</version>
         <relativePath>../../../pom.xml</relativePath>
     </parent>
 

@@ -19,7 +19,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-embedded</artifactId>
-            <version>1.4.0</version>
+            <version>2.0.0-SNAPSHOT</version>
         </dependency>
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
@@ -29,7 +29,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-test-server</artifactId>
-            <version>1.4.0</version>
+            <version>2.0.0-SNAPSHOT</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -18,7 +18,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-junit</artifactId>
-            <version>1.4.0</version>
+            <version>2.0.0-SNAPSHOT</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -38,7 +38,7 @@
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-embedded</artifactId>
-            <version>1.4.0</version>
+            <version>2.0.0-SNAPSHOT</version>
         </dependency>
     </dependencies>
     <build>

@@ -6,11 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A version of the plugin SPI. A server accepts plugins with the same major version and the same or an older minor
- * version.
+ * A version of the plugin SPI. A server accepts plugins that were compiled against its own version or an older one.
  *
- * @param major incremented by an incompatible change
- * @param minor incremented by a compatible addition
+ * @param major incremented by a release that removes or changes declarations
+ * @param minor incremented by a release that only adds declarations
  */
 public record SpiVersion(int major, int minor) {
     public static final String MODULE = "io.zookit.spi";
@@ -37,7 +36,7 @@ public record SpiVersion(int major, int minor) {
 
     /** Returns whether a plugin compiled against the version {@code plugin} works with this version. */
     boolean accepts(SpiVersion plugin) {
-        return plugin.major == major && plugin.minor <= minor;
+        return plugin.major < major || (plugin.major == major && plugin.minor <= minor);
     }
 
     /**
@@ -47,11 +46,8 @@ public record SpiVersion(int major, int minor) {
      * @param plugin the version against which it was compiled
      */
     String refusal(String place, SpiVersion plugin) {
-        String remedy = plugin.major == major
-                ? "Use a build for " + this + " or older, or a newer server."
-                : "Use a build for " + major + ".x.";
-        return place + " was compiled for SPI " + plugin + "; this server has SPI " + this + " (accepts " + major
-                + ".0–" + this + "). " + remedy;
+        return place + " was compiled for SPI " + plugin + "; this server has SPI " + this + ". Use a build for " + this
+                + " or older, or a newer server.";
     }
 
     @Override
