@@ -94,22 +94,6 @@ class CheckConfigIT {
     }
 
     @Test
-    void upgradeStepsDependOnTheOldBuild() throws Exception {
-        Files.createDirectory(directory.resolve("data"));
-        List<String> lines = List.of("skipACL=true");
-        String text = check(0, lines, "--upgrade-from", "1");
-        assertTrue(text.contains("UPGRADE build 2, skipACL: "), text);
-        assertFalse(text.contains("add --upgrade-from"), text);
-        text = check(0, lines);
-        assertTrue(text.contains("add --upgrade-from"), text);
-        text = check(
-                0, lines, "--upgrade-from", Distribution.built().directory().toString());
-        assertFalse(text.contains("UPGRADE"), text);
-        text = check(2, lines, "--upgrade-from", directory.toString());
-        assertTrue(text.contains("neither the directory of a Zookit installation"), text);
-    }
-
-    @Test
     void theJvmOptionsAreThoseOfTheServer() throws Exception {
         String file = ZooCfg.write(directory, Ports.free()).toString();
         ToolRun.tool(directory, Map.of("SERVER_JVMFLAGS", "-XX:+PrintGCDateStamps"), "check-config", file)

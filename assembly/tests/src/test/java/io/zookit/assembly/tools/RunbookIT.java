@@ -224,7 +224,7 @@ class RunbookIT {
                 .expect(1, "Apache ZooKeeper cannot read the storage")
                 .text();
         assertFalse(plan.contains("does not let clients read"), plan);
-        run(manual.command("reference/upgrade-steps", "--upgrade-from"), 2);
+        run(manual.command("reference/upgrade-steps", "check-config"), 2);
         run("zkServer.sh stop $CONFIG", 2);
         run(manual.command("operate/migrating-from-apache", "--set-aside mapdb:"), 2);
         run(manual.command("operate/migrating-from-apache", "convert files:"), 2);

@@ -30,14 +30,13 @@ final class ServerVersion {
         return "Zookit, version: " + ProductVersion.get() + ", ZooKeeper protocol " + PROTOCOL;
     }
 
-    /** Returns the build number, which selects the upgrade steps, and the commit of the sources. */
+    /** Names the commit of the sources, for the log and {@code zkServer.sh version}. */
     static String revision() {
         return revision(read("revision.properties"));
     }
 
     static String revision(Properties recorded) {
-        return "Build " + recorded.getProperty("build") + ", commit "
-                + commit(recorded).orElse("unknown");
+        return "Built from commit " + commit(recorded).orElse("unknown");
     }
 
     /** Returns the commit of the sources, if it is known. */

@@ -17,8 +17,7 @@ class ServerVersionTest {
     })
     void onlyARecordedCommitIsReported(String recorded, String reported) {
         Properties properties = new Properties();
-        properties.setProperty("build", "7");
         properties.setProperty("commit", recorded);
-        assertEquals("Build 7, commit " + reported, ServerVersion.revision(properties));
+        assertEquals("Built from commit " + reported, ServerVersion.revision(properties));
     }
 }

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,17 +76,8 @@ public final class CheckConfigCommand extends ToolCommand {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "Also print the memory budget, the informational upgrade steps, and the differences from"
-                    + " ZooKeeper if its data is absent.")
+            description = "Also print the memory budget, and the differences from ZooKeeper if its data is absent.")
     private boolean verbose;
-
-    @Option(
-            names = "--upgrade-from",
-            paramLabel = "OLD",
-            converter = BuildNumber.class,
-            description = "Also print the upgrade steps that can apply, which do not affect the exit code. OLD is the"
-                    + " directory, the version or the build number of the installation that you replace.")
-    private @Nullable Integer oldBuild;
 
     /** For zkAssemble.sh, which checks a new distribution and not a migration from ZooKeeper. */
     @Option(names = "--no-migration-notes", hidden = true)
@@ -109,28 +99,20 @@ public final class CheckConfigCommand extends ToolCommand {
             size = configOnly ? size : checkMemory(location, problems);
         }
         // The entry config.file is present only if the file could be read.
-        if (BasicKey.CONFIG_FILE.isSet(location.config())) {
-            printRequestedDetails(location.config());
+        if (effective && BasicKey.CONFIG_FILE.isSet(location.config())) {
+            printEffectiveSettings(location.config());
         }
         return report(problems, check.joinProblems(), size);
     }
 
-    /** Reads the file, and suggests {@code --upgrade-from} if the server has data, which does not record the build that wrote it. */
     private DataLocation readConfiguration() {
         String name =
                 file.isEmpty() ? context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg") : file;
-        Config config = Config.read(List.of(name), context().serverProperties());
-        if (oldBuild == null && !configOnly && Files.exists(config.dataDir())) {
-            // Printed on standard error, because scripts parse the standard output.
-            err().println(
-                            "If you are upgrading Zookit, add --upgrade-from OLD_INSTALLATION to list the upgrade steps.");
-            err().flush();
-        }
-        return new DataLocation(name, config);
+        return new DataLocation(name, Config.read(List.of(name), context().serverProperties()));
     }
 
     private void addNotes(Config config, List<Problem> problems) {
-        if (oldBuild == null && !noMigrationNotes) {
+        if (!noMigrationNotes) {
             problems.addAll(MigrationNotes.unlessMigrated(config, verbose || configOnly));
         }
         problems.addAll(DeletionNotes.of(config, Path.of("/")));
@@ -149,17 +131,11 @@ public final class CheckConfigCommand extends ToolCommand {
         return size;
     }
 
-    /** Prints the output of {@code --effective} and {@code --upgrade-from}. */
-    private void printRequestedDetails(Config config) {
-        if (effective) {
-            Predicate<String> isPublic = Plugins.publicKeys(config, context().pluginSource());
-            for (ConfigEntry entry : Plugins.effectiveSettings(config, context().pluginSource())) {
-                String value = entry.shownValue(isPublic.test(entry.key()));
-                out().println(entry.key() + "=" + value + "  # " + origin(entry));
-            }
-        }
-        if (oldBuild != null) {
-            UpgradeSteps.load().print(oldBuild, config, verbose, out());
+    private void printEffectiveSettings(Config config) {
+        Predicate<String> isPublic = Plugins.publicKeys(config, context().pluginSource());
+        for (ConfigEntry entry : Plugins.effectiveSettings(config, context().pluginSource())) {
+            String value = entry.shownValue(isPublic.test(entry.key()));
+            out().println(entry.key() + "=" + value + "  # " + origin(entry));
         }
     }
 
