@@ -466,16 +466,17 @@ SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
 
 # Fills own_jars and module_path with the distribution's jars in lib/, and foreign_path with those that the user has added. These need not be
-# valid modules. Of several versions of a bundled library, only the newest is used. The class DistributionJars has the same rules.
+# valid modules. Of several versions of a bundled library, only the newest is used. The class DistributionJars has the same rules,
+# except that it leaves Jackson on the class path.
 find_libraries() {
-  local jar name versions newest
+  local jar name versions newest jackson=""
   own_jars=() module_path="" foreign_path=""
   for jar in "$ZOOLIBDIR"/*.jar; do
     name="${jar##*/}"
     name="${name%%-[0-9]*}"
     case "$name" in
       zookit-*) ;;
-      disruptor | jline-native | jline-reader | jline-terminal | jline-terminal-jni | logback-classic | logback-core | picocli | slf4j-api)
+      disruptor | jackson-core | jline-native | jline-reader | jline-terminal | jline-terminal-jni | logback-classic | logback-core | picocli | slf4j-api)
         versions=("$ZOOLIBDIR/$name"-[0-9]*.jar)
         if [ "${#versions[@]}" -gt 1 ]; then
           newest="$(printf '%s\n' "${versions[@]}" | sed "s/.*$name-//" | LC_ALL=C sort -t . -k 1,1n -k 2,2n -k 3,3n | tail -n 1)"
@@ -489,7 +490,10 @@ find_libraries() {
     esac
     own_jars+=("$jar")
     module_path="${module_path:+$module_path:}$jar"
+    [ "$name" != jackson-core ] || jackson="$jar"
   done
+  # The user's jars may need Jackson, as JSON encoders for Logback do.
+  [ -z "$foreign_path" ] || foreign_path+="${jackson:+:$jackson}"
 }
 find_libraries
 
