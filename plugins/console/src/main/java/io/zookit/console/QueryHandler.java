@@ -2,10 +2,10 @@ package io.zookit.console;
 
 import static io.zookit.console.ConsolePages.json;
 
+import io.zookit.model.AclText;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.OpCode;
 import io.zookit.model.Stat;
-import io.zookit.model.SubtreeFormat;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.metrics.PageAnswer;
@@ -151,7 +151,7 @@ final class QueryHandler {
         // Take the ACL version from the same response as the ACL entries, so that an edit cannot overwrite an ACL that
         // the user has not seen.
         JuteReader acl = znodes.execute(ZnodeRequest.read(OpCode.GET_ACL, path));
-        facts.put("acl", acl.readAcls().stream().map(SubtreeFormat::formatAcl).toList());
+        facts.put("acl", acl.readAcls().stream().map(AclText::format).toList());
         facts.put("aversion", acl.readStat().aversion());
         return facts;
     }

@@ -3,10 +3,10 @@ package io.zookit.console;
 import static io.zookit.console.ConsolePages.json;
 
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
-import io.zookit.model.SubtreeFormat;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.subtree.SavedZnode;
@@ -32,11 +32,13 @@ final class UpdateHandler {
 
     private final WebSessions visitors;
     private final ZnodeHistory history;
+    private final ImportHandler imports;
     private final BulkPermit bulk;
 
-    UpdateHandler(WebSessions visitors, ZnodeHistory history, BulkPermit bulk) {
+    UpdateHandler(WebSessions visitors, ZnodeHistory history, ImportHandler imports, BulkPermit bulk) {
         this.visitors = visitors;
         this.history = history;
+        this.imports = imports;
         this.bulk = bulk;
     }
 
@@ -59,7 +61,7 @@ final class UpdateHandler {
             case "set" -> setData(visitors.writer(request).znodes(), request);
             case "acl" -> setAcl(visitors.writer(request).znodes(), request);
             case "delete" -> delete(visitors.writer(request).znodes(), request.parameters());
-            case "import" -> importPart(visitors.writer(request).znodes(), request);
+            case "import" -> json(imports.answer(visitors.writer(request), request));
             case "close-session" ->
                 json(new Diagnostics(visitors.writer(request).znodes()).close(request.parameters()));
             case "continue-close-session" ->
@@ -114,7 +116,7 @@ final class UpdateHandler {
     private static Acl aclEntry(String line) {
         Acl entry;
         try {
-            entry = SubtreeFormat.parseAcl(line);
+            entry = AclText.parse(line);
         } catch (IllegalArgumentException invalid) {
             throw new RefusedException(RefusedException.BAD_REQUEST, "invalid ACL entry: " + invalid.getMessage());
         }
@@ -137,18 +139,6 @@ final class UpdateHandler {
         return json(Map.of("path", path));
     }
 
-    private PageAnswer importPart(Znodes znodes, PageRequest request) {
-        Map<String, String> parameters = request.parameters();
-        SubtreeImport.Step step = SubtreeImport.Step.named(parameters.getOrDefault("step", "compare"));
-        return json(bulk.run(() -> new SubtreeImport(
-                        znodes,
-                        QueryHandler.path(parameters),
-                        !parameters.containsKey("noAcl"),
-                        text(request, SubtreeImport.PART_BYTES_MAX),
-                        QueryHandler.number(parameters, "line", 2))
-                .run(step)));
-    }
-
     private static int version(Map<String, String> parameters) {
         int version = QueryHandler.number(parameters, "version", -1);
         if (version < 0) {
@@ -161,7 +151,7 @@ final class UpdateHandler {
         return text(request, LIST_BYTES_MAX).lines().toList();
     }
 
-    private static String text(PageRequest request, int bytesMax) {
+    static String text(PageRequest request, int bytesMax) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
@@ -172,7 +162,7 @@ final class UpdateHandler {
         }
     }
 
-    private static byte[] body(PageRequest request, int bytesMax) {
+    static byte[] body(PageRequest request, int bytesMax) {
         try {
             byte[] bytes = request.body().readNBytes(bytesMax + 1);
             if (bytes.length > bytesMax) {

@@ -1,8 +1,8 @@
 package io.zookit.history;
 
 import io.zookit.model.Acl;
+import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
-import io.zookit.model.SubtreeFormat;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ public final class HistoryText {
     /** Returns each entry as {@code scheme:id:cdrwa}. */
     public static List<String> acl(List<Acl> acl) {
         return acl.stream()
-                .map(entry -> printable(SubtreeFormat.formatAcl(entry)))
+                .map(entry -> printable(AclText.format(entry)))
                 .toList();
     }
 

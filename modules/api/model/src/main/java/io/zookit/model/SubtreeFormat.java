@@ -22,9 +22,6 @@ public final class SubtreeFormat {
     private static final String HEADER_1 = "# znodes 1";
     private static final String NO_DATA = "-";
     private static final int ESCAPE_LENGTH = 6;
-    private static final String PERMISSION_LETTERS = "cdrwa";
-    /** The letter at index n stands for bit n of {@link Permissions}. */
-    private static final String PERMISSION_BITS = "rwcda";
 
     /**
      * One znode of a subtree.
@@ -57,7 +54,7 @@ public final class SubtreeFormat {
         line.append('\t').append(data == null ? NO_DATA : Base64.getEncoder().encodeToString(data));
         line.append('\t').append(entry.counter());
         for (Acl each : entry.acl()) {
-            escape(formatAcl(each), line.append('\t'));
+            escape(AclText.format(each), line.append('\t'));
         }
         return line.append('\n').toString();
     }
@@ -89,44 +86,9 @@ public final class SubtreeFormat {
         int counter = format1 ? 0 : Integer.parseInt(fields[2]);
         List<Acl> acl = new ArrayList<>();
         for (int i = format1 ? 2 : 3; i < fields.length; i++) {
-            acl.add(parseAcl(format1 ? fields[i] : unescape(fields[i])));
+            acl.add(AclText.parse(format1 ? fields[i] : unescape(fields[i])));
         }
         return new Entry(place, data, acl, counter);
-    }
-
-    /** Formats an ACL entry as {@code scheme:id:permissions}, such as {@code world:anyone:cdrwa}. */
-    public static String formatAcl(Acl entry) {
-        StringBuilder text =
-                new StringBuilder(entry.id().scheme() + ":" + entry.id().id() + ":");
-        for (int i = 0; i < PERMISSION_LETTERS.length(); i++) {
-            char letter = PERMISSION_LETTERS.charAt(i);
-            if ((entry.permissions() & 1 << PERMISSION_BITS.indexOf(letter)) != 0) {
-                text.append(letter);
-            }
-        }
-        return text.toString();
-    }
-
-    /**
-     * Parses the result of {@link #formatAcl}.
-     *
-     * @throws IllegalArgumentException if it is malformed
-     */
-    public static Acl parseAcl(String text) {
-        int first = text.indexOf(':');
-        int last = text.lastIndexOf(':');
-        if (first == last) {
-            throw new IllegalArgumentException("expected scheme:id:permissions");
-        }
-        int permissions = 0;
-        for (int i = last + 1; i < text.length(); i++) {
-            int bit = PERMISSION_BITS.indexOf(text.charAt(i));
-            if (bit < 0) {
-                throw new IllegalArgumentException("permissions must be letters of " + PERMISSION_LETTERS);
-            }
-            permissions |= 1 << bit;
-        }
-        return new Acl(permissions, new Id(text.substring(0, first), text.substring(first + 1, last)));
     }
 
     private static void escape(String text, StringBuilder line) {

@@ -1,0 +1,45 @@
+package io.zookit.model;
+
+/** The text form of an ACL entry. */
+public final class AclText {
+    private static final String PERMISSION_LETTERS = "cdrwa";
+    /** The letter at index n stands for bit n of {@link Permissions}. */
+    private static final String PERMISSION_BITS = "rwcda";
+
+    private AclText() {}
+
+    /** Formats an ACL entry as {@code scheme:id:permissions}, such as {@code world:anyone:cdrwa}. */
+    public static String format(Acl entry) {
+        StringBuilder text =
+                new StringBuilder(entry.id().scheme() + ":" + entry.id().id() + ":");
+        for (int i = 0; i < PERMISSION_LETTERS.length(); i++) {
+            char letter = PERMISSION_LETTERS.charAt(i);
+            if ((entry.permissions() & 1 << PERMISSION_BITS.indexOf(letter)) != 0) {
+                text.append(letter);
+            }
+        }
+        return text.toString();
+    }
+
+    /**
+     * Parses the result of {@link #format}.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public static Acl parse(String text) {
+        int first = text.indexOf(':');
+        int last = text.lastIndexOf(':');
+        if (first == last) {
+            throw new IllegalArgumentException("expected scheme:id:permissions");
+        }
+        int permissions = 0;
+        for (int i = last + 1; i < text.length(); i++) {
+            int bit = PERMISSION_BITS.indexOf(text.charAt(i));
+            if (bit < 0) {
+                throw new IllegalArgumentException("permissions must be letters of " + PERMISSION_LETTERS);
+            }
+            permissions |= 1 << bit;
+        }
+        return new Acl(permissions, new Id(text.substring(0, first), text.substring(first + 1, last)));
+    }
+}
