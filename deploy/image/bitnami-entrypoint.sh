@@ -4,6 +4,7 @@
 # BITNAMI_VOLUME_DIR and BITNAMI_ROOT_DIR stand for /bitnami and /opt/bitnami.
 #
 # Each variable X can be given as X_FILE, the path of a file that holds the value. ZOO_CFG_a_b=c becomes the line a.b=c.
+# ZOO_PORT_NUMBER=0 closes the plaintext port.
 set -euo pipefail
 
 image="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
@@ -13,26 +14,27 @@ root="${BITNAMI_ROOT_DIR:-/opt/bitnami}/zookeeper"
 volume="${BITNAMI_VOLUME_DIR:-/bitnami}/zookeeper"
 data="$volume/data"
 conf="$root/conf"
+starts_server=no
 
-# /run.sh and the script in /opt/bitnami are links to one file. Another command is carried out as it is.
-if [ "$(readlink -f "${1:-}")" != "$image/bitnami-run.sh" ] && ! is_tool_on_configuration "$@"; then
-  exec "$@"
-fi
+# As in Bitnami's image, a command starts the server if any argument names run.sh, also inside the text for a shell.
+case "$*" in
+  */run.sh* | */bitnami-run.sh*) starts_server=yes ;;
+  *) is_tool_on_configuration "$@" || exec "$@" ;;
+esac
 # An image of the official kind names these two. Bitnami's has no ZOO_DATA_DIR, and a log in /datalog would go with the container.
 if [ "${ZOO_DATA_DIR:-}:${ZOO_DATA_LOG_DIR:-}" = /data:/datalog ]; then
   unset ZOO_DATA_LOG_DIR
 fi
-command=("$0" "$@")
-[ "$1" = zkTool.sh ] || leave_root "$conf" "$volume" ${ZOO_DATA_LOG_DIR:+"$ZOO_DATA_LOG_DIR"} "$root/logs"
 
 # Variables from files. Those of the key stores end with _FILE themselves: their value is the path.
 for name in $(compgen -e); do
   case "$name" in
     ZOO_TLS_*STORE_FILE | ZOO_LOG_FILE) ;;
-    ZOO_*_FILE | JVMFLAGS_FILE)
+    ZOO_*_FILE | JVMFLAGS_FILE | ALLOW_ANONYMOUS_LOGIN_FILE)
       [ -n "${!name}" ] || continue
       if [ -r "${!name}" ]; then
         export "${name%_FILE}=$(< "${!name}")"
+        unset "$name"
       else
         echo "$name=${!name} cannot be read, so ${name%_FILE} is unchanged" >&2
       fi
@@ -46,6 +48,20 @@ is_yes() {
   esac
   return 1
 }
+
+if is_yes "$starts_server" && ! is_yes "${ZOO_ENABLE_AUTH:-no}" && ! is_yes "${ALLOW_ANONYMOUS_LOGIN:-no}"; then
+  echo "No authentication is configured. Set ZOO_ENABLE_AUTH=yes with ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS, or set ALLOW_ANONYMOUS_LOGIN=yes" >&2
+  exit 1
+fi
+
+# /run.sh and the script in /opt/bitnami are links to one file. A wrapper command stays root until it calls that file.
+if [ "$(readlink -f "$1")" = "$image/bitnami-run.sh" ]; then
+  command=("$0" "$@")
+  leave_root "$conf" "$volume" ${ZOO_DATA_LOG_DIR:+"$ZOO_DATA_LOG_DIR"} "$root/logs"
+fi
+
+plaintext_port="${ZOO_PORT_NUMBER:-2181}"
+[ "$plaintext_port" != 0 ] || plaintext_port=""
 
 # Prints key=value, escaped so that a properties file gives back the value unchanged.
 property() {
@@ -77,8 +93,8 @@ write_servers() {
   for server in "${servers[@]}"; do
     number=$((number + 1))
     case "$server" in
-      *::*) echo "server.${server##*::}=${server%::*};${ZOO_PORT_NUMBER:-2181}" ;;
-      *) echo "server.$number=$server;${ZOO_PORT_NUMBER:-2181}" ;;
+      *::*) echo "server.${server##*::}=${server%::*}${plaintext_port:+;$plaintext_port}" ;;
+      *) echo "server.$number=$server${plaintext_port:+;$plaintext_port}" ;;
     esac
   done
 }
@@ -162,7 +178,7 @@ write_configuration() {
   local name key
   echo "dataDir=$data"
   line dataLogDir "${ZOO_DATA_LOG_DIR:-}"
-  echo "clientPort=${ZOO_PORT_NUMBER:-2181}"
+  line clientPort "$plaintext_port"
   echo "tickTime=${ZOO_TICK_TIME:-2000}"
   echo "initLimit=${ZOO_INIT_LIMIT:-10}"
   echo "syncLimit=${ZOO_SYNC_LIMIT:-5}"
@@ -196,7 +212,7 @@ write_configuration() {
 # With ZOO_ENABLE_AUTH only the users change what is at the root of a new ensemble. Its first server says so once there is a leader, unless the
 # ACL of the root was ever changed.
 close_root() {
-  local server="$$" users user acl="" root="" path
+  local server="$$" users user acl="" root="" path reported="" failed=""
   read -r -a users <<< "$(tr ';,\n' '   ' <<< "$ZOO_SERVER_USERS")"
   for user in "${users[@]}"; do
     acl="$acl${acl:+,}sasl:$user:cdrwa"
@@ -204,22 +220,46 @@ close_root() {
   until [[ "$root" = *aclVersion* ]]; do
     kill -0 "$server" 2> /dev/null || return 0
     sleep 1
-    ! "$image/bitnami-healthcheck.sh" 2> /dev/null || root="$(client stat / || true)"
+    if "$image/bitnami-healthcheck.sh" 2> /dev/null && ! root="$(client stat /)" && [ -z "$reported" ]; then
+      echo "The ACL of / is still open, because zkCli.sh cannot read it yet; retrying" >&2
+      reported=yes
+    fi
   done
   if [[ "$root" = *"aclVersion = 0"* ]]; then
     for path in /zookeeper/quota /zookeeper /; do
-      client setAcl "$path" "$acl" > /dev/null || echo "the ACL $acl could not be set at $path: set the ACL with zkCli.sh" >&2
+      client setAcl "$path" "$acl" > /dev/null || failed="$failed $path"
     done
+    if [ -z "$failed" ]; then
+      echo "Only the users in ZOO_SERVER_USERS have access to / and /zookeeper now"
+    else
+      echo "The ACL $acl could not be set on$failed. Set it with zkCli.sh" >&2
+    fi
   fi
 }
 
+# The root is still open, so a wrong ZOO_CLIENT_PASSWORD need not keep it open.
 client() {
-  JVMFLAGS="" "$image/../bin/zkCli.sh" -server "localhost:${ZOO_PORT_NUMBER:-2181}" "$@" 2> /dev/null
+  run_shell "$@" || { [ -n "${ZOO_CLIENT_USER:-}" ] && ZOO_CLIENT_USER="" run_shell "$@"; }
+}
+
+run_shell() {
+  local options=(-server "localhost:$plaintext_port")
+  [ -n "$plaintext_port" ] || options=(-server "localhost:$(configured secureClientPort)" -client-configuration /dev/fd/3)
+  JVMFLAGS="" "$image/../bin/zkCli.sh" "${options[@]}" "$@" 2> /dev/null 3<<< "$(write_tls_properties)"
+}
+
+# The client presents the server's certificate and trusts only that, so the certificate need not name localhost.
+write_tls_properties() {
+  echo "zookeeper.client.secure=true"
+  echo "zookeeper.ssl.hostnameVerification=false"
+  sed -n 's/^ssl\.keyStore\./zookeeper.&/p; s/^zookeeper\.ssl\.keyStore\./zookeeper.ssl.trustStore./p' "$ZOOCFGDIR/zoo.cfg"
 }
 
 export ZOOCFGDIR="$conf"
 if [ ! -f "$conf/zoo.cfg" ]; then
   writable_configuration "$conf"
+  # A volume hides the image's copy.
+  [ -e "$ZOOCFGDIR/zookeeper-env.sh" ] || cp "$image/zookeeper-env.sh" "$ZOOCFGDIR/"
   if [ ! -f "$ZOOCFGDIR/zoo_jaas.conf" ]; then
     logins="$(write_logins)"
     if [ -n "$logins" ]; then
@@ -227,9 +267,10 @@ if [ ! -f "$conf/zoo.cfg" ]; then
     fi
   fi
   generate_configuration
+  hand_over_configuration "$conf" ${logins:+"$ZOOCFGDIR/zoo_jaas.conf"}
 fi
 export ZK_SERVER_HEAP="${ZOO_HEAP_SIZE:-${ZK_SERVER_HEAP:-}}" ZOO_DEFAULT_HEAP=1024
-[ "$1" != zkTool.sh ] || exec "$@"
+is_yes "$starts_server" || exec "$@"
 mkdir -p "$data"
 if is_yes "${ZOO_ENABLE_AUTH:-no}" && [ -n "${ZOO_SERVER_USERS:-}" ] && [ "${ZOO_SERVER_ID:-1}" = 1 ] && [ -z "$(ls "$data")" ]; then
   close_root &

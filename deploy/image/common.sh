@@ -5,14 +5,17 @@ folders() {
   bash "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../bin/zkFolders.sh" "$@"
 }
 
+# Whether this process is root, while the server has a user of its own.
+must_leave_root() {
+  [ "$(id -u)" = 0 ] && [ "${ZOO_UID:-1000}" != 0 ]
+}
+
 # As root, goes on as the user ZOO_UID with the same command, once the given directories belong to that user: a new volume is root's.
 # ZOO_UID=0 stays root. Another user, from docker run --user or runAsUser, stays as it is. The first directory is the configuration, whose
 # files may be mounted singly, so only its own owner is checked.
 leave_root() {
   local directory user="${ZOO_UID:-1000}" depth=(-maxdepth 0)
-  if [ "$(id -u)" != 0 ] || [ "$user" = 0 ]; then
-    return 0
-  fi
+  must_leave_root || return 0
   for directory in "$@"; do
     # A configuration may be mounted read-only. What the server has to write, it names itself.
     if [ -d "$directory" ] && [ -w "$directory" ] && [ -n "$(find "$directory" "${depth[@]}" ! -user "$user" -print -quit)" ]; then
@@ -37,6 +40,14 @@ writable_configuration() {
   fi
 }
 
+# Gives the private files that root has generated to the server's user, because a wrapper command may switch to that user. The first argument
+# is the original configuration directory. If root may not change owners, it cannot switch either.
+hand_over_configuration() {
+  local files=("$ZOOCFGDIR/zoo.cfg" "${@:2}")
+  [ "$ZOOCFGDIR" = "$1" ] || files=("$ZOOCFGDIR")
+  ! must_leave_root || chown -fR "${ZOO_UID:-1000}" "${files[@]}" || true
+}
+
 # The value of a key in the zoo.cfg that counts.
 configured() {
   sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "$ZOOCFGDIR/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
@@ -44,7 +55,7 @@ configured() {
 
 # Whether a command runs zkTool.sh on a zoo.cfg. In a container of its own, that file must be generated first.
 is_tool_on_configuration() {
-  [ "${1:-}" = zkTool.sh ] && [[ "$*" == *zoo.cfg* ]]
+  [[ "/${1:-}" == */zkTool.sh && "$*" == *zoo.cfg* ]]
 }
 
 # Writes zoo.cfg, which can contain passwords, with the caller's write_configuration and the plugins of the distribution. A restarted

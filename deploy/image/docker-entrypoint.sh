@@ -3,11 +3,12 @@
 #
 #   docker-entrypoint.sh zkServer.sh start-foreground
 #
-# Without a zoo.cfg in ZOO_CONF_DIR it writes one from the environment, and without a myid in ZOO_DATA_DIR that too. Programs in
-# /docker-entrypoint.d run before: *.sh as they are, *.envsh into this shell.
+# Without a zoo.cfg in ZOO_CONF_DIR it writes one from the environment, and without a myid in ZOO_DATA_DIR that too. It does so for every command
+# that may start a server, and also without a command. Programs in /docker-entrypoint.d run before: *.sh as they are, *.envsh into this shell.
 set -euo pipefail
 
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/common.sh"
+image="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
+. "$image/common.sh"
 
 # A verb alone is one of zkServer.sh.
 case "${1:-}" in
@@ -17,9 +18,18 @@ esac
 : "${ZOO_CONF_DIR:=/conf}" "${ZOO_DATA_DIR:=/data}" "${ZOO_DATA_LOG_DIR:=/datalog}"
 export ZOO_LOG_DIR="${ZOO_LOG_DIR:-/logs}"
 
-if [ "${1:-}" = zkServer.sh ]; then
-  # Those that are missing in a volume. One that cannot be made is named here, and counts only if the server needs it.
+may_start_server() {
+  case "/${1:-}" in
+    */zkCli.sh | */zkGateway.sh | */zkTool.sh) return 1 ;;
+  esac
+}
+
+if may_start_server "$@"; then
+  # A directory that cannot be created is reported here, but matters only if the server needs it.
   mkdir -p "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR" "$ZOO_LOG_DIR" || true
+fi
+# As in the official image, any other command stays root.
+if [ "${1:-}" = zkServer.sh ]; then
   command=("$0" "$@")
   leave_root "$ZOO_CONF_DIR" "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR" "$ZOO_LOG_DIR"
 fi
@@ -64,22 +74,20 @@ write_configuration() {
 }
 
 export ZOOCFGDIR="$ZOO_CONF_DIR"
-if [ ! -f "$ZOO_CONF_DIR/zoo.cfg" ] && { [ "${1:-}" = zkServer.sh ] || is_tool_on_configuration "$@"; }; then
+if [ ! -f "$ZOO_CONF_DIR/zoo.cfg" ] && { may_start_server "$@" || is_tool_on_configuration "$@"; }; then
   writable_configuration "$ZOO_CONF_DIR"
   # A log that lies beside its snapshots, as of a server without dataLogDir, stays there.
   log_key="$(folders log-directory "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR")" || exit 3
   log_directory="$ZOO_DATA_LOG_DIR"
   [ "$log_key" != dataDir ] || log_directory="$ZOO_DATA_DIR"
   generate_configuration
+  hand_over_configuration "$ZOO_CONF_DIR"
 fi
-if [ "${1:-}" = zkServer.sh ]; then
-  if [ ! -f "$ZOO_DATA_DIR/myid" ]; then
-    echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid"
-  fi
+if may_start_server "$@"; then
+  # A wrapper command may need no data directory. If it does, the server reports the cause.
+  [ -f "$ZOO_DATA_DIR/myid" ] || echo "${ZOO_MY_ID:-1}" > "$ZOO_DATA_DIR/myid" || true
   restore_log_directory
-  # Probes arrive from outside the container.
-  if ! grep -qs '^[[:space:]]*admin\.serverAddress' "$ZOOCFGDIR/zoo.cfg"; then
-    export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"
-  fi
+  # A mounted configuration directory hides the image's copy of this file.
+  . "$image/zookeeper-env.sh"
 fi
 exec "$@"

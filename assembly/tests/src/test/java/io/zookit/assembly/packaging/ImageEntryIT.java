@@ -8,6 +8,7 @@ import io.zookit.apacheserver.ApacheProcess;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.FourLetterWords;
+import io.zookit.assembly.fixture.Keys;
 import io.zookit.assembly.fixture.Logins;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
@@ -72,6 +73,8 @@ class ImageEntryIT {
         return new HashMap<>(Map.of(
                 "BITNAMI_ROOT_DIR", directory.resolve("root").toString(),
                 "BITNAMI_VOLUME_DIR", directory.resolve("volume").toString(),
+                "ZOOCFGDIR", directory.resolve("root/zookeeper/conf").toString(),
+                "ALLOW_ANONYMOUS_LOGIN", "yes",
                 "ZOO_CFG_clientPortAddress", "127.0.0.1",
                 "ZOO_PORT_NUMBER", Integer.toString(port)));
     }
@@ -95,6 +98,31 @@ class ImageEntryIT {
             }
         }
         assertEquals("3\n", Files.readString(directory.resolve("data/myid")));
+    }
+
+    @Test
+    void theOfficialImageIsConfiguredForAnyCommand() throws Exception {
+        Path script = DISTRIBUTION.directory().resolve("bin/zkServer.sh");
+        for (List<?> command : List.<List<?>>of(List.of(), List.of("sh", "-c", "true"), List.of(script, "print-cmd"))) {
+            try (Running entry = enter("docker-entrypoint.sh", official(Ports.free()), command.toArray())) {
+                assertEquals(0, entry.exitCode(), entry::text);
+            }
+            assertTrue(Files.deleteIfExists(directory.resolve("conf/zoo.cfg")), command::toString);
+            assertTrue(Files.deleteIfExists(directory.resolve("data/myid")), command::toString);
+        }
+    }
+
+    @Test
+    void bitnamisImageNeedsAuthenticationOrConsentToStartAServer() throws Exception {
+        Map<String, String> variables = bitnami(Ports.free());
+        variables.put("ALLOW_ANONYMOUS_LOGIN", "no");
+        try (Running refused = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN);
+                Running other = enter("bitnami-entrypoint.sh", variables, "true")) {
+            assertEquals(1, refused.exitCode(), refused::text);
+            assertTrue(refused.text().contains("ALLOW_ANONYMOUS_LOGIN=yes"), refused::text);
+            assertEquals(0, other.exitCode(), other::text);
+        }
+        assertEquals(List.of(), Distribution.list(directory.resolve("root/zookeeper/conf")));
     }
 
     @Test
@@ -269,8 +297,11 @@ class ImageEntryIT {
         variables.put("ZOO_ENABLE_AUTH", "yes");
         variables.put("ZOO_SERVER_USERS", "alice,bob");
         variables.put("ZOO_SERVER_PASSWORDS", "a\\\"b;c*");
+        variables.put("ZOO_CLIENT_USER", "bob");
+        variables.put("ZOO_CLIENT_PASSWORD", "c*");
+        variables.remove("ALLOW_ANONYMOUS_LOGIN");
         try (Logins logins = new Logins();
-                Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+                Running server = enter("bitnami-entrypoint.sh", variables, "bash", "-c", "exec " + BITNAMI_RUN)) {
             server.awaitLine(Member.READY);
             String address = "127.0.0.1:" + port;
             for (Map.Entry<String, String> user :
@@ -287,6 +318,9 @@ class ImageEntryIT {
             try (Client nameless = Client.connect(address)) {
                 Waiting.until(() -> isClosed(nameless), () -> "the root is closed to others\n" + server.text());
             }
+            try (Running shell = enter("../bin/zkCli.sh", variables, "create", "/chroot")) {
+                assertEquals(0, shell.exitCode(), shell::text);
+            }
         }
         variables.put("ZOO_SERVER_PASSWORDS", "one");
         Files.delete(directory.resolve("root/zookeeper/conf/zoo.cfg"));
@@ -294,6 +328,35 @@ class ImageEntryIT {
         try (Running refused = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
             assertEquals(1, refused.exitCode(), refused::text);
             assertTrue(refused.text().contains("2 users and 1 passwords"), refused.text());
+        }
+    }
+
+    @Test
+    void bitnamisImageWorksWithoutAPlaintextPort() throws Exception {
+        Keys keys = new Keys(directory.resolve("keys"));
+        Map<String, String> variables = bitnami(0);
+        variables.remove("ZOO_CFG_clientPortAddress");
+        variables.putAll(Map.of(
+                "ZOO_TLS_CLIENT_ENABLE", "true",
+                "ZOO_TLS_PORT_NUMBER", Integer.toString(Ports.free()),
+                "ZOO_CFG_secureClientPortAddress", "127.0.0.1",
+                "ZOO_TLS_CLIENT_KEYSTORE_FILE",
+                        keys.keyFile(keys.issue("server")).toString(),
+                "ZOO_TLS_CLIENT_TRUSTSTORE_FILE", keys.authorityFile().toString(),
+                "ZOO_HC_TIMEOUT", "60",
+                "ZOO_ENABLE_AUTH", "yes",
+                "ZOO_SERVER_USERS", "alice",
+                "ZOO_SERVER_PASSWORDS", "secret"));
+        try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            server.awaitLine("Only the users in ZOO_SERVER_USERS");
+            try (Running anonymous = enter("../bin/zkCli.sh", variables, "ls", "/")) {
+                assertTrue(anonymous.exitCode() == 1 && anonymous.text().contains("permission"), anonymous::text);
+            }
+        }
+        assertFalse(Files.readString(directory.resolve("root/zookeeper/conf/zoo.cfg"))
+                .contains("\nclientPort"));
+        try (Running probe = enter("bitnami-healthcheck.sh", variables)) {
+            assertEquals(1, probe.exitCode(), probe::text);
         }
     }
 
