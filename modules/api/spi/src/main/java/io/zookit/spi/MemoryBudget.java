@@ -43,6 +43,11 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return Math.max(heapBytes / 8, Math.min(IDLE_SERVER_BYTES, heapBytes / 8) + heapBytes / 12);
     }
 
+    /** Returns the part of the collector's share up to which the configuration can enlarge the ring buffers of the request path. */
+    public long ringBufferBytes() {
+        return heapBytes / 256;
+    }
+
     /** Returns the heap for the transactions that wait for a slow member, a slow disk or a synchronization. */
     public long replicationBytes() {
         return Math.min(heapBytes / 16, 64 * MIB);

@@ -6,6 +6,7 @@ import io.zookit.config.Config;
 import io.zookit.pipeline.limits.ConnectionDropPolicy;
 import io.zookit.pipeline.limits.ConnectionRate;
 import io.zookit.pipeline.limits.Staleness;
+import io.zookit.spi.MemoryBudget;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -26,6 +27,20 @@ class PipelineSettingsTest {
 
     private static Staleness staleness(Object... settings) {
         return PipelineSettings.limits(config(settings)).staleness();
+    }
+
+    private static int ringSize(long heapMegabytes, Object... settings) {
+        return PipelineSettings.requestRingSize(config(settings), MemoryBudget.of(heapMegabytes << 20));
+    }
+
+    @Test
+    void theHeapBoundsTheRingsButNotBelowTheirDefault() {
+        assertEquals(1_024, ringSize(32));
+        assertEquals(1_024, ringSize(65_536));
+        assertEquals(64, ringSize(32, "globalOutstandingLimit", 64));
+        assertEquals(8_192, ringSize(1_024, "globalOutstandingLimit", 5_000));
+        assertEquals(2_048, ringSize(128, "globalOutstandingLimit", 1_000_000));
+        assertEquals(16_384, ringSize(1_024, "globalOutstandingLimit", Integer.MAX_VALUE));
     }
 
     @Test

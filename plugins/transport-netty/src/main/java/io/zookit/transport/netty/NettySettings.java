@@ -41,6 +41,9 @@ record NettySettings(
         int handshakesMax) {
     private static final long BYTES_MAX = 1L << 30;
 
+    /** The direct memory for the read and write buffers of one event loop, which are allocated at startup. */
+    private static final long LOOP_BYTES = (1 << 20) / 3;
+
     private static final String FIRST_BYTE = "ssl.handshakeDetectionTimeoutMillis";
 
     private static final List<Setting> OWN = List.of(
@@ -48,7 +51,7 @@ record NettySettings(
                     "threads",
                     "0",
                     "The number of event loop threads, from 0 to 1024; 0 means half of the processors, but"
-                            + " at least one."),
+                            + " at least one. At most three threads are started for each 4 MB of direct memory."),
             new Setting(
                     "nativeTransport",
                     "auto",
@@ -106,8 +109,9 @@ record NettySettings(
 
     static NettySettings read(Settings settings, MemoryBudget memory) {
         int configured = (int) settings.number("threads", 0, 1024);
-        int threads =
-                configured > 0 ? configured : Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        int wanted = configured > 0 ? configured : Runtime.getRuntime().availableProcessors() / 2;
+        // Partial requests may take half of the direct memory, and the output needs some too.
+        int threads = (int) Math.max(1, Math.min(wanted, memory.directBytes() / 4 / LOOP_BYTES));
         long high = settings.number("writeHighBytes", 1, BYTES_MAX);
         long low = settings.number("writeLowBytes", 0, BYTES_MAX);
         if (low > high) {

@@ -101,6 +101,14 @@ class NettySettingsTest {
     }
 
     @Test
+    void theDirectMemoryBoundsTheThreads() {
+        Settings many = PluginUnderTest.settings(NettySettings.DECLARED, Map.of("threads", "1024"));
+        assertEquals(96, NettySettings.read(many, MemoryBudget.of(128L << 20)).threads());
+        assertEquals(
+                1024, NettySettings.read(many, MemoryBudget.of(2048L << 20)).threads());
+    }
+
+    @Test
     void everyAddressOfTheOwnLineIsAHostForItsCertificate() {
         Map<String, String> given = Map.of(
                 "members", "server.11=other:1:2\nserver.1=a:1:2|b:1:2;2181", "serverId", "1", "sslQuorum", "true");

@@ -29,7 +29,7 @@ public enum NetworkKey implements DeclaredKey {
             prefixed("globalOutstandingLimit", range(1, Integer.MAX_VALUE, ""), 1000)
                     .orLeast(),
             "The capacity of the request ring. Twice as many writes can be in flight. It is rounded up to a power of"
-                    + " two."),
+                    + " two, and limited to about 20 for each MB of heap, or to 1024 if that is more."),
     SERVER_CNXN_FACTORY(
             prefixed("serverCnxnFactory", CLASS, ""),
             "ZooKeeper's network implementation. Both of its classes select plugin.transport=netty."),
