@@ -12,7 +12,7 @@ spec:
       port: 2181
       targetPort: client
 ---
-# The names of the servers for each other, also of those that are not ready: without a leader none is.
+# The host names of the servers. They must resolve before the pods are ready, so that the servers can elect a leader.
 apiVersion: v1
 kind: Service
 metadata:
@@ -29,6 +29,33 @@ spec:
       port: 2888
     - name: election
       port: 3888
+---
+# Whoever connects to the quorum port can join as an observer, and then receives all data regardless of ACLs.
+# Policies add up, so remove the second rule if your own restrict the other ports.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: zookit
+spec:
+  podSelector:
+    matchLabels:
+      app: zookit
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              app: zookit
+      ports:
+        - port: 2888
+        - port: 3888
+    # All other ports are open to everyone. Those in use are also listed singly, because some network plugins ignore endPort.
+    - ports:
+        - port: 2181
+        - port: 7000
+        - {port: 1, endPort: 2887}
+        - {port: 2889, endPort: 3887}
+        - {port: 3889, endPort: 65535}
 ---
 # Two of three have to stay when nodes are emptied.
 apiVersion: policy/v1
@@ -120,10 +147,10 @@ spec:
               containerPort: 3888
             - name: metrics
               containerPort: 7000
-          # Ready while there is a leader.
+          # A pod becomes ready once it serves. It stays ready if the quorum is lost, because clients give up their sessions when a Service refuses them.
           readinessProbe:
             httpGet:
-              path: /readyz
+              path: /readyz?exclude=quorum
               port: metrics
             periodSeconds: 5
             timeoutSeconds: 5

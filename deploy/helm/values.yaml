@@ -43,6 +43,13 @@ tls:
   servers:
     secret: ""
 
+# Admits only this release's servers to the quorum and election ports, and everyone to the other ports.
+networkPolicy:
+  # Policies add up, so disable this one if your own restrict the other ports.
+  enabled: true
+  # Observers and shadows outside the release, in the syntax of a NetworkPolicy's "from".
+  extraPeers: []
+
 # The password of the user super: UTF-8 text in a Secret, by its key. Without one only the pods themselves can change the members.
 superuser:
   secret: ""

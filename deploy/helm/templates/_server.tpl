@@ -56,10 +56,10 @@ spec:
           containerPort: 3888
         - name: metrics
           containerPort: {{ .Values.metrics.port }}
-      # Ready while there is a leader.
+      # A pod becomes ready once it serves. It stays ready if the quorum is lost, because clients give up their sessions when a Service refuses them.
       readinessProbe:
         httpGet:
-          path: /readyz
+          path: /readyz?exclude=quorum
           port: metrics
         periodSeconds: 5
         timeoutSeconds: 5

@@ -22,7 +22,7 @@ spec:
   ports:
     {{- include "zookit.clientServicePorts" . }}
 ---
-# The names of the servers for each other, also of those that are not ready: without a leader none is.
+# The host names of the servers. They must resolve before the pods are ready, so that the servers can elect a leader.
 apiVersion: v1
 kind: Service
 metadata:

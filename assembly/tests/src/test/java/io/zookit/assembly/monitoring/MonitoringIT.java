@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The metrics and health port, as monitoring systems and orchestrators use it. */
 class MonitoringIT {
     private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (\\w+) (gauge|counter)$");
+    private static final String EXCLUDING_QUORUM = "/readyz?exclude=quorum";
 
     @TempDir
     Path directory = Path.of("");
@@ -115,12 +116,14 @@ class MonitoringIT {
                     port,
                     503,
                     "\"reason\" : \"there is no leader. No quorum: no vote arrives from [2, 3] of the voters [1, 2, 3]. Remedy: ");
+            assertEquals(503, HttpPage.get(port, EXCLUDING_QUORUM).status(), "a rollout must wait for a new member");
             assertAlive(port);
             ensemble.start(2);
             awaitReadiness(ensemble, port, 200, "\"ready\" : true");
             assertAlive(port);
             ensemble.member(2).kill();
-            awaitReadiness(ensemble, port, 503, "\"ready\" : false");
+            awaitReadiness(ensemble, port, 503, "No quorum");
+            assertEquals(200, HttpPage.get(port, EXCLUDING_QUORUM).status(), "a Service must keep its last member");
             assertAlive(port);
         }
     }

@@ -40,8 +40,13 @@ final class Chart {
                 throw new IOException(helm.text());
             }
         }
+        return read(output);
+    }
+
+    /** Reads the resources of a manifest. */
+    static Chart read(Path manifest) throws IOException {
         Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
-        try (var text = Files.newBufferedReader(output)) {
+        try (var text = Files.newBufferedReader(manifest)) {
             return new Chart(StreamSupport.stream(yaml.loadAll(text).spliterator(), false)
                     .filter(Map.class::isInstance)
                     .map(Documents::map)

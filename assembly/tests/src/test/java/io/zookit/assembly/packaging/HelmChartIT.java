@@ -87,6 +87,7 @@ class HelmChartIT {
                 "backup.enabled=true",
                 "session.secret=a,config.session\\.secretFile=/b",
                 "backup.keep=0",
+                "networkPolicy.extraPeers[0].app=shadow",
                 "extraVolumeMounts[0].name=without-path",
                 "backup.rclone.destination=/tmp/lost-with-the-pod",
                 "backup.enabled=true,backup.existingClaim=a,backup.rclone.destination=b:c",
@@ -230,6 +231,7 @@ class HelmChartIT {
                     .containsAll(Documents.map(Documents.at(service, "spec", "selector"))
                             .entrySet()));
         }
+        assertEquals("/readyz?exclude=quorum", Documents.text(container(chart), "readinessProbe", "httpGet", "path"));
         Set<String> volumes = new HashSet<>();
         Documents.list(pod(chart), "volumes").forEach(each -> volumes.add(Documents.text(each, "name")));
         Documents.list(set, "spec", "volumeClaimTemplates")

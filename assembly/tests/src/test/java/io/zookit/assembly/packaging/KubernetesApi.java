@@ -27,7 +27,8 @@ final class KubernetesApi implements AutoCloseable {
         putKinds("/apis/", "apps/v1", "StatefulSet");
         putKinds("/apis/", "policy/v1", "PodDisruptionBudget");
         putKinds("/apis/", "rbac.authorization.k8s.io/v1", "Role", "RoleBinding");
-        String groups = Stream.of("apps", "policy", "rbac.authorization.k8s.io")
+        putKinds("/apis/", "networking.k8s.io/v1", "NetworkPolicy");
+        String groups = Stream.of("apps", "policy", "networking.k8s.io", "rbac.authorization.k8s.io")
                 .map(name ->
                         "{'name': '%s', 'versions': [{'groupVersion': '%1$s/v1', 'version': 'v1'}]}".formatted(name))
                 .collect(Collectors.joining(","));
@@ -56,8 +57,8 @@ final class KubernetesApi implements AutoCloseable {
 
     private void putKinds(String prefix, String groupVersion, String... kinds) {
         String resources = Stream.of(kinds)
-                .map(kind -> "{'name': '%ss', 'kind': '%s', 'namespaced': true, 'verbs': ['get']}"
-                        .formatted(kind.toLowerCase(Locale.ROOT), kind))
+                .map(kind -> "{'name': '%s', 'kind': '%s', 'namespaced': true, 'verbs': ['get']}"
+                        .formatted(kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s", kind))
                 .collect(Collectors.joining(","));
         put(
                 prefix + groupVersion,

@@ -41,6 +41,8 @@ class ManifestsTest {
                     .orElseThrow();
             assertTrue(text.contains("metricsProvider.httpPort=" + number + "\n"), "the port that the server opens");
         }
-        assertEquals("/readyz", Documents.text(container, "readinessProbe", "httpGet", "path"));
+        assertEquals(
+                name.contains("ensemble") ? "/readyz?exclude=quorum" : "/readyz",
+                Documents.text(container, "readinessProbe", "httpGet", "path"));
     }
 }

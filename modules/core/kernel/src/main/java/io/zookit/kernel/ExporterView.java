@@ -65,6 +65,11 @@ final class ExporterView implements WatchedServer {
     }
 
     @Override
+    public Health readinessExcludingQuorum() {
+        return server.readinessExcludingQuorum();
+    }
+
+    @Override
     public List<Command> commands() {
         return server.commands();
     }

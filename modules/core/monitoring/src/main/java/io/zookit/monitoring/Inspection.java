@@ -109,10 +109,12 @@ public final class Inspection {
     /**
      * Returns whether the server is serving clients, and its plugins are ready. The check runs on the state thread, so that a stalled server is
      * not reported as ready.
+     *
+     * @param excludesQuorum whether a member that {@link ServerFacts#hasLostQuorum has lost its quorum} is ready too
      */
-    public Health readiness() {
+    public Health readiness(boolean excludesQuorum) {
         try {
-            Health server = callOnStateThread(() -> readiness(facts));
+            Health server = callOnStateThread(() -> readiness(facts, excludesQuorum));
             List<String> failures = server.good() ? runtime.readinessFailures() : List.of();
             return failures.isEmpty() ? server : new Health(false, String.join("; ", failures));
         } catch (ServerBusyException busy) {
@@ -120,12 +122,12 @@ public final class Inspection {
         }
     }
 
-    private static Health readiness(ServerFacts facts) {
+    private static Health readiness(ServerFacts facts, boolean excludesQuorum) {
         if (!facts.serves()) {
             String reads = facts.readsOnly() ? "; only clients that read are served" : "";
             Optional<Wait> obstacle = facts.currentWait().filter(wait -> !wait.equals(Wait.ELECTING));
             return new Health(
-                    false,
+                    excludesQuorum && facts.hasLostQuorum() && !facts.isDraining(),
                     "there is no leader" + reads
                             + obstacle.map(wait -> ". " + wait.text()).orElse(""));
         }

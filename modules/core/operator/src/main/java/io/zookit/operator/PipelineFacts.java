@@ -109,6 +109,12 @@ record PipelineFacts(
     }
 
     @Override
+    public boolean hasLostQuorum() {
+        return role().hasServed()
+                && currentWait().filter(wait -> wait.reason().awaitsQuorum()).isPresent();
+    }
+
+    @Override
     public boolean isDraining() {
         return ensemble != null && ensemble.isDraining();
     }

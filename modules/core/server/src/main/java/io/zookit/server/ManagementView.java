@@ -98,6 +98,15 @@ final class ManagementView implements WatchedServer {
 
     @Override
     public Health readiness() {
+        return readiness(false);
+    }
+
+    @Override
+    public Health readinessExcludingQuorum() {
+        return readiness(true);
+    }
+
+    private Health readiness(boolean excludesQuorum) {
         Health ended = end;
         if (ended != null) {
             return new Health(false, ended.reason());
@@ -111,7 +120,7 @@ final class ManagementView implements WatchedServer {
                             + active().map(current -> ". " + current.node().repairAdvice())
                                     .orElse(""));
         }
-        return running == null ? new Health(false, recovery.text()) : running.readiness();
+        return running == null ? new Health(false, recovery.text()) : running.readiness(excludesQuorum);
     }
 
     @Override

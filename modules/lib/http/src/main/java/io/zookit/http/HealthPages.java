@@ -28,9 +28,15 @@ public final class HealthPages {
     public Optional<HttpAnswer> answer(HttpRequest request) {
         return switch (request.path()) {
             case LIVENESS -> Optional.of(answer("alive", server.life()));
-            case READINESS -> Optional.of(answer("ready", server.readiness()));
+            case READINESS -> Optional.of(answer("ready", readiness(request)));
             default -> Optional.empty();
         };
+    }
+
+    private Health readiness(HttpRequest request) {
+        return "quorum".equals(request.parameters().get("exclude"))
+                ? server.readinessExcludingQuorum()
+                : server.readiness();
     }
 
     private static HttpAnswer answer(String question, Health health) {

@@ -43,6 +43,11 @@ public enum WaitReason {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns whether the member has no known fault of its own, and serves again once enough voters have elected a leader. */
+    public boolean awaitsQuorum() {
+        return this == ELECTING || this == SYNCHRONIZING || this == NO_QUORUM || this == VOTERS_ABSTAIN;
+    }
+
     /** Returns a sentence without the final period. */
     String cause() {
         return cause;

@@ -34,6 +34,14 @@ public interface WatchedServer {
     /** Returns the result of the readiness check: whether the server can serve clients now. */
     Health readiness();
 
+    /**
+     * Like {@link #readiness}, but also passes on a member that has served clients and now only waits for a quorum. A load balancer that keeps
+     * such members lets clients keep their sessions, which they give up if their connections are refused.
+     */
+    default Health readinessExcludingQuorum() {
+        return readiness();
+    }
+
     /** Returns the commands that {@link #run} supports, sorted by name. */
     List<Command> commands();
 

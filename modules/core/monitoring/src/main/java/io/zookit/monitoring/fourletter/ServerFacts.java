@@ -30,6 +30,11 @@ public interface ServerFacts {
         return Optional.empty();
     }
 
+    /** Returns whether this member has served clients since its startup, and now has no other obstacle than a missing quorum or leader. */
+    default boolean hasLostQuorum() {
+        return false;
+    }
+
     /** Returns whether an operator has drained the server of clients. */
     boolean isDraining();
 

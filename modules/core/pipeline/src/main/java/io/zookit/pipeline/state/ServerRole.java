@@ -14,6 +14,7 @@ public class ServerRole {
     private final AtomicInteger term = new AtomicInteger();
     private volatile Role role = Role.LOOKING;
     private volatile long firstZxid;
+    private volatile boolean hasServed;
 
     /** Creates the role of a server whose consensus has not started. */
     public ServerRole() {}
@@ -23,6 +24,9 @@ public class ServerRole {
         beginTerm();
         firstZxid = Zxid.of(epoch, 0);
         role = next;
+        if (serves()) {
+            hasServed = true;
+        }
     }
 
     protected final void beginTerm() {
@@ -45,6 +49,11 @@ public class ServerRole {
     /** Returns whether writes can be committed. */
     public final boolean serves() {
         return role != Role.LOOKING;
+    }
+
+    /** Returns whether this server has {@link #serves served} in any term. */
+    public final boolean hasServed() {
+        return hasServed;
     }
 
     /** Returns whether reads are served although writes cannot be committed. */
