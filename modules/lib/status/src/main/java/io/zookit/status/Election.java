@@ -18,8 +18,10 @@ public record Election(
     /**
      * The result of an election.
      *
+     * @param durationMillis the time for which the recording member had no leader
      * @param epoch the epoch of the elected leader
-     * @param won whether the recording member became the leader
+     * @param leader the server id of the elected leader, or {@code null} if it is not known. A member records only its own id
      */
-    public record Result(long durationMillis, long epoch, boolean won) {}
+    public record Result(
+            long durationMillis, long epoch, @Nullable Long leader) {}
 }

@@ -239,7 +239,7 @@ public record EnsembleStatus(
         fields.put("reason", election.reason());
         fields.put("duration_millis", result == null ? null : result.durationMillis());
         fields.put("epoch", result == null ? null : result.epoch());
-        fields.put("leader", result != null && result.won() ? election.member() : null);
+        fields.put("leader", result == null ? null : result.leader());
         return fields;
     }
 }

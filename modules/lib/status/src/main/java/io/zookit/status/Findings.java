@@ -75,6 +75,22 @@ final class Findings {
         return advice == null ? state : state + ". " + advice;
     }
 
+    /** Returns the advice for an absent member of an ensemble that has a leader. Without a leader, the plan gives the advice. */
+    private static String nextStep(Member member, @Nullable EnsembleConfig config, boolean connected) {
+        Long id = member.id();
+        if (member.state() == MemberState.STARTING
+                || (config != null && (id == null || !config.servers().containsKey(id)))) {
+            return "";
+        }
+        if (connected) {
+            return ". Check that its process is not frozen, and that its client port can be reached";
+        }
+        return (member.state() == MemberState.DOWN
+                        ? ". Find the cause in its log, and start it with zkServer.sh start"
+                        : ". Check its host and the network, and restart it if its process is frozen")
+                + ". If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md";
+    }
+
     private static String describeAwaitingRepair(MemberStatus report, String integrity) {
         Long readable = report.number(Field.READABLE_ZXID);
         // Members up to 1.2.0 send no advice.
@@ -171,7 +187,8 @@ final class Findings {
             case UNKNOWN -> problems.add("cannot be queried" + detail);
             case STARTING, DOWN, UNREACHABLE ->
                 problems.add("is " + member.state().text() + detail
-                        + (connected ? ", but still connected to the leader" : ""));
+                        + (connected ? ", but still connected to the leader" : "")
+                        + (leader == null ? "" : nextStep(member, config, connected)));
         }
         problems.addAll(serverLineProblems(member, leader, config));
         if (member.diverged()) {

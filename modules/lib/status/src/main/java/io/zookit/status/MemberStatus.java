@@ -267,7 +267,7 @@ public final class MemberStatus {
                         : new Election.Result(
                                 Long.parseLong(parts.group(2)),
                                 Long.parseLong(parts.group(3)),
-                                parts.group(4).equals("won"));
+                                parts.group(4).equals("won") ? id : null);
                 elections.add(new Election(id, Long.parseLong(parts.group(1)), parts.group(5), result));
             }
         });
@@ -352,7 +352,8 @@ public final class MemberStatus {
                 Election.Result result = election.result();
                 String outcome = result == null
                         ? "running"
-                        : result.durationMillis() + "," + result.epoch() + "," + (result.won() ? "won" : "lost");
+                        : result.durationMillis() + "," + result.epoch() + ","
+                                + (result.leader() == null ? "lost" : "won");
                 put(ELECTION + i, election.startMillis() + "," + outcome + "," + election.reason());
             }
             return this;

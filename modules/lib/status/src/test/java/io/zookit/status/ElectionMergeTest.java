@@ -7,10 +7,17 @@ import io.zookit.wire.Endpoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The winner's record is missing in these tests, as after its restart or under a ZooKeeper leader. */
 class ElectionMergeTest {
     private static Election joined(long member, long startMillis, long epoch) {
-        return new Election(member, startMillis, "reason", new Election.Result(5, epoch, false));
+        return waited(member, startMillis, startMillis + 5, epoch, null);
+    }
+
+    private static Election waited(long member, long startMillis, long endMillis, long epoch, Long leader) {
+        return new Election(member, startMillis, "reason", new Election.Result(endMillis - startMillis, epoch, leader));
+    }
+
+    private static Election running(long member, long startMillis) {
+        return new Election(member, startMillis, "reason", null);
     }
 
     private static Observation member(Election... elections) {
@@ -32,5 +39,43 @@ class ElectionMergeTest {
         Election failover = joined(1, 500, 5);
         List<Observation> members = List.of(member(joined(1, 10, 4), failover), member(joined(2, 400, 5)));
         assertEquals(List.of(failover), ElectionMerge.of(members, true));
+    }
+
+    @Test
+    void anOutageIsReportedInFullAlthoughARestartedMemberWins() {
+        List<Observation> members = List.of(
+                member(joined(1, 10, 4), waited(1, 1_000, 50_200, 5, null)),
+                member(waited(2, 49_331, 50_000, 5, 2L)),
+                member(waited(3, 49_400, 50_010, 5, null)));
+        assertEquals(List.of(waited(1, 1_000, 50_200, 5, 2L)), ElectionMerge.of(members, true));
+    }
+
+    @Test
+    void anOutageIsReportedInFullAlthoughAFrozenMemberHasNotNoticedIt() {
+        List<Observation> members = List.of(
+                member(joined(1, 10, 4), waited(1, 1_000, 50_010, 5, null)),
+                member(joined(2, 10, 4), waited(2, 49_900, 50_000, 5, 2L)));
+        assertEquals(List.of(waited(1, 1_000, 50_010, 5, 2L)), ElectionMerge.of(members, true));
+    }
+
+    @Test
+    void membersThatAreCutOffOrSlowToJoinDoNotLengthenAFailover() {
+        Election failover = waited(2, 50_000, 50_075, 5, 2L);
+        List<Observation> members = List.of(
+                member(joined(1, 10, 4), waited(1, 1_000, 90_000, 5, null)),
+                member(joined(2, 10, 4), failover),
+                member(joined(3, 10, 4), waited(3, 49_990, 50_090, 5, null)),
+                member(waited(4, 51_000, 55_000, 5, null)));
+        assertEquals(List.of(failover), ElectionMerge.of(members, true));
+    }
+
+    @Test
+    void aMemberThatStartsDuringAnOutageDoesNotMoveItsStart() {
+        Observation cutOff = member(joined(1, 10, 4), running(1, 100));
+        Observation survivor = member(joined(2, 10, 4), running(2, 1_000));
+        Observation restarted = member(running(3, 40_000));
+        assertEquals(List.of(running(2, 1_000)), ElectionMerge.of(List.of(cutOff, survivor, restarted), false));
+        assertEquals(
+                List.of(running(3, 40_000)), ElectionMerge.of(List.of(restarted, member(running(4, 45_000))), false));
     }
 }

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -142,6 +143,16 @@ class PlannerTest {
 
     private String cause(long id) {
         return status().member(id).orElseThrow().report().text(Field.WAIT_CAUSE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN, start it with zkServer.sh start", "UNREACHABLE, Check its host and the network"})
+    void anAbsentMemberHasANextStepWhileTheOthersServe(MemberState state, String step) {
+        serving(1, 0, 1, 2);
+        absent(state, 3, 9);
+        List<String> problems = status().problems();
+        assertTrue(problems.get(0).contains(step), problems::toString);
+        assertEquals("Server 9 is " + state.text() + " (failed).", problems.get(1), "it is not a member");
     }
 
     @Test

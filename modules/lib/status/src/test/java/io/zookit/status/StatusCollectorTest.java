@@ -322,7 +322,10 @@ class StatusCollectorTest {
         addZookit("zk2:2182", serving(2, "follower"));
         EnsembleStatus status = collect("zk1");
         assertEquals("1:serving 2:serving 3:down", states(status));
-        assertProblems(status, "Server 3 is down (connection refused).");
+        assertProblems(
+                status,
+                "Server 3 is down (connection refused). Find the cause in its log, and start it with zkServer.sh start."
+                        + " If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md.");
         assertEquals(0, status.faultTolerance());
     }
 
@@ -468,9 +471,9 @@ class StatusCollectorTest {
     @Test
     void eachElectionIsListedOnceWithItsWinner() throws InterruptedException {
         addHealthyEnsemble();
-        Election first = new Election(1, 10, "startup", new Election.Result(5, 4, false));
-        Election rejoin = new Election(1, 900, "lost the connection", new Election.Result(5, 5, false));
-        Election won = new Election(2, 100, "transfer, as requested", new Election.Result(20, 5, true));
+        Election first = new Election(1, 10, "startup", new Election.Result(5, 4, null));
+        Election rejoin = new Election(1, 900, "lost the connection", new Election.Result(5, 5, null));
+        Election won = new Election(2, 100, "transfer, as requested", new Election.Result(20, 5, 2L));
         addZookit("zk1:2181", serving(1, "follower").elections(List.of(first, rejoin)));
         addZookit("zk2:2181", serving(2, "leader").elections(List.of(won)));
         assertEquals(List.of(won), collect("zk1").elections());

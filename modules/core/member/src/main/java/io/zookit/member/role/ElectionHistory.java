@@ -36,7 +36,8 @@ public final class ElectionHistory {
         if (running) {
             running = false;
             Election last = elections.get(elections.size() - 1);
-            Election.Result result = new Election.Result(clock.monotonicMillis() - startMonotonicMillis, epoch, won);
+            Election.Result result =
+                    new Election.Result(clock.monotonicMillis() - startMonotonicMillis, epoch, won ? serverId : null);
             append(
                     elections.subList(0, elections.size() - 1),
                     new Election(serverId, last.startMillis(), last.reason(), result));

@@ -35,6 +35,7 @@ final class StatusText {
             "HISTORY");
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
     private static final int ELECTIONS_SHOWN = 3;
+    private static final int EXACT_MILLIS_MAX = 10_000;
     private static final int KIBI = 1024;
     /** Apache ZooKeeper appends a commit hash to its version. */
     private static final String COMMIT_HASH = "-[0-9a-f]{40}$";
@@ -161,10 +162,15 @@ final class StatusText {
 
     private static String line(Election election) {
         Election.Result result = election.result();
-        String outcome = result == null
-                ? "in progress"
-                : "epoch " + result.epoch() + (result.won() ? ", server " + election.member() + " elected" : "")
-                        + " after " + result.durationMillis() + " ms";
+        String outcome = result == null ? "in progress" : outcome(election.member(), result);
         return TextTable.time(election.startMillis()) + "  " + outcome + ": " + election.reason();
+    }
+
+    private static String outcome(long member, Election.Result result) {
+        Long leader = result.leader();
+        long millis = result.durationMillis();
+        return "epoch " + result.epoch() + (leader == null ? "" : ", server " + leader + " elected") + " after "
+                + (leader != null && leader == member ? "" : "server " + member + " had no leader for ")
+                + (millis < EXACT_MILLIS_MAX ? millis + " ms" : TextTable.age(millis / 1000));
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.cli.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.status.Election;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Health;
 import io.zookit.status.Plan;
@@ -36,6 +37,20 @@ class StatusTextTest {
                   Writes that are not on server 1 are lost.
                 """.lines().toList(),
                 StatusText.lines(status, false, false).stream().skip(2).toList());
+    }
+
+    @Test
+    void anOutageNamesTheMemberThatHadNoLeader() {
+        List<Election> elections = List.of(
+                new Election(1, 60_000, "lost the quorum", new Election.Result(49_120, 3, 2L)),
+                new Election(1, 0, "lost the leader", new Election.Result(75, 2, 1L)));
+        EnsembleStatus status = new EnsembleStatus(
+                0, Health.HEALTHY, false, "", null, null, null, List.of(), List.of(), elections, List.of());
+        assertEquals(
+                List.of(
+                        "  1970-01-01T00:01:00Z  epoch 3, server 2 elected after server 1 had no leader for 49 s: lost the quorum",
+                        "  1970-01-01T00:00:00Z  epoch 2, server 1 elected after 75 ms: lost the leader"),
+                StatusText.lines(status, false, false).subList(3, 5));
     }
 
     @Test
