@@ -5,12 +5,32 @@ export const byId = id => document.getElementById(id);
 /** Escapes the invisible characters that reorder the text around them. */
 export const visible = text => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, character => `\\u${character.charCodeAt(0).toString(16)}`);
 
+// The second click of a double click would repeat an action, or press the button that the first click has put under the pointer.
+addEventListener('click', event => {
+  if (event.detail > 1 && event.target.closest('button')) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}, {capture: true});
+
+/** Returns a listener that ignores clicks until the previous action of a button has ended. Unlike a disabled button, this one keeps the focus. */
+const exclusive = (button, action) => async event => {
+  if (!button.hasAttribute('aria-disabled')) {
+    button.setAttribute('aria-disabled', 'true');
+    try {
+      await action(event);
+    } finally {
+      button.removeAttribute('aria-disabled');
+    }
+  }
+};
+
 /** An element: attributes by name, listeners by the name of their event, and what it contains. */
 export function element(tag, attributes = {}, ...content) {
   const made = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
     if (typeof value === 'function') {
-      made.addEventListener(name, value);
+      made.addEventListener(name, tag === 'button' && name === 'click' ? exclusive(made, value) : value);
     } else if (value !== false && value != null) {
       made.setAttribute(name, value === true ? '' : value);
     }

@@ -68,7 +68,7 @@ export class Editor {
     this.editor.commands.removeCommand('showSettingsMenu');
     this.editor.commands.removeCommand('openCommandPalette');
     this.editor.session.setValue(text);
-    this.original = text;
+    this.original = this.text;
     this.validity = element('span', {role: 'status'});
     this.format = element('button', {type: 'button', click: () => this.editor.setValue(brokenJson(this.text), -1)}, 'Format');
     const select = element('select', {'aria-label': 'Language', change: () => this.setLanguage(select.value)},
@@ -80,6 +80,7 @@ export class Editor {
     this.setLanguage(language === 'hex' ? 'text' : language);
   }
 
+  /** The text, with LF as its only line ending. */
   get text() {
     return this.editor.getValue();
   }
@@ -116,6 +117,14 @@ export class Editor {
     this.format.disabled = error !== null;
     this.validity.className = error ? 'invalid' : 'valid';
     this.validity.textContent = this.language !== 'json' ? '' : error ? `Invalid JSON: ${error}` : 'Valid JSON';
+  }
+
+  set readOnly(value) {
+    this.editor.setReadOnly(value);
+  }
+
+  get readOnly() {
+    return this.editor.getReadOnly();
   }
 
   focus() {

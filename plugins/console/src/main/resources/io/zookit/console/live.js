@@ -3,7 +3,7 @@
 import {byId} from './dom.js';
 import {clock} from './format.js';
 import {poll} from './poll.js';
-import {post} from './server.js';
+import {postOnce} from './server.js';
 
 const INTERVAL_MILLIS = 1000;
 const TIMEOUT_MILLIS = 15_000;
@@ -19,11 +19,8 @@ function limited(paths) {
   });
 }
 
-/**
- * @param isActive returns whether the Znodes view is displayed
- * @param failed called with the failure of a poll
- */
-export function startLiveUpdates(tree, view, isActive, failed) {
+/** @param isActive returns whether the Znodes view is displayed */
+export function startLiveUpdates(tree, view, isActive) {
   let last = {};
   let updatedAt;
   const mark = failure => {
@@ -39,7 +36,7 @@ export function startLiveUpdates(tree, view, isActive, failed) {
     try {
       const paths = limited(['/', view.path ?? '/', ...tree.visiblePaths()]);
       const body = paths.join('\n');
-      const response = await post('stats', {since: body === last.body ? last.zxid : ''}, body, TIMEOUT_MILLIS);
+      const response = await postOnce('stats', {since: body === last.body ? last.zxid : ''}, body, TIMEOUT_MILLIS);
       if (response.stats) {
         const stats = new Map(paths.map((path, index) => [path, response.stats[index]]));
         // Replacing an element between mouse down and mouse up would swallow the click.
@@ -55,7 +52,6 @@ export function startLiveUpdates(tree, view, isActive, failed) {
     } catch (failure) {
       last = {};
       mark(failure);
-      failed(failure);
     }
   }, true);
 }

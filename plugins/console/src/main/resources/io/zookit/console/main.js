@@ -1,7 +1,7 @@
 // The page: its views, the URL that selects them, and the login.
 
 import {MetricsView} from './charts.js';
-import {ask, byId, confirmDiscard, element, hasUnsavedDialog, told} from './dom.js';
+import {ask, byId, confirmDiscard, element, hasUnsavedDialog, notice, told} from './dom.js';
 import {hashOf} from './links.js';
 import {startLiveUpdates} from './live.js';
 import {loadView, slowView, watchesView} from './load.js';
@@ -10,7 +10,7 @@ import {poll} from './poll.js';
 import {current, loginAdvice} from './report.js';
 import {CHARTS, ChartPanel, Samples} from './samples.js';
 import {SearchView} from './search.js';
-import {get, post} from './server.js';
+import {getVisitor, login, postOnce} from './server.js';
 import {SessionsView} from './sessions.js';
 import {StatusFeed} from './status.js';
 import {Tree} from './tree.js';
@@ -19,9 +19,12 @@ import {ZnodeView} from './znode.js';
 const TABS = ['overview', 'znodes', 'sessions', 'load', 'slow', 'watches', 'metrics'];
 const ZNODE_VIEWS = ['history', 'owners'];
 const CHART_MILLIS = 2500;
+const LOGIN_ENDED = 'Your login has ended, for example because the server has restarted. Log in again to continue; unsaved changes are kept.';
 
 /** The user and their permissions; empty until the server has responded. */
 let visitor = {};
+/** Whether the visitor must be loaded again when the server responds, which may have restarted and lost its logins. */
+let isVisitorStale = false;
 /** The URL fragment of what is displayed. */
 let shownHash = location.hash;
 /** The znode view and path to return to from another tab. */
@@ -43,9 +46,10 @@ new SearchView(byId('search'), byId('found'), path => go('znodes', path));
 
 const feed = new StatusFeed(() => {
   overview.show(feed);
-  if (!feed.stale && visitor.unknown) {
-    visitor = {};
-    told(begin);
+  if (feed.stale) {
+    isVisitorStale = true;
+  } else if (isVisitorStale) {
+    login.check();
   }
 });
 const updateCharts = poll(CHART_MILLIS, async () => {
@@ -54,11 +58,7 @@ const updateCharts = poll(CHART_MILLIS, async () => {
   await Promise.allSettled([tab in panels && samples.load(), tab === 'metrics' && metrics.load()]);
   panels[tab]?.show(feed.status?.elections.map(election => election.time) ?? []);
 });
-const updateLive = startLiveUpdates(tree, znode, () => visitor.reads && place().tab === 'znodes', failure => {
-  if (failure.status === 401) {
-    told(loadVisitor);
-  }
-});
+const updateLive = startLiveUpdates(tree, znode, () => visitor.reads && place().tab === 'znodes');
 
 function decoded(part) {
   try {
@@ -138,45 +138,55 @@ function showClosed() {
   byId('znode').replaceChildren(...'reads' in visitor ? [element('p', {class: 'card empty'}, text)] : []);
 }
 
-async function loadVisitor() {
-  visitor = await get('visitor').catch(failure => {
-    // The next status response triggers another attempt.
-    visitor = {...visitor, unknown: true};
+/** Loads the visitor, and shows the page again if the user or their permissions have changed. An open editor or dialog stays as it is. */
+async function updateVisitor() {
+  isVisitorStale = false;
+  const loaded = await getVisitor().catch(failure => {
+    isVisitorStale = true;
     throw failure;
   });
-  znode.visitor = current.visitor = visitor;
+  if (JSON.stringify(loaded) === JSON.stringify(visitor)) {
+    return;
+  }
+  notice(visitor.user && !loaded.user ? LOGIN_ENDED : '');
+  znode.visitor = current.visitor = visitor = loaded;
   byId('user').textContent = visitor.user ?? '';
   byId('login').hidden = !visitor.canLogIn;
   byId('login').textContent = visitor.user ? 'Log out' : 'Log in';
-}
-
-async function begin() {
-  await loadVisitor();
-  // A user whose login has expired can log in again without losing an edit.
-  if (!znode.dirty) {
+  if (!znode.editor) {
     await tree.reset();
     await show();
   }
 }
 
-async function logInOrOut() {
-  if (visitor.user) {
-    if (!znode.dirty || await confirmDiscard()) {
-      znode.close();
-      await post('logout');
-      location.reload();
-    }
-    return;
-  }
+/** Resolves to whether the user has logged in. */
+async function logIn(reason) {
   const done = await ask('Log in', [
+    element('p', {}, reason),
     element('label', {}, 'User name', element('input', {name: 'user', required: true, autocomplete: 'username'})),
     element('label', {}, 'Password',
       element('input', {name: 'password', type: 'password', required: true, autocomplete: 'current-password'})),
-  ], 'Log in', form => post('login', {}, `${form.get('user')}:${form.get('password')}`));
+  ], 'Log in', form => postOnce('login', {}, `${form.get('user')}:${form.get('password')}`));
   if (done) {
-    await begin();
+    await updateVisitor();
+  }
+  return Boolean(done);
+}
+
+async function logOut() {
+  if (!znode.dirty || await confirmDiscard()) {
+    znode.close();
+    await postOnce('logout');
+    location.reload();
   }
 }
+
+// If the server does not respond, the status feed reports that, and triggers another check later.
+login.check = () => updateVisitor().catch(failure => isVisitorStale || notice(failure.message));
+login.renew = async () => {
+  await updateVisitor();
+  return !visitor.user && visitor.canLogIn && logIn(LOGIN_ENDED);
+};
 
 const goToTab = tab => tab === 'znodes' ? go(last.view, last.path) : go(tab);
 
@@ -191,11 +201,11 @@ byId('tab-znodes').parentElement.addEventListener('keydown', event => {
     goToTab(next);
   }
 });
-byId('login').addEventListener('click', () => told(logInOrOut));
+byId('login').addEventListener('click', () => told(visitor.user ? logOut : logIn));
 addEventListener('hashchange', () => told(followUrl));
 addEventListener('beforeunload', event => {
   if (znode.dirty || hasUnsavedDialog()) {
     event.preventDefault();
   }
 });
-told(begin);
+told(updateVisitor);

@@ -76,7 +76,7 @@ const ELECTION_COLUMNS = [
   textColumn('Result', 'leader', {cell: election => election.duration_millis == null ? element('span', {class: 'badge warn'}, 'In progress')
     : election.leader == null ? 'Completed' : `Server ${election.leader} leads`}),
   numberColumn('Epoch', 'epoch'),
-  numberColumn('Duration', 'duration_millis', duration),
+  numberColumn('Without a leader', 'duration_millis', duration),
   textColumn('Reported by', 'member', {cell: election => `Server ${election.member}`}),
   textColumn('Reason', 'reason', {cell: election => capitalized(election.reason), class: 'wide'}),
 ];

@@ -12,6 +12,15 @@ export class Failure extends Error {
   }
 }
 
+/** Whether a request may have failed because the login has ended. A local browser then becomes a guest, and gets 403 instead of 401. */
+const isDenial = failure => failure.status === 401 || failure.status === 403;
+
+/**
+ * The page's reactions to a denied request, which main.js sets. check updates the displayed user. renew also asks for the password if the login
+ * has ended, and resolves to whether the request should be repeated.
+ */
+export const login = {check: async () => {}, renew: async () => false};
+
 async function answer(request) {
   let response;
   try {
@@ -28,17 +37,39 @@ async function answer(request) {
 
 const signal = timeoutMillis => timeoutMillis ? AbortSignal.timeout(timeoutMillis) : undefined;
 
-export const get = (name, parameters = {}, timeoutMillis = 0) =>
-  answer(fetch(REQUESTS + name + '?' + new URLSearchParams(parameters), {signal: signal(timeoutMillis)}));
+const send = (name, parameters, timeoutMillis, options = {}) =>
+  answer(fetch(REQUESTS + name + '?' + new URLSearchParams(parameters), {...options, signal: signal(timeoutMillis)}));
 
-/** The body carries what no address should: credentials and values. */
-export const post = (name, parameters = {}, body = '', timeoutMillis = 0) =>
-  answer(fetch(REQUESTS + name + '?' + new URLSearchParams(parameters), {method: 'POST', body, signal: signal(timeoutMillis)}));
+function checkLogin(failure) {
+  if (isDenial(failure)) {
+    void login.check();
+  }
+  throw failure;
+}
+
+const withRenewedLogin = request => request().catch(async failure => {
+  if (isDenial(failure) && await login.renew()) {
+    return request();
+  }
+  throw failure;
+});
+
+/** Returns the user and their permissions. */
+export const getVisitor = () => send('visitor', {});
+
+export const get = (name, parameters = {}, timeoutMillis = 0) => send(name, parameters, timeoutMillis).catch(checkLogin);
+
+/** Sends a POST request without ever asking for a password, as polls and the login itself must. */
+export const postOnce = (name, parameters = {}, body = '', timeoutMillis = 0) =>
+  send(name, parameters, timeoutMillis, {method: 'POST', body}).catch(checkLogin);
+
+/** Sends a write, and repeats it after a new login if the user's has ended. The body carries what no URL should, such as values. */
+export const post = (name, parameters = {}, body = '') => withRenewedLogin(() => send(name, parameters, 0, {method: 'POST', body}));
 
 /** Changes a znode that was displayed. Its version alone does not reveal that it was deleted and created again. */
-export async function postChange(name, {path, czxid}, parameters, body) {
-  if ((await get('znode', {path})).czxid !== czxid) {
+export const postChange = (name, {path, czxid}, parameters, body = '') => withRenewedLogin(async () => {
+  if ((await send('znode', {path})).czxid !== czxid) {
     throw new Failure(409, `${visible(path)} was deleted and created again by another client.`);
   }
-  return post(name, {path, ...parameters}, body);
-}
+  return send(name, {path, ...parameters}, 0, {method: 'POST', body});
+});

@@ -4,7 +4,7 @@ import {ask, element, notice, told} from './dom.js';
 import {count, dateTime, duration, parentOf} from './format.js';
 import {pathColumn, sessionColumn, znodeLink} from './links.js';
 import {current, gaps, loginAdvice, Report} from './report.js';
-import {get, post} from './server.js';
+import {get, post, postOnce} from './server.js';
 import {addressColumn, numberColumn, Table, textColumn} from './table.js';
 
 const CLOSE_POLL_MILLIS = 500;
@@ -148,7 +148,7 @@ async function awaitEnd(session, request) {
   while (!ended && Date.now() < deadline) {
     await new Promise(resolve => setTimeout(resolve, CLOSE_POLL_MILLIS));
     try {
-      ({ended} = await post('continue-close-session', request));
+      ({ended} = await postOnce('continue-close-session', request));
     } catch (failure) {
       obstacle = ` (${failure.message})`;
     }

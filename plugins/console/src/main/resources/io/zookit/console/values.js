@@ -3,6 +3,7 @@
 const HEX_BYTES_MAX = 64 * 1024;
 const UNPACKED_BYTES_MAX = 1024 * 1024;
 const LINE_BYTES = 16;
+const LINE_ENDING = /\r\n|\r|\n/g;
 
 export const bytesOf = base64 => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
 
@@ -101,16 +102,45 @@ export async function unpacked(bytes) {
   return {...value, kind: `gzip-compressed ${value.kind}`};
 }
 
-/** What can be edited: text as it is, anything else as bytes. A field for text would change the ends of lines that have a carriage return. */
+/** What can be edited: text as it is, anything else as bytes. */
 export function editable(bytes) {
   const text = textOf(bytes);
-  return text === null || text.includes('\r') ? {hex: true, text: hex(bytes)} : {hex: false, text};
+  return text === null ? {hex: true, text: hex(bytes)} : {hex: false, text};
 }
 
-/** The bytes of what was edited. */
-export function written(text, isHex) {
-  if (!isHex) {
-    return new TextEncoder().encode(text);
+/**
+ * Restores the line endings of the original text, which the editor has turned into LF. An unchanged line keeps its own ending. Any other line gets
+ * the ending of the line in whose place it is.
+ */
+function withLineEndings(edited, original) {
+  const endings = original.match(LINE_ENDING) ?? ['\n'];
+  const old = original.split(LINE_ENDING);
+  const lines = edited.split('\n');
+  const common = Math.min(old.length, lines.length);
+  let head = 0;
+  let tail = 0;
+  while (head < common && lines[head] === old[head]) {
+    head++;
+  }
+  while (head + tail < common && lines.at(-1 - tail) === old.at(-1 - tail)) {
+    tail++;
+  }
+  // Between the unchanged start and end, lines are recognized by their text.
+  const rowsByText = new Map(old.map(line => [line, []]));
+  for (let row = old.length - tail - 1; row >= head; row--) {
+    rowsByText.get(old[row]).push(row);
+  }
+  let row = -1;
+  return lines.slice(0, -1).map((line, index) => {
+    row = index < head ? index : index >= lines.length - tail ? index - lines.length + old.length : rowsByText.get(line)?.pop() ?? row + 1;
+    return line + (endings[row] ?? endings.at(-1));
+  }).join('') + lines.at(-1);
+}
+
+/** Returns the bytes of an edited text, given the result of {@link editable} from which the edit started. */
+export function written(text, original) {
+  if (!original.hex) {
+    return new TextEncoder().encode(withLineEndings(text, original.text));
   }
   const digits = text.replace(/\s/g, '');
   if (!/^([0-9a-fA-F]{2})*$/.test(digits)) {

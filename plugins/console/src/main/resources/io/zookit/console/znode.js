@@ -147,7 +147,12 @@ export class ZnodeView {
       return;
     }
     if (this.editor) {
-      this.conflict.hidden = stat?.mzxid === znode.mzxid;
+      // The stat is also missing if the login has ended, and the znode is protected.
+      const changed = stat ? stat.mzxid !== znode.mzxid : await get('znode', {path}).then(() => false, failure => failure.status === 404);
+      // While the editor is saving, the change may be its own.
+      if (this.znode === znode && this.editor?.readOnly === false) {
+        this.conflict.hidden = !changed;
+      }
     } else if (znode === null) {
       if (stat || !this.settled) {
         await this.show(path);
@@ -181,8 +186,14 @@ export class ZnodeView {
       if (error && !await ask('Save invalid JSON?', [element('p', {}, error)], 'Save anyway', () => true, {danger: true})) {
         return;
       }
-      await postChange('set', znode, {version: znode.version}, written(editor.text, old.hex)).catch(failure => {
-        this.conflict.hidden &&= failure.status !== 409;
+      const data = written(editor.text, old);
+      // Text that is typed from now on would not be saved.
+      editor.readOnly = true;
+      await postChange('set', znode, {version: znode.version}, data).catch(failure => {
+        if (this.editor === editor) {
+          editor.readOnly = false;
+          this.conflict.hidden &&= failure.status !== 409;
+        }
         throw failure;
       });
       if (this.editor === editor) {

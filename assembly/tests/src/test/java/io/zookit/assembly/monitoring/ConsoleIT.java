@@ -3,6 +3,7 @@ package io.zookit.assembly.monitoring;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -156,8 +157,9 @@ class ConsoleIT {
     @AfterEach
     void assertNoBrowserErrors() {
         List<String> complaints = new ArrayList<>(browser.complaints());
-        // Tests provoke conflicts and missing znodes, and a logout interrupts a running poll.
-        complaints.removeIf(each -> each.matches("(?s).*status of (404|409|503).*") && each.contains("/console/api/"));
+        // Tests provoke denials, conflicts and missing znodes, and a logout interrupts a running poll.
+        complaints.removeIf(
+                each -> each.matches("(?s).*status of (401|403|404|409|503).*") && each.contains("/console/api/"));
         browser.complaints().clear();
         assertEquals(List.of(), complaints);
     }
@@ -308,12 +310,16 @@ class ConsoleIT {
     private static void logIn() {
         value("/config");
         browser.click("#login", "Log in");
+        enterPassword();
+        browser.until("[...document.querySelectorAll('#znode button')].some(button => button.textContent === 'Edit')");
+    }
+
+    private static void enterPassword() {
         browser.type("ann");
         browser.press("Tab");
         browser.type("secret");
         browser.press("Enter");
         browser.until("document.getElementById('user').textContent === 'ann'");
-        browser.until("[...document.querySelectorAll('#znode button')].some(button => button.textContent === 'Edit')");
     }
 
     private static void edit(String text) {
@@ -361,14 +367,50 @@ class ConsoleIT {
         browser.press("Enter");
         browser.until("document.querySelector('#znode h2').textContent === '/config/lines'");
         zk.setData("/config/lines", "\ufeffone\r\ntwo".getBytes(StandardCharsets.UTF_8), -1);
+        assertTrue(value("/config/lines").startsWith("text, "));
+        assertEdit("\ufeffone\r\ntwo", "navigateFileEnd(), editor.insert('!\\nthree')", "\ufeffone\r\ntwo!\r\nthree");
+        assertEdit("a\r\nb\nc\rd\r\n", "navigateFileStart()", "a\r\nb\nc\rd\r\n");
+        assertEdit("a\r\nb\nc\rd\r\n", "navigateTo(1, 1), editor.insert('!')", "a\r\nb!\nc\rd\r\n");
+        assertEdit("a\r\nb\nc\rd\r\n", "setValue('b\\nc\\nd!\\n')", "b\nc\rd!\r\n");
+        assertEdit("{\r\n\"a\":1}", "replace('2', {needle: '1'})", "{\r\n\"a\":2}");
+        assertEdit("\0\r\n", "setValue(editor.getValue() + ' 41')", "\0\r\nA");
+        logOut();
+    }
+
+    /** Opens the editor on a value, calls a method of Ace, and saves the result. */
+    private static void assertEdit(String before, String call, String after) throws Exception {
+        int version =
+                client.zk().setData("/config/lines", Client.bytes(before), -1).getVersion();
         value("/config/lines");
-        edit("ef bb bf 6f 6e 65 0d 0a 74 6f");
-        assertEquals(
-                "ef bb bf 6f 6e 65 0d 0a 74 77 6f",
-                browser.value("(editor => (editor.undo(), [editor.getValue(), editor.redo()][0]))(" + EDITOR + ")"));
+        browser.click("#znode button", "Edit");
+        browser.until(EDITOR);
+        browser.value("void (editor => (editor." + call + "))(" + EDITOR + ")");
         browser.click("#znode button", "Save");
-        browser.until("document.querySelector('#znode pre')?.textContent.endsWith('to')");
-        assertArrayEquals("\ufeffone\r\nto".getBytes(StandardCharsets.UTF_8), zk.getData("/config/lines", false, null));
+        browser.awaitText("#znode dl", "data " + (version + 1) + " ");
+        assertArrayEquals(Client.bytes(after), client.zk().getData("/config/lines", false, null));
+    }
+
+    @Test
+    void repeatedClicksWriteOnce() throws Exception {
+        create(client.zk(), "/shop/title", "Chairs");
+        logIn();
+        value("/shop/title");
+        edit("Tables");
+        browser.value("(save => [save.click(), save.click()])(" + browser.awaitElement("#znode button", "Save") + ")");
+        browser.awaitText("#znode dl", "data 1 ");
+        assertEquals(
+                1,
+                browser.value(
+                        "performance.getEntriesByType('resource').filter(each => each.name.includes('api/set')).length"));
+        assertEquals(true, browser.value("document.getElementById('notice').hidden"));
+
+        // If the first click opens a dialog, the second one must not confirm it.
+        browser.clickWithMouse("#znode button", "Delete", 1);
+        browser.clickWithMouse("dialog button.main", "Delete", 2);
+        assertEquals(false, browser.value("document.querySelector('dialog button.main').disabled"));
+        assertNotNull(client.zk().exists("/shop/title", false));
+        browser.clickWithMouse("dialog button.main", "Delete", 1);
+        browser.awaitText("#notice", "Deleted /shop/title");
         logOut();
     }
 

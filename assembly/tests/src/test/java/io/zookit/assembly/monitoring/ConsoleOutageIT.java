@@ -32,7 +32,12 @@ class ConsoleOutageIT {
         try (ServerSocket takenPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Ensemble ensemble = Ensemble.ofOurs(directory, 3);
                 Chromium browser = Chromium.start(program.get(), Files.createDirectory(directory.resolve("browser")))) {
-            ensemble.start(1, "admin.enableServer=true", "admin.serverPort=" + port);
+            ensemble.start(
+                    1,
+                    "admin.enableServer=true",
+                    "admin.serverPort=" + port,
+                    "management.console.users=ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=",
+                    "management.console.writes=true");
             ensemble.start(2, "admin.enableServer=true", "admin.serverPort=" + secondPort);
             // This member cannot open its admin port, so a link to that port would lead to another program.
             ensemble.start(3, "admin.enableServer=true", "admin.serverPort=" + takenPort.getLocalPort());
@@ -46,12 +51,15 @@ class ConsoleOutageIT {
 
             ensemble.member(3).kill();
             awaitOverview(browser, "Serving,Serving,Down", "Degraded", "0 failures");
+            browser.awaitText("#summary", "start it with zkServer.sh start");
             assertEquals("auth,digest,VERSION,VERSION,?", firstPlugin(browser));
             String members = HttpPage.get(port, "/console/api/members").body();
             assertTrue(members.contains("\"state\":\"down\""), members);
 
             ensemble.member(2).kill();
             awaitOverview(browser, "No leader,Down,Down", "Unavailable", "No quorum");
+            Object outageStart = browser.value(
+                    "fetch('/console/api/status').then(response => response.json()).then(status => `${status.elections[0].time}`)");
             browser.setViewport(400, 700, true);
             assertEquals(0, browser.value("document.documentElement.scrollWidth - innerWidth"));
             browser.setViewport(1280, 900, false);
@@ -65,12 +73,55 @@ class ConsoleOutageIT {
             ensemble.start(2);
             awaitOverview(browser, "Serving,Serving,Down", "Degraded", "0 failures");
             assertEquals(true, browser.value("document.getElementById('stale').hidden"));
+            // Only member 1 has seen the whole outage, whichever member has won.
+            assertEquals(
+                    true,
+                    browser.value("fetch('/console/api/status').then(response => response.json())"
+                            + ".then(({elections: [last]}) => last.member === 1 && last.time === " + outageStart
+                            + ")"));
+
+            assertEditSurvivesRestart(browser, ensemble);
             assertEquals(
                     List.of(),
                     browser.complaints().stream()
                             .filter(each -> !each.contains("source=network"))
                             .toList());
         }
+    }
+
+    private static void assertEditSurvivesRestart(Chromium browser, Ensemble ensemble) throws Exception {
+        browser.click("#tab-znodes", "");
+        logIn(browser);
+        browser.click("#znode button", "New child");
+        browser.type("private");
+        browser.value("document.querySelector('dialog [name=own]').click()");
+        browser.click("dialog button", "Create");
+        browser.awaitText("#acl", "digest:ann");
+        browser.click("#znode button", "Edit");
+        browser.until("document.activeElement.matches('.editor textarea')");
+        browser.type("unsaved");
+
+        ensemble.member(1).kill();
+        browser.awaitText("#health", "Stale");
+        ensemble.member(1).startAgain();
+        browser.awaitText("#notice", "Your login has ended");
+        browser.awaitText("#health", "Degraded");
+        browser.awaitText("#live", "Live");
+        assertEquals("", browser.value("document.getElementById('user').textContent"));
+        assertEquals(true, browser.value("document.querySelector('#znode .callout').hidden"), "there is no conflict");
+        browser.screenshot("restarted");
+        logIn(browser);
+        browser.click("#znode button", "Save");
+        browser.awaitText("#znode pre.ace-zookit", "unsaved");
+    }
+
+    private static void logIn(Chromium browser) {
+        browser.click("#login", "Log in");
+        browser.type("ann");
+        browser.press("Tab");
+        browser.type("secret");
+        browser.press("Enter");
+        browser.awaitText("#user", "ann");
     }
 
     private static String firstPlugin(Chromium browser) {
