@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The command line for clients, with the options, commands and exit codes of Apache ZooKeeper's script of this name.
 #
-#   zkCli.sh [-server HOST:PORT[,HOST:PORT]...[/PATH]] [-timeout MILLISECONDS] [-r] [-client-configuration FILE] [command]
+#   zkCli.sh [-server HOST:PORT[,HOST:PORT]...[/PATH]] [-timeout MILLISECONDS] [-r] [-waitforconnection] [-client-configuration FILE] [command]
 #
 # TLS and SASL are set in CLIENT_JVMFLAGS, or in that file: docs/reference/key-stores.md.
 #
@@ -20,7 +20,7 @@ while [ -L "$script" ]; do
 done
 ZOOBINDIR="$(CDPATH= cd "$(dirname "$script")" && pwd -P)"
 
-. "$ZOOBINDIR/zkEnv.sh" || exit
+. "$ZOOBINDIR/zkEnv.sh" || exit 1
 use_utf8
 
 # From the class path: java would take -server after a module's name for an option of its own.

@@ -2,6 +2,7 @@ package io.zookit.assembly.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.zookit.assembly.fixture.Client;
@@ -48,8 +49,14 @@ class TerminalIT {
             for (int i = 0; i < MANY; i++) {
                 client.zk().create("/terminal/n" + i, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            // Input before the first prompt is lost, as in many programs.
+            // The first line arrives before the first prompt, and the others are pasted.
+            terminal.type("create /early\n");
+            terminal.type("\u001b[200~create /first 1\raddauth digest ann:secret\rcreate /second 2\r\u001b[201~\n");
+            Waiting.until(() -> client.zk().exists("/second", false) != null, terminal::text);
+            assertNotNull(client.zk().exists("/early", false));
+            assertEquals("1", Client.text(client.zk().getData("/first", false, null)));
             typeUntil(terminal, "pwd\n", "/");
+            assertTrue(terminal.text().contains("[zk: " + server.connectString() + "(CONNECTED) 4] "), terminal::text);
             terminal.type("cd /term\t\n");
             typeUntil(terminal, "pwd\n", "/terminal");
             typeUntil(terminal, "stat n7\t\n", "numChildren = 0");
@@ -67,6 +74,8 @@ class TerminalIT {
                     () -> client.zk().exists("/terminal", false) == null, () -> "all is deleted:\n" + terminal.text());
             terminal.type("quit\n");
             assertEquals(0, terminal.exitCode());
+            String history = Files.readString(directory.resolve(".zkcli_history"));
+            assertTrue(history.contains("create /second 2") && !history.contains("secret"), history);
         }
     }
 

@@ -47,6 +47,12 @@ public record ClientOptions(
     public static final String MOVE_SESSION = "zookit.client.moveSession";
 
     /**
+     * The property that, if {@code true}, fails waiting requests with {@code ConnectionLoss} as soon as every address has been tried, unless one
+     * has ever accepted a TCP connection. By default, they wait for the session timeout.
+     */
+    public static final String FAIL_IF_REFUSED = "zookit.client.failIfRefused";
+
+    /**
      * The property that names a {@link TokenFile}. The client sends its token before any request on each connection, and again when the file
      * changes. If a server rejects the token, the session ends with {@link SessionState#AUTH_FAILED}.
      */

@@ -84,6 +84,9 @@ final class ClientSession {
 
     private final KeeperProtocol keeper = new KeeperProtocol();
     private Link link = Link.DOWN;
+    /** Whether {@link ClientOptions#FAIL_IF_REFUSED} is set, and no server has accepted a connection yet. */
+    private boolean failsIfRefused;
+
     private long connectSentAt;
     private long closeDeadline = NEVER;
     private @Nullable SaslHandshake sasl;
@@ -92,6 +95,7 @@ final class ClientSession {
     ClientSession(ClientOptions options, ServerList servers, Callbacks callbacks) {
         this.requestedTimeout = timeoutMillis(options.sessionTimeout());
         this.readOnlyAccepted = options.readOnly();
+        this.failsIfRefused = Boolean.parseBoolean(options.properties().get(ClientOptions.FAIL_IF_REFUSED));
         this.servers = servers;
         this.sessionCredentials = new SessionCredentials(options);
         this.callbacks = callbacks;
@@ -266,9 +270,30 @@ final class ClientSession {
         connectFailures.add(reason);
     }
 
+    /** Records that a server has accepted a TCP connection. It may be starting or electing a leader, which is worth waiting for. */
+    void accepted() {
+        failsIfRefused = false;
+    }
+
+    /** Handles the end of a pass over all addresses. */
+    void roundFailed() {
+        if (failsIfRefused) {
+            failWaitingCalls(NEVER);
+        }
+    }
+
+    /** Fails the requests whose deadline for getting a connection is before the given time. */
+    private void failWaitingCalls(long time) {
+        List<Call<?>> timedOut = requests.takeTimedOut(time);
+        timedOut.addAll(credentials.takeTimedOut(time));
+        for (Call<?> call : timedOut) {
+            callbacks.complete(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
+        }
+    }
+
     /** Reports, once per outage, that all servers have been tried without success. */
     void unserved() {
-        if (connectFailures.markReported() && !stateHolder.isOver()) {
+        if (!failsIfRefused && connectFailures.markReported() && !stateHolder.isOver()) {
             String reason = connectFailures.text(servers);
             callbacks.later(() -> troubleListener.accept(reason));
         }
@@ -351,11 +376,7 @@ final class ClientSession {
             return "the session is closed";
         }
         if (link == Link.DOWN) {
-            List<Call<?>> timedOut = requests.takeTimedOut(now);
-            timedOut.addAll(credentials.takeTimedOut(now));
-            for (Call<?> call : timedOut) {
-                callbacks.complete(call.failed(ErrorCode.CONNECTION_LOSS, false, connectFailures.text(servers)));
-            }
+            failWaitingCalls(now);
             if (sessionCredentials.isKnownToAll() && now >= timers.expiryDeadline()) {
                 end(SessionState.EXPIRED);
             }

@@ -71,6 +71,11 @@ final class ServerChannel {
         return established;
     }
 
+    /** Returns whether the server has accepted the TCP connection, even if it has been closed since. */
+    boolean wasAccepted() {
+        return wire != null;
+    }
+
     /** Returns whether frames can be sent and received. */
     boolean isEstablished() {
         return established && !closed;

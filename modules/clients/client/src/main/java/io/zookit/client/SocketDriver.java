@@ -354,6 +354,7 @@ final class SocketDriver implements Runnable {
 
     /** Ends the session's connection, and schedules a reconnect. */
     private void close(String reason) {
+        boolean accepted = channel == null || channel.wasAccepted();
         if (mover != null) {
             mover.closeChannels(reason);
         } else if (channel != null) {
@@ -366,6 +367,9 @@ final class SocketDriver implements Runnable {
         writableProbe.stop();
         long now = now();
         boolean served = session.isServed();
+        if (accepted) {
+            session.accepted();
+        }
         session.disconnected(endpoint + ": " + reason, now);
         if (!served) {
             recordFailedAttempt();
@@ -389,6 +393,7 @@ final class SocketDriver implements Runnable {
     private void scheduleReconnect() {
         connectAt = now();
         if (addresses.isRoundOver()) {
+            session.roundFailed();
             connectAt +=
                     scaled(ROUND_PAUSE_MILLIS_MIN + random.nextInt(ROUND_PAUSE_MILLIS_MAX - ROUND_PAUSE_MILLIS_MIN));
         }

@@ -2,19 +2,21 @@ package io.zookit.shell;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.time.Instant;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.LineReaderImpl;
+import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Size;
 import org.jline.terminal.Sized;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.Terminal.SignalHandler;
 import org.jline.terminal.TerminalBuilder;
-import org.jline.utils.AttributedStringBuilder;
-import org.jline.utils.AttributedStyle;
 
 /** The interactive terminal loop, with line editing, completion, history and a prompt that shows the current znode. */
 final class InteractiveLoop {
@@ -27,6 +29,8 @@ final class InteractiveLoop {
     private final Shell shell;
     private final Terminal terminal;
     private final LineReader reader;
+    /** The entered lines that have not run yet. JLine returns pasted lines as one text. */
+    private final Queue<String> pending = new ConcurrentLinkedQueue<>();
 
     private InteractiveLoop(Shell shell, Terminal terminal) {
         this.shell = shell;
@@ -34,6 +38,7 @@ final class InteractiveLoop {
         LineReaderBuilder builder = LineReaderBuilder.builder()
                 .appName("zkCli")
                 .terminal(terminal)
+                .history(new LineHistory())
                 .parser(new CompletionParser())
                 .completer(new WordCompleter(shell))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
@@ -49,6 +54,8 @@ final class InteractiveLoop {
         try (Terminal terminal = TerminalBuilder.builder()
                 .system(true)
                 .dumb(true)
+                // Detecting this feature queries the terminal, and discards the input that has already arrived.
+                .graphemeCluster(false)
                 .encoding(charset)
                 .stdinEncoding(charset)
                 .stdoutEncoding(charset)
@@ -74,8 +81,10 @@ final class InteractiveLoop {
         int exitCode = Main.EXIT_DONE;
         while (!shell.isFinished()) {
             try {
-                String line = reader.readLine(prompt());
-                if (!line.isBlank()) {
+                String line = pending.poll();
+                if (line == null) {
+                    reader.readLine(prompt()).lines().forEach(pending::add);
+                } else if (!line.isBlank()) {
                     int code = execute(line);
                     exitCode = shell.isFinished() ? exitCode : code;
                 }
@@ -88,10 +97,13 @@ final class InteractiveLoop {
         return exitCode;
     }
 
-    /** Executes a line. Ctrl-C interrupts the command, not the shell. */
+    /** Executes a line. Ctrl-C interrupts the command and discards the lines that were pasted after it. */
     private int execute(String line) {
         Thread current = Thread.currentThread();
-        SignalHandler before = terminal.handle(Signal.INT, signal -> current.interrupt());
+        SignalHandler before = terminal.handle(Signal.INT, signal -> {
+            pending.clear();
+            current.interrupt();
+        });
         try {
             return shell.executeLine(line);
         } finally {
@@ -120,24 +132,19 @@ final class InteractiveLoop {
     }
 
     private String prompt() {
-        int colour =
-                switch (shell.state()) {
-                    case CONNECTED -> AttributedStyle.GREEN;
-                    case CONNECTED_READ_ONLY, CONNECTING -> AttributedStyle.YELLOW;
-                    default -> AttributedStyle.RED;
-                };
-        AttributedStyle style =
-                shell.settings().colour() ? AttributedStyle.DEFAULT.foreground(colour) : AttributedStyle.DEFAULT;
-        Prompt prompt = shell.prompt();
-        return literal(new AttributedStringBuilder()
-                .append(prompt.before())
-                .styled(style, prompt.state())
-                .append(TerminalOutput.escape(prompt.after()))
-                .toAnsi(terminal));
+        return literal(TerminalOutput.escape(shell.prompt()));
     }
 
     /** Escapes the percent signs that JLine would read as format codes in a prompt. */
     private static String literal(String prompt) {
         return prompt.replace("%", "%%");
+    }
+
+    /** Records pasted lines one by one, so that {@link #HISTORY_EXCLUSION} applies to each. */
+    private static final class LineHistory extends DefaultHistory {
+        @Override
+        public void add(Instant time, String text) {
+            text.lines().filter(line -> !line.isBlank()).forEach(line -> super.add(time, line));
+        }
     }
 }

@@ -53,7 +53,7 @@ public final class Main {
               -client-configuration FILE                  a properties file with TLS and SASL settings
               --cert FILE, --key FILE, --cacert FILE      connect over TLS (defaults ZK_CERT, ZK_KEY, ZK_CACERT)
               --token-file FILE                           log in to -server with a token (default ZK_TOKEN_FILE)
-              -waitforconnection                          ignored: commands always wait for the connection
+              -waitforconnection                          also wait if every address refuses the connection
               -h, --help                                  print this help
 
             ZK_AUTH=SCHEME:SECRET authenticates the session with -server, like addauth.
@@ -206,7 +206,7 @@ public final class Main {
                 throw new UncheckedIOException(unreadable);
             }
         });
-        return executeLines(shell, in, encoding, () -> print(out, shell.prompt().toString()));
+        return executeLines(shell, in, encoding, () -> print(out, shell.prompt()));
     }
 
     private static void print(PrintStream out, String text) {
@@ -254,6 +254,7 @@ public final class Main {
         Map<String, String> files = new HashMap<>();
         String servers = properties.getOrDefault(ToolTarget.VARIABLE, "");
         boolean hasServers = !servers.isBlank();
+        boolean waits = false;
         while (!remaining.isEmpty() && remaining.peek().startsWith("-") && !isHelp(remaining.peek())) {
             String option = remaining.pop();
             if (option.equals(Arguments.END_OF_OPTIONS)) {
@@ -271,21 +272,26 @@ public final class Main {
                 files.put(nameAndValue[0], nameAndValue.length > 1 ? nameAndValue[1] : value(option, remaining));
                 continue;
             }
+            if (option.equals("-waitforconnection")) {
+                waits = true;
+                continue;
+            }
             options = switch (option) {
                 case "-timeout" -> options.withSessionTimeout(Duration.ofMillis(millis(value(option, remaining))));
                 case "-r" -> options.withReadOnly(true);
                 case "-client-configuration" ->
                     options.withProperties(ClientConfiguration.read(value(option, remaining), properties));
-                // Ignore this option, because commands always wait for the connection.
-                case "-waitforconnection" -> options;
+                // ZooKeeper's shell skips unknown options, and published scripts put this one before the command.
+                case "-cmd" -> options;
                 default ->
                     throw CommandException.failed(
                             option
                                     + " is not a valid option. The options are -server, -timeout, -r, -client-configuration and -waitforconnection");
             };
         }
-        Map<String, String> all = TlsOption.apply(
-                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option()));
+        Map<String, String> all = new HashMap<>(TlsOption.apply(
+                TokenFile.apply(options.properties(), files.get(TokenFile.OPTION)), each -> files.get(each.option())));
+        all.put(ClientOptions.FAIL_IF_REFUSED, Boolean.toString(!waits && !remaining.isEmpty()));
         return hasServers ? options.withServers(servers).withProperties(all) : withLocalServer(options, all, warnings);
     }
 

@@ -304,13 +304,10 @@ final class Shell implements AutoCloseable {
         warnings.accept(problem + "\nThe client keeps retrying.");
     }
 
-    /** Returns the prompt, which shows the servers, the session state and the current znode. */
-    Prompt prompt() {
-        return new Prompt(
-                "[zk: " + servers + "(",
-                state().name(),
-                ") " + (currentPath().equals("/") ? "" : currentPath() + " ")
-                        + history().size() + "] ");
+    /** Returns the prompt, which shows the servers, the session state and the current znode. It has no colors, because expect scripts match it. */
+    String prompt() {
+        String path = currentPath().equals("/") ? "" : currentPath() + " ";
+        return "[zk: " + servers + "(" + state.name() + ") " + path + history.size() + "] ";
     }
 
     /** Sets the confirmation prompt for large deletions. Without a prompt, such deletions proceed unconfirmed. */
