@@ -29,6 +29,9 @@ record StoreContent(
 
     private static final String AUTHORITY_OF_SECRET = "ca.crt";
 
+    /** Occurs in both byte orders. */
+    private static final String PEM_BEGIN_IN_UTF_16 = "-\0B\0E\0G\0I\0N\0 ";
+
     /** Reads the files of a key store. */
     static StoreContent ofKeys(StoreSettings settings) throws StoreException {
         StoreContent content = read(settings, CERTIFICATE_OF_SECRET);
@@ -84,11 +87,17 @@ record StoreContent(
     }
 
     private static byte[] bytesOf(Path file, StoreSettings settings) throws StoreException {
+        byte[] bytes;
         try {
-            return Files.readAllBytes(file);
+            bytes = Files.readAllBytes(file);
         } catch (IOException unreadable) {
             throw settings.wrongLocation(reason(file, unreadable), unreadable);
         }
+        // Such a block may also follow others, and would then be skipped.
+        if (new String(bytes, StandardCharsets.ISO_8859_1).contains(PEM_BEGIN_IN_UTF_16)) {
+            throw settings.wrongLocation(file + " has PEM text in UTF-16. Save it as UTF-8 or ASCII.");
+        }
+        return bytes;
     }
 
     private static String password(StoreSettings settings) throws StoreException {

@@ -231,6 +231,23 @@ class KeyFormsTest {
     }
 
     @Test
+    void pemTextInUtf16IsRefusedByName() throws Exception {
+        String keys = file("server.pem", server.getPrivateKeyPEM(), server.getCertificatePathPEM());
+        for (String encoding : List.of("UTF-16", "UTF-16LE")) {
+            Path wide = Files.write(
+                    directory.resolve("wide.key"),
+                    Files.readString(Path.of(keys)).getBytes(encoding));
+            String chain = file("wide.crt", server.getCertificatePathPEM());
+            for (String message : List.of(
+                    refusal("keyStore.location=" + wide),
+                    refusal("keyStore.location=" + chain),
+                    refusal("keyStore.location=" + keys, "trustStore.location=" + wide))) {
+                assertTrue(message.contains(wide + " has PEM text in UTF-16"), message);
+            }
+        }
+    }
+
+    @Test
     void truncatedPrivateKeyIsNotReportedAsMissing() throws Exception {
         String key = server.getPrivateKeyPEM().replace("-----END PRIVATE KEY-----", "");
         String keys = file("cut.pem", server.getCertificatePathPEM(), key);
