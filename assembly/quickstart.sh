@@ -4,7 +4,7 @@
 # Builds Zookit, installs it in run/zookit, and starts a server there. It needs JDK 17 or later, and Maven 3.8 or later.
 #
 # Run it again after a change of the sources: it then builds, updates the installation and restarts the server. The data, the configuration,
-# and the plugins that you have installed remain. If the sources are unchanged, it only starts the server, unless that is running.
+# and the files that you have added remain. If the sources are unchanged, it only starts the server, unless that is running.
 #
 # Exit codes: 0 the server is running, 1 failure, 2 invalid invocation.
 
@@ -99,29 +99,54 @@ build() {
   fi
 }
 
-# Copies a file or a directory into a directory. It does not overwrite in place, because other processes may have the old jars open.
-replace() {
-  rm -rf "${2:?}/${1##*/}"
+# Copies a file or a directory into a directory, and keeps the other files there. It does not overwrite in place, because other processes may have
+# the old jars open.
+copy() {
+  (cd "${1%/*}" && find "${1##*/}" ! -type d -print0) | (cd "$2" && xargs -0 rm -f)
   cp -R "$1" "$2"
 }
 
+# Moves the jars that the build no longer has out of a directory of the installation, because they would conflict with their new versions.
+# Arguments: the directory of the build, and the jars.
+set_aside_jars() {
+  local jar target
+  for jar in "${@:2}"; do
+    [[ -f "$jar" && ! -e "$1/${jar##*/}" ]] || continue
+    target="$home/replaced-jars/$(date +%Y%m%d-%H%M%S)/${jar#"$home"/}"
+    mkdir -p "${target%/*}"
+    mv "$jar" "$target"
+    moved_jars=yes
+  done
+}
+
+install_plugin() {
+  set_aside_jars "$1" "$2/${1##*/}"/*.jar
+  copy "$1" "$2"
+}
+
 install() {
-  local source
-  rm -f "$checksum_file" "$home"/lib/zookit-*.jar "$home"/*.jsa
-  mkdir -p "$home/lib" "$home/plugins"
-  for source in "$built"/* "$root"/assembly/repository/target/{repository,optional-plugins}; do
+  local source moved_jars=""
+  rm -f "$checksum_file" "$home"/{,client-,tool-}classes.jsa
+  mkdir -p "$home"/{lib,plugins,optional-plugins}
+  set_aside_jars "$built/lib" "$home"/lib/zookit-*.jar
+  for source in "$built"/* "$root"/assembly/repository/target/repository; do
     case "${source##*/}" in
-      conf | lib | plugins | logs | *.jsa*) ;;
-      *) replace "$source" "$home" ;;
+      conf | plugins | logs | run | *.jsa*) ;;
+      *) copy "$source" "$home" ;;
     esac
   done
-  # The user may have added files to these directories.
-  for source in "$built"/{conf/zoo_*.cfg,lib/*,plugins/*}; do
-    replace "$source" "$home/$(basename "${source%/*}")"
+  for source in "$built"/conf/zoo_*.cfg; do
+    copy "$source" "$home/conf"
   done
-  for source in "$home"/optional-plugins/*; do
-    [ ! -d "$home/plugins/${source##*/}" ] || replace "$source" "$home/plugins"
+  for source in "$built"/plugins/*; do
+    install_plugin "$source" "$home/plugins"
   done
+  for source in "$root"/assembly/repository/target/optional-plugins/*; do
+    [ -e "$source" ] || continue
+    install_plugin "$source" "$home/optional-plugins"
+    [ ! -d "$home/plugins/${source##*/}" ] || install_plugin "$source" "$home/plugins"
+  done
+  [ -z "$moved_jars" ] || echo "Moved the jars that this build does not have to $home/replaced-jars."
   # The user may have edited these.
   [ -e "$home/conf/logback.xml" ] || cp "$built/conf/logback.xml" "$home/conf"
   [ -e "$home/examples" ] || cp -R "$root/assembly/repository/target/examples" "$home"

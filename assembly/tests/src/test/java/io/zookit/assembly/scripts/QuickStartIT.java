@@ -107,9 +107,11 @@ class QuickStartIT {
         String pid = serverPid();
         assertFalse(run(QUICK_START).expect(0, "already running").text().contains("Building"));
 
+        String added = "{bin/run/data,docs,lists,plugins/admin,repository}/mine";
         run("cd run/zookit && echo '# mine' >> conf/zoo.cfg && echo '<!-- mine -->' >> conf/logback.xml"
                         + " && bin/zkTool.sh plugin install optional-plugins/auth-jwt"
-                        + " && touch lib/zookit-removed-1.0.0.jar plugins/{admin,auth-jwt}/removed.jar")
+                        + " && touch lib/zookit-removed-1.0.0.jar plugins/{admin,auth-jwt}/removed.jar"
+                        + " && mkdir -p bin/run/data && touch " + added)
                 .expect(0);
         run(CHANGE_SOURCES + "; (export BREAK=yes; " + QUICK_START + ")").expect(1, "[ERROR] broken");
         assertEquals(pid, serverPid());
@@ -120,7 +122,8 @@ class QuickStartIT {
         assertNotEquals(pid, serverPid());
         run("grep -q mine conf/zoo.cfg && grep -q mine conf/logback.xml && ls plugins/auth-jwt && bin/zkCli.sh get /app")
                 .expect(0, "v1");
-        assertEquals("", run("find . -name '*removed*.jar'").expect(0).text());
+        assertEquals("", run("find lib plugins -name '*removed*.jar'").expect(0).text());
+        run("ls replaced-jars/*/plugins/admin/removed.jar " + added).expect(0);
     }
 
     @Test
