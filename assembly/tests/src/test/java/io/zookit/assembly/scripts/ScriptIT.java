@@ -375,7 +375,7 @@ class ScriptIT {
         List<String> command = List.of("sh", "-c", "\"$0\" version 2> /dev/null", script);
         try (Running run = Running.start(directory, Map.of(), command)) {
             assertEquals(0, run.exitCode(), run.text());
-            assertTrue(run.text().strip().matches("Zookit, version: \\S+, ZooKeeper protocol [\\d.]+"), run.text());
+            assertTrue(run.text().strip().matches("Zookit server, version [\\d.]+-zookit-\\S+"), run.text());
         }
     }
 

@@ -25,9 +25,13 @@ final class ServerVersion {
 
     private ServerVersion() {}
 
-    /** Returns the standard output of {@code zkServer.sh version}. */
+    /** Returns the standard output of {@code zkServer.sh version}. As in ZooKeeper's line, the number is the fourth word, after "version". */
     static String line() {
-        return "Zookit, version: " + ProductVersion.get() + ", ZooKeeper protocol " + PROTOCOL;
+        return "Zookit server, version " + number();
+    }
+
+    private static String number() {
+        return PROTOCOL + "-zookit-" + ProductVersion.get();
     }
 
     /** Names the commit of the sources, for the log and {@code zkServer.sh version}. */
@@ -55,8 +59,7 @@ final class ServerVersion {
      * the version up to the comma and the date after {@code built on}.
      */
     static String text() {
-        return PROTOCOL + "-zookit-" + ProductVersion.get() + ", built on "
-                + BUILT_ON.format(builtAt().atOffset(ZoneOffset.UTC));
+        return number() + ", built on " + BUILT_ON.format(builtAt().atOffset(ZoneOffset.UTC));
     }
 
     private static Instant builtAt() {
