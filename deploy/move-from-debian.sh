@@ -26,6 +26,8 @@ systemctl disable zookeeper
 mkdir -p /etc/zookit /var/lib/zookit/logs
 chmod --reference /etc/zookeeper/conf /etc/zookit
 cp -RL --remove-destination /etc/zookeeper/conf/. /etc/zookit
+# This file overrides the JVM options of the file environment.
+test ! -f /etc/default/zookeeper || { echo && cat /etc/default/zookeeper; } >> /etc/zookit/environment
 rm -f /etc/zookit/{myid,log4j.properties,configuration.xsl}
 copy_directory dataDir /var/lib/zookit/data
 copy_directory dataLogDir /var/lib/zookit/log

@@ -53,9 +53,9 @@ work="$(mktemp -d)"
 new="$archive.new"
 trap 'rm -rf "$work" "$new" "$new".* "$busy" "$ZOOKEEPER_PREFIX"/{client,tool}-classes.jsa.new' EXIT
 # Ports and data are not those of a server that may be running, and it speaks to no other server.
-LC_ALL=C tr -d '\000\376\377' < "$ZOOCFG" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]]*[=:]/d' \
+LC_ALL=C tr -d '\000\376\377' < "$ZOOCFG" | LC_ALL=C sed -E '/^[[:space:]]*(plugin\.consensus|dataDir|dataLogDir|clientPort|clientPortAddress|secureClientPort|secureClientPortAddress|dynamicConfigFile|(server|group|weight)\.[0-9]+|peerType|standaloneEnabled|reconfigEnabled|electionPortBindRetry|sslQuorum|portUnification|quorum[A-Za-z.]+|admin\.[A-Za-z]+|metricsProvider\.[A-Za-z]+)[[:space:]=:]/d' \
   > "$work/zoo.cfg"
-printf '\n%s\n' "dataDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
+printf '\n%s\n' "dataDir=$work/data" "dataLogDir=$work/data" "clientPort=0" "clientPortAddress=127.0.0.1" "admin.enableServer=false" >> "$work/zoo.cfg"
 # Other plugins may write to places that their settings name. These lines override both earlier ones and system properties.
 for storage in "$(property 'plugin\.storage')" mapdb files memory; do
   [[ "$storage" =~ ^(files|mapdb|memory)$ && -d "$ZOOPLUGINDIR/storage-$storage" ]] && break

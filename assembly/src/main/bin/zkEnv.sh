@@ -14,7 +14,7 @@
 #   ZOOLIBDIR, ZOOPLUGINDIR    lib/ and plugins/ when they are kept elsewhere
 #   ZOO_CLASS_ARCHIVE          none: no archive of classes is used, and none is made after the first start
 #   ZOO_FOOTPRINT              small: the server and the gateway use less memory, and have a lower peak throughput
-# DIR/zookeeper-env.sh and DIR/java.env are read in this order, before the defaults are filled in.
+# DIR/zookeeper-env.sh and DIR/java.env are read in this order, before the defaults are filled in. If one is invalid, the status is 2.
 
 # Another script may source this file to get JAVA and CLASSPATH, with ZOOBINDIR unset or relative. Its shell may be Bash 3.2 in POSIX mode,
 # which has no process substitution.
@@ -67,68 +67,147 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
   fi
 fi
 
-# A Windows editor may add CR to each line and a byte-order mark to the first. The files are not read in a function, where declare would be local.
-is_windows_text() {
-  LC_ALL=C grep -qE $'\r$|^\xef\xbb\xbf' "$1"
-}
-as_unix_text() {
-  LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1" | LC_ALL=C tr -d '\r'
-}
-if [ -f "$ZOOCFGDIR/zookeeper-env.sh" ]; then
-  if is_windows_text "$ZOOCFGDIR/zookeeper-env.sh"; then
-    eval "$(as_unix_text "$ZOOCFGDIR/zookeeper-env.sh")"
-  else
-    . "$ZOOCFGDIR/zookeeper-env.sh"
-  fi
-fi
-# An archive brings zoo_sample.cfg only: an image whose entry point writes zoo.cfg if there is none gets its own.
-if [ -z "${ZOOCFG:-}" ] && [ ! -e "$ZOOCFGDIR/zoo.cfg" ] && [ -r "$ZOOCFGDIR/zoo_sample.cfg" ]; then
-  ZOOCFG=zoo_sample.cfg
-fi
-case "${ZOOCFG:=zoo.cfg}" in
-  /*) ;;
-  *) ZOOCFG="$ZOOCFGDIR/$ZOOCFG" ;;
-esac
-if [ -f "$ZOOCFGDIR/java.env" ]; then
-  if is_windows_text "$ZOOCFGDIR/java.env"; then
-    eval "$(as_unix_text "$ZOOCFGDIR/java.env")"
-  else
-    . "$ZOOCFGDIR/java.env"
-  fi
-fi
+# lost_settings is set if a server would lack settings that the user has written, and invalid_environment if that is due to a faulty file.
+lost_settings="" invalid_environment=""
 
-# Matches the start of a system property that configures a server.
-server_property='-D(zookeeper|jute|readonlymode|znode|java\.security|com\.sun\.net\.ssl)\.'
+reject_environment_file() {
+  echo "Error: $environment_file $1" >&2
+  lost_settings=yes invalid_environment=yes
+}
+
+# Fills environment_commands with the commands that apply environment_file. Fails if there is no such file, or if it cannot be applied.
+# A Windows editor may have added a byte order mark, and CR to each line.
+read_environment_file() {
+  local LC_ALL=C original text report
+  [ -e "$environment_file" ] || [ -L "$environment_file" ] || return 1
+  if [ -d "$environment_file" ] || [ ! -r "$environment_file" ]; then
+    echo "WARNING: $environment_file is not a file that this user can read, so its settings have no effect." >&2
+    lost_settings=yes
+    return 1
+  fi
+  # read succeeds only if it finds a zero byte.
+  if IFS= read -r -d '' original < "$environment_file"; then
+    reject_environment_file "is encoded in UTF-16, or is not text. Save it as UTF-8."
+    return 1
+  fi
+  text="${original#$'\xef\xbb\xbf'}"
+  text="${text//$'\r\n'/$'\n'}"
+  text="${text//$'\r'/$'\n'}"
+  if ! report="$(printf '%s\n' "$text" | LC_ALL=C bash -O extglob -n 2>&1)"; then
+    # Further lines of the report quote the file, which may contain passwords.
+    report="${report%%$'\n'*}"
+    reject_environment_file "is not valid shell syntax: ${report#*: }"
+    return 1
+  fi
+  # A sourced file can find its own directory in BASH_SOURCE.
+  if [ "$text" = "$original" ]; then environment_commands='. "$environment_file"'; else environment_commands="$text"; fi
+}
+
+# Handles a failed command of an environment file, given with its last argument. A mistake such as "NAME = VALUE" or a missing pair of quotes makes
+# Bash run a word as a program, and continue without the setting. Other failures, such as that of ulimit, lose no setting.
+on_environment_error() {
+  local status=$? setting='^(export |declare -x |[A-Z_]*(JVMFLAGS|_OPTS|_OPTIONS)\+?=)'
+  [ -z "$invalid_environment" ] && [ "$1" != "$environment_commands" ] || return 0
+  case "$status:$1" in
+    12[67]:* | 2:.\ * | 2:source\ *) ;;
+    # A file that has been read also has this status if it ends with a false condition.
+    1:.\ * | 1:source\ *) [ ! -f "$2" ] || [ ! -r "$2" ] || return 0 ;;
+    *) [[ "$1" =~ $setting ]] || return 0 ;;
+  esac
+  reject_environment_file 'has a command that failed, so a setting may be missing. Write each one as NAME="VALUE".'
+}
+
+find_config_file() {
+  # An archive brings zoo_sample.cfg only: an image whose entry point writes zoo.cfg if there is none gets its own.
+  if [ -z "${ZOOCFG:-}" ] && [ ! -e "$ZOOCFGDIR/zoo.cfg" ] && [ ! -L "$ZOOCFGDIR/zoo.cfg" ] && [ -r "$ZOOCFGDIR/zoo_sample.cfg" ]; then
+    ZOOCFG=zoo_sample.cfg
+  fi
+  case "${ZOOCFG:=zoo.cfg}" in
+    /*) ;;
+    *) ZOOCFG="$ZOOCFGDIR/$ZOOCFG" ;;
+  esac
+}
+
+# The files are not run in a function, where declare would be local.
+for environment_name in zookeeper-env.sh java.env; do
+  [ "$environment_name" != java.env ] || find_config_file
+  environment_file="$ZOOCFGDIR/$environment_name"
+  read_environment_file || continue
+  callers_trap="$(trap -p ERR)"
+  trap 'on_environment_error "$BASH_COMMAND" "$_"' ERR
+  eval "$environment_commands"$'\n\n:'
+  eval "${callers_trap:-trap - ERR}"
+done
+
+# Matches the start of a system property that configures a server, or the security of its JVM.
+server_property='-D(zookeeper|jute|readonlymode|znode|javax?\.security|javax\.net\.ssl|jdk\.tls|com\.sun\.net\.ssl|sun\.security)\.'
+# Matches those that zkServer.sh sets from variables.
+log_property='-Dzookeeper\.(log\.|root\.logger)'
+
+# Prints JAVA_OPTS as the given files set it. Their other variables describe the installation of ZooKeeper, so a subshell runs them.
+print_java_opts() (
+  JAVA_OPTS="" lost_settings=""
+  trap 'on_environment_error "$BASH_COMMAND" "$_"' ERR
+  for environment_file; do
+    if read_environment_file; then eval "$environment_commands"$'\n\n:' >&2; fi
+  done
+  [ -z "$lost_settings" ] && printf %s "$JAVA_OPTS"
+)
+
+# Adds the server's properties from the files of Debian's and Ubuntu's ZooKeeper package to SERVER_JVMFLAGS, with the lowest precedence.
+add_debian_properties() {
+  local files=("$ZOOCFGDIR/environment") options words word properties=""
+  [ -e "${files[0]}" ] || [ -L "${files[0]}" ] || return 0
+  [ ! "$ZOOCFGDIR" -ef /etc/zookeeper/conf ] || files+=(/etc/default/zookeeper)
+  # On the left of ||, the command would not run the ERR trap.
+  options="$(print_java_opts "${files[@]}")"
+  [ $? -eq 0 ] || lost_settings=yes
+  read -r -d '' -a words <<< "$options"
+  for word in "${words[@]}"; do
+    [[ ! "$word" =~ ^$server_property || "$word" =~ ^$log_property ]] || properties+="$word "
+  done
+  SERVER_JVMFLAGS="$properties$SERVER_JVMFLAGS"
+}
 
 have_same_text() {
   [ -r "$1" ] && [ -r "$2" ] && [ "$(< "$1")" = "$(< "$2")" ]
 }
 
-# Warns about the environment files beside the given configuration files that were not read. They may hold security settings, but they are programs,
-# so only those in the configuration directory are run. Sets unread_environment if it warns.
+# Prints the names of the server's properties that appear in a file, and that no variable sets. A service manager may have read the file.
+print_unset_properties() {
+  local name options="$SERVER_JVMFLAGS ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+  [ -r "$1" ] || return 0
+  for name in $(LC_ALL=C tr -d '\000' < "$1" | LC_ALL=C grep -avE '^[[:space:]]*#|CLIENT_JVMFLAGS' | LC_ALL=C grep -aoE -- "${server_property}[[:alnum:]._-]*="); do
+    [[ "$options" == *"$name"* || "$name" =~ ^$log_property ]] || printf ' %s' "${name%=}"
+  done
+}
+
+# Warns about the environment files beside the given configuration files that were not read. They are programs, so only those in the
+# configuration directory are run. Sets unread_environment if it warns, and lost_settings if a property of the server is missing.
 name_unread_environment() {
-  local file directory name previous=""
+  local file directory name missing previous=""
   unread_environment=""
   for file; do
     case "$file" in */*) directory="${file%/*}" ;; *) directory=. ;; esac
-    [ -f "$file" ] && [ "$directory" != "$previous" ] || continue
+    [ -f "$file" ] && [ "$directory" != "$previous" ] && [ ! "$directory" -ef "$ZOOCFGDIR" ] || continue
     previous="$directory"
-    for name in zookeeper-env.sh java.env; do
-      if [ -f "$directory/$name" ] && ! have_same_text "$directory/$name" "$ZOOCFGDIR/$name"; then
-        echo "WARNING: $directory/$name is not read, so its settings, including those for security, have no effect." \
-          "To read it, pass --config $directory as the first option, as a user with access to the file." >&2
-        unread_environment=yes
-      fi
+    for name in zookeeper-env.sh java.env environment; do
+      [ -f "$directory/$name" ] && ! have_same_text "$directory/$name" "$ZOOCFGDIR/$name" || continue
+      missing="$(print_unset_properties "$directory/$name")"
+      [ -n "$missing" ] || [ "$name" != environment ] || continue
+      echo "WARNING: $directory/$name is not read, so its settings have no effect${missing:+, including$missing}." \
+        "To read it, pass --config $directory as the first option, as a user with access to the file." >&2
+      unread_environment=yes
+      [ -z "$missing" ] || lost_settings=yes
     done
-    # The ZooKeeper packages of Debian and Ubuntu keep their JVM options in this file.
-    [ -f "$directory/environment" ] || continue
-    while read -r name; do
-      if [[ "$SERVER_JVMFLAGS ${JVMFLAGS:-}" != *"$name"* ]]; then
-        echo "WARNING: $directory/environment is not read, so its option ${name%=} has no effect. Copy it to SERVER_JVMFLAGS in java.env." >&2
-        unread_environment=yes
-      fi
-    done <<< "$(sed '/^[[:space:]]*#/d' "$directory/environment" | grep -oE -- "${server_property}[^=[:space:]]*=")"
   done
+}
+
+# Exits if a server would lack settings, whose cause has been printed.
+require_settings() {
+  [ -n "$lost_settings" ] || return 0
+  echo "Error: a server does not start without these settings, because they may be for its security." >&2
+  exit 2
 }
 
 # The value of a key in a file of properties: the last one counts, as for the server. A byte-order mark and the zeros of UTF-16 are
@@ -161,7 +240,7 @@ find_data_directory() {
 }
 
 # Before a start, creates the sample's data directory in the installation. If an earlier release has left one in the working directory or in bin/,
-# links to that instead. A read-only installation keeps its data below the working directory.
+# links to that instead.
 create_sample_directory() {
   local earlier
   find_data_directory
@@ -202,10 +281,16 @@ decode_unicode_escapes() {
 
 # Fills value from the lines that come in, without white space around it.
 read_last_value() {
-  local line pattern="^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*(.*)\$"
+  local line next pattern="^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]]|\$)[[:space:]]*(.*)\$"
+  local comment='^[[:space:]]*[#!]' continued='(^|[^\\])(\\\\)*\\$'
   while IFS= read -r line || [ -n "$line" ]; do
-    if [[ "${line#$'\xef\xbb\xbf'}" =~ $pattern ]]; then
-      value="${BASH_REMATCH[1]}"
+    line="${line#$'\xef\xbb\xbf'}"
+    while [[ "${line%$'\r'}" =~ $continued && ! "$line" =~ $comment ]]; do
+      IFS= read -r next
+      line="${line%\\*}${next#"${next%%[![:space:]]*}"}"
+    done
+    if [[ "$line" =~ $pattern ]]; then
+      value="${BASH_REMATCH[2]}"
     fi
   done
   value="${value%"${value##*[![:space:]]}"}"
@@ -535,3 +620,5 @@ ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#"$own_classpath"}"
 ZOO_LOGGING_CLASSPATH="${ZOO_LOGGING_CLASSPATH#:}"
 unset CLASSPATH
 CLASSPATH="$own_classpath${ZOO_LOGGING_CLASSPATH:+:$ZOO_LOGGING_CLASSPATH}"
+
+[ -z "$invalid_environment" ] || return 2

@@ -16,6 +16,7 @@ ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
 
 # shellcheck source=/dev/null
 config_may_be_file=yes . "$ZOOBINDIR/zkEnv.sh" || exit
+require_settings
 use_utf8
 
 # A restarted member may have a new address, so names are cached only briefly.

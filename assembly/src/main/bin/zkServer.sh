@@ -32,7 +32,8 @@ case "$script" in
 esac
 
 fits_heap=yes config_anywhere=yes
-. "$ZOOBINDIR/zkEnv.sh" || exit
+# A mistake in an environment file must not fail the probes of a running server.
+. "$ZOOBINDIR/zkEnv.sh" || [ "${1:-}" = status ] || [ "${1:-}" = stop ] || exit 2
 verb="${1:-}"
 # Wrappers of ZooKeeper's script may pass further arguments, which it accepts.
 [ $# -le 2 ] || echo "WARNING: these arguments have no effect: ${*:3}" >&2
@@ -133,6 +134,12 @@ refuse_running_zookeeper() {
 
 # The file of a daemon's standard output, and the directories for it and the pid file. Only a start creates anything.
 prepare_directories() {
+  # The class DataDirectories has the same rule.
+  if [ "$ZOO_DATADIR" = ./run/data ] && [ ! -d "$ZOO_DATADIR" ]; then
+    [ "$verb" = start-foreground ] || echo "FAILED TO START"
+    echo "dataDir=./run/data does not exist in $PWD, and the data may be in another working directory. Set dataDir to an absolute path in $ZOOCFG." >&2
+    exit 3
+  fi
   if [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ]; then
     require_initialised "data" "$ZOO_DATADIR"
     if [ -n "$ZOO_DATALOGDIR" ]; then
@@ -464,7 +471,7 @@ stop() {
       echo "this user has no permission to search $above for $ZOOPIDFILE"
       return 1
     fi
-    if [ ! -r "$ZOOCFG" ] && [ -z "${pid_file_given:-}" ]; then
+    if [[ ! -r "$ZOOCFG" || -n "$invalid_environment" ]] && [ -z "${pid_file_given:-}" ]; then
       echo "FAILED TO STOP"
       return 1
     fi
@@ -548,6 +555,13 @@ print_command() {
 }
 
 case "$verb" in
+  *start* | print-cmd)
+    add_debian_properties
+    name_unread_environment "$ZOOCFG"
+    require_settings
+    ;;
+esac
+case "$verb" in
   stop | restart | status)
     [ -r "$ZOOCFG" ] || echo "$ZOOCFG cannot be read, so the server cannot be identified" >&2
     ;;
@@ -577,9 +591,6 @@ else
 fi
 ZOO_LOG_FILE="${ZOO_LOG_FILE:-zookeeper-${USER:-$(id -un)}-server-$HOSTNAME.log}"
 
-case "$verb" in
-  *start* | print-cmd) name_unread_environment "$ZOOCFG" ;;
-esac
 case "$verb:$ZOOCFG" in
   *start*:*/zoo_sample.cfg)
     echo "The sample configuration is used: copy it to $(dirname "$ZOOCFG")/zoo.cfg to customize it." >&2

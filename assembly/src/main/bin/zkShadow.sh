@@ -56,13 +56,14 @@ export ZOOCFG=zoo.cfg ZOO_LOG_DIR="$directory/logs"
 # Prints the system properties that a server with the member's configuration directory would get, one per line.
 # The heap size becomes limits.heapBytes. Prints nothing if some may be missing.
 member_properties() (
-  SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags" unread_environment="" server_property=""
+  SERVER_JVMFLAGS="$member_server_flags" JVMFLAGS="$member_flags" unread_environment="" lost_settings="" server_property=""
   ZOOBINDIR="$bin" ZOOCFGDIR="${member_directory:-/dev/null}" user_flags=() all_user_flags=() heap_megabytes=0
   export ZOOBINDIR ZOOCFGDIR
   # shellcheck source=/dev/null
   needs_no_java=yes . "$bin/zkEnv.sh" >&2
+  add_debian_properties
   name_unread_environment "$member_file"
-  [ -z "$unread_environment" ] || exit
+  [ -z "$unread_environment$lost_settings" ] || exit
   read_flags "$SERVER_JVMFLAGS $JVMFLAGS"
   inspect_user_flags
   echo "-Dzookeeper.limits.heapBytes=$((heap_megabytes > 0 ? heap_megabytes << 20 : 1024))"

@@ -30,7 +30,9 @@ for argument; do
 done
 [ "$1" != check-config ] || [ ${#configurations[@]} -gt 0 ] || configurations=("$ZOOCFG")
 unread_environment=""
+case "$1" in check-config | doctor) add_debian_properties ;; esac
 [ "$1" = shadow ] || name_unread_environment "${configurations[@]}"
+[ "$1" != check-config ] || require_settings
 java_command=("$JAVA")
 [ -z "$foreign_path" ] || java_command+=(--class-path "$foreign_path")
 # Java prints its warnings on standard output, which may carry a backup.
@@ -46,25 +48,76 @@ is_memory_flag() {
     *) return 1 ;;
   esac
 }
-# With -Xinternalversion, Java only parses the options. Those for logging are omitted, because parsing them rotates the running server's files.
+# Like read_flags, but replaces the name of a readable file of options with its options.
+read_flags_and_files() {
+  local flag file expanded=()
+  read_flags "$1"
+  for flag in "${user_flags[@]}"; do
+    case "$flag" in @*) file="${flag#@}" ;; -XX:VMOptionsFile=*) file="${flag#*=}" ;; *) file="" ;; esac
+    if [ -f "$file" ] && [ -r "$file" ]; then
+      read_flags "$(sed -E 's/(^|[[:space:]])#.*//' "$file")"
+      expanded+=("${user_flags[@]//\"/}")
+    else
+      expanded+=("$flag")
+    fi
+  done
+  user_flags=("${expanded[@]}")
+}
+reject_server() {
+  echo "a server would not start: $1"
+  exit 2
+}
+# Checks the output of an option for the JVM's own log. zkServer.sh creates ZOO_LOG_DIR and its parents, and Java creates no directory.
+check_jvm_log() {
+  local file="${1//\"/}" directory
+  case "$file" in "" | stdout | stderr | \#*) return 0 ;; esac
+  file="${file#file=}"
+  directory="$(dirname "$file")"
+  if [ -d "$directory" ]; then
+    [ -w "$directory" ] || [ -w "$file" ] || reject_server "this user cannot write to $directory, the directory of Java's log $file"
+  elif [[ "${ZOO_LOG_DIR:-$ZOOKEEPER_PREFIX/logs}/" != "$directory"/* ]]; then
+    reject_server "$directory, the directory of Java's log $file, does not exist"
+  fi
+}
+check_log_directory() {
+  local existing="$ZOO_LOG_DIR"
+  [ ! -d "$ZOO_LOG_DIR" ] || return 0
+  until [ -e "$existing" ] || [ -L "$existing" ]; do
+    existing="$(dirname "$existing")"
+  done
+  [ -d "$existing" ] && [ -w "$existing" ] || reject_server "this user cannot create ZOO_LOG_DIR=$ZOO_LOG_DIR"
+}
+# With -Xinternalversion, Java only parses the options. It gets no log files, because it would rotate those of the running server.
 check_server_options() {
-  local flag options=() report
-  read_flags "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
+  local flag options=() report file selection
+  check_footprint
+  [ -z "${ZOO_LOG_DIR:-}" ] || check_log_directory
+  read_flags_and_files "$SERVER_JVMFLAGS ${JVMFLAGS:-}"
   for flag in "${user_flags[@]}"; do
     case "$flag" in
-      -Xlog* | -XX:VMOptionsFile=*) ;;
-      -[XD]* | -d64) options+=("$flag") ;;
+      -javaagent:* | -agentpath:*)
+        file="${flag#*:}"
+        file="${file%%=*}"
+        [ -f "$file" ] && [ -r "$file" ] || reject_server "the agent $file does not exist, or this user cannot read it"
+        ;;
+      -Xloggc:*) check_jvm_log "${flag#*:}" ;;
+      -Xlog:*:*)
+        IFS=: read -r _ selection file _ <<< "$flag"
+        options+=("-Xlog:$selection")
+        check_jvm_log "$file"
+        ;;
+      -[XD]* | -d64 | @*) options+=("$flag") ;;
     esac
   done
   if ! report="$("$JAVA" "${options[@]}" -Xinternalversion 2>&1)"; then
-    printf '%s\n' "$report" "a server would not start: Java rejects an option of SERVER_JVMFLAGS or JVMFLAGS"
-    exit 2
+    echo "$report"
+    reject_server "Java rejects an option of SERVER_JVMFLAGS or JVMFLAGS"
   fi
 }
 [ "$1" != check-config ] || check_server_options
 if [ "$1" = check-config ] || [ "$1" = doctor ]; then
-  flags=()
-  read_flags "$SERVER_JVMFLAGS"
+  flags=(${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false})
+  read_flags_and_files "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do
     if [[ "$flag" =~ ^$server_property ]] || is_memory_flag "$flag"; then flags+=("$flag"); fi
   done

@@ -154,16 +154,25 @@ class ScriptSurroundingsIT {
 
     /** The server parses the file as Java properties. Otherwise the script would look for the pid file elsewhere. */
     @Test
-    void scriptParsesEscapesLikeTheServer() throws Exception {
-        String output = run(
-                0,
-                directory,
-                Map.of(),
-                List.of(
-                        distribution.script().toString(),
-                        "stop",
-                        configure("dataDir=" + directory + "/my\\ d\\u0061ta")));
-        assertTrue(output.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), output);
+    void scriptParsesPropertiesLikeTheServer() throws Exception {
+        for (String entry : List.of(
+                "dataDir=%s/my\\ d\\u0061ta",
+                "dataDir %s/my data\ndataDirectory other",
+                "# A comment \\\n\tdataDir : %s/my \\\r\n   data\nother=\\\ndataDir=no")) {
+            String file = configure(entry.formatted(directory));
+            String output =
+                    run(0, directory, Map.of(), List.of(distribution.script().toString(), "stop", file));
+            assertTrue(output.contains("could not find file " + directory + "/my data/zookeeper_server.pid"), output);
+        }
+    }
+
+    @Test
+    void aCopiedSampleCreatesNoDataDirectory() throws Exception {
+        String file = configure("dataDir=./run/data", "clientPort=" + Ports.free(), "clientPortAddress=127.0.0.1");
+        String output =
+                run(3, directory, Map.of(), List.of(distribution.script().toString(), "start-foreground", file));
+        assertTrue(output.contains("Set dataDir to an absolute path"), output);
+        assertFalse(Files.exists(directory.resolve("run")));
     }
 
     /** The failing start must not delete the other one's pid file, or stop would find no server. */
@@ -197,36 +206,6 @@ class ScriptSurroundingsIT {
                 ProcessHandle.of(Long.parseLong(Files.readString(pidFile))).ifPresent(ProcessHandle::destroyForcibly);
             }
         }
-    }
-
-    @Test
-    void anEnvironmentFileThatIsNotReadIsNamed() throws Exception {
-        String file = configure("dataDir=" + directory, "clientPort=2181");
-        Files.writeString(directory.resolve("java.env"), "SERVER_JVMFLAGS=-Dzookeeper.skipACL=yes\n");
-        String server = distribution.script().toString();
-        String tool = distribution.script().resolveSibling("zkTool.sh").toString();
-        String warning = directory.resolve("java.env") + " is not read";
-
-        assertTrue(
-                run(0, directory, Map.of(), List.of(server, "print-cmd", file)).contains(warning));
-        assertTrue(run(1, directory, Map.of(), List.of(tool, "check-config", "--config-only", file))
-                .contains(warning));
-        String read =
-                run(0, directory, Map.of(), List.of(tool, "--config", ".", "check-config", "--config-only", file));
-        assertTrue(read.contains("NO ACL IS CHECKED") && !read.contains(warning), read);
-        assertTrue(read.contains("(not checked: data directories"), read);
-
-        Files.writeString(
-                directory.resolve("environment"),
-                "#JAVA_OPTS=-Dzookeeper.forceSync=no\nJAVA_OPTS=\"-Dzookeeper.skipACL=yes -Djute.maxbuffer=9999\"\n");
-        String debian = run(1, directory, Map.of(), List.of(tool, "--config", ".", "check-config", "--config-only"));
-        assertEquals(
-                1,
-                debian.lines()
-                        .filter(line -> line.contains("/environment is not read"))
-                        .count(),
-                debian);
-        assertTrue(debian.contains("-Djute.maxbuffer has no effect"), debian);
     }
 
     @Test

@@ -98,10 +98,21 @@ class CheckConfigIT {
         String file = ZooCfg.write(directory, Ports.free()).toString();
         ToolRun.tool(directory, Map.of("SERVER_JVMFLAGS", "-XX:+PrintGCDateStamps"), "check-config", file)
                 .expect(2, "PrintGCDateStamps", "a server would not start");
+        for (String option : List.of(
+                "-javaagent:missing.jar=7071",
+                "-agentpath:missing.so",
+                "-Xlog:gc*:file=missing/gc.log:time",
+                "-Xloggc:missing/gc.log",
+                "-Xlog:missing:stderr",
+                "@missing")) {
+            ToolRun.tool(directory, Map.of("SERVER_JVMFLAGS", option), "check-config", file)
+                    .expect(2, "missing", "a server would not start");
+        }
         Map<String, String> unrelated = Map.of(
                 "SERVER_JVMFLAGS", "-Xlog:gc:file=gc.log",
                 "CLIENT_JVMFLAGS", "-Dzookeeper.snapCount=invalid",
-                "JVMFLAGS", "-Dcom.sun.management.jmxremote.port=invalid -javaagent:missing.jar -Xlog:gc:file=gc.log");
+                "JVMFLAGS", "-Dcom.sun.management.jmxremote.port=invalid -javaagent:zoo.cfg=port -Xloggc:logs/gc.log",
+                "ZOO_LOG_DIR", "logs");
         ToolRun.tool(directory, unrelated, "check-config", file).expect(0);
         assertFalse(Files.exists(directory.resolve("gc.log")));
     }

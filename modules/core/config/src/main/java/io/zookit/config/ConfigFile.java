@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads a configuration file and, if it names one, the dynamic configuration file with the ensemble membership. */
 final class ConfigFile {
@@ -42,7 +43,7 @@ final class ConfigFile {
 
     /**
      * Resolves the {@code dataDir} of the sample configuration. The sample's data directory is in the installation, unless the working directory has
-     * one. {@code zkEnv.sh} has the same rule.
+     * one. An earlier release may have left it in {@code bin}. {@code zkEnv.sh} has the same rule.
      */
     private static ConfigEntry withSampleDirectory(ConfigEntry entry, Path file) {
         if (!BasicKey.DATA_DIR.matches(entry.key())
@@ -51,10 +52,16 @@ final class ConfigFile {
             return entry;
         }
         Path home = file.toAbsolutePath().resolveSibling("..").normalize();
+        if (!Files.isRegularFile(home.resolve("bin/zkServer.sh"))) {
+            return entry;
+        }
         Path data = home.resolve("run/data");
-        return Files.isRegularFile(home.resolve("bin/zkServer.sh")) && Files.isDirectory(data)
-                ? new ConfigEntry(entry.key(), data.toString(), entry.origin())
-                : entry;
+        return Stream.of(data, home.resolve("bin/run/data"))
+                .filter(Files::isDirectory)
+                .findFirst()
+                .or(() -> Optional.of(data).filter(missing -> Files.isWritable(home)))
+                .map(found -> new ConfigEntry(entry.key(), found.toString(), entry.origin()))
+                .orElse(entry);
     }
 
     private static void addDynamic(ConfigEntry dynamic, List<ConfigEntry> entries, List<Problem> problems) {

@@ -38,6 +38,9 @@ final class DataDirectories {
      */
     private static final Set<String> NON_STORAGE_NAMES = Set.of("lost+found", "logs");
 
+    /** The sample's {@code dataDir}, which remains relative unless the file is in a writable installation. */
+    private static final Path SAMPLE = Path.of("./run/data");
+
     private DataDirectories() {}
 
     /** Creates the missing directories, which have been validated. */
@@ -111,6 +114,11 @@ final class DataDirectories {
     }
 
     private static void validateCreatable(Path directory) {
+        if (directory.equals(SAMPLE)) {
+            throw new DataDirectoryException(
+                    "dataDir=./run/data does not exist in " + Path.of("").toAbsolutePath()
+                            + ", and the data may be in another working directory. Set dataDir to an absolute path.");
+        }
         Path existing = directory.toAbsolutePath();
         while (existing != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
             existing = existing.getParent();

@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +60,23 @@ class DataDirectoriesTest {
         assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins));
         Files.move(volume.resolve("mapdb-1"), volume.resolve("backup-1"));
         ZookitServer.start(config, plugins).close();
+    }
+
+    @Test
+    void theSampleDirectoryIsCreatedOnlyInAnInstallation() throws IOException {
+        Path file = Files.createDirectory(volume.resolve("conf")).resolve("zoo.cfg");
+        List<String> arguments = List.of(
+                Files.writeString(file, "dataDir=./run/data\nclientPort=0\n").toString());
+        String reason = assertThrows(DataDirectoryException.class, () -> validate(Config.read(arguments, Map.of())))
+                .getMessage();
+        assertTrue(reason.endsWith("Set dataDir to an absolute path."), reason);
+
+        Files.createFile(Files.createDirectory(volume.resolve("bin")).resolve("zkServer.sh"));
+        Config installed = Config.read(arguments, Map.of());
+        validate(installed);
+        assertEquals(volume.resolve("run/data"), installed.dataDir());
+        Path earlier = Files.createDirectories(volume.resolve("bin/run/data"));
+        assertEquals(earlier, Config.read(arguments, Map.of()).dataDir());
     }
 
     @Test
