@@ -382,7 +382,7 @@ class ScriptIT {
     @Test
     void versionAndUsage() throws Exception {
         assertRun(0, System.getProperty("zookit.version"), "version");
-        assertRun(0, ", commit ", "version");
+        assertRun(0, "Built from commit ", "version");
         assertRun(0, "start|start-foreground|stop|version|restart|status|print-cmd", "nonsense");
         assertRun(0, "Usage:");
     }
