@@ -212,18 +212,16 @@ write_configuration() {
 # With ZOO_ENABLE_AUTH only the users change what is at the root of a new ensemble. Its first server says so once there is a leader, unless the
 # ACL of the root was ever changed.
 close_root() {
-  local server="$$" users user acl="" root="" path reported="" failed=""
+  local server="$$" users user acl="" root="" path failed=""
   read -r -a users <<< "$(tr ';,\n' '   ' <<< "$ZOO_SERVER_USERS")"
   for user in "${users[@]}"; do
     acl="$acl${acl:+,}sasl:$user:cdrwa"
   done
+  echo "The ACL of / will be restricted as soon as zkCli.sh can connect to this server"
   until [[ "$root" = *aclVersion* ]]; do
     kill -0 "$server" 2> /dev/null || return 0
     sleep 1
-    if "$image/bitnami-healthcheck.sh" 2> /dev/null && ! root="$(client stat /)" && [ -z "$reported" ]; then
-      echo "The ACL of / is still open, because zkCli.sh cannot read it yet; retrying" >&2
-      reported=yes
-    fi
+    ! "$image/bitnami-healthcheck.sh" 2> /dev/null || root="$(client stat / || true)"
   done
   if [[ "$root" = *"aclVersion = 0"* ]]; then
     for path in /zookeeper/quota /zookeeper /; do
@@ -252,7 +250,7 @@ run_shell() {
 write_tls_properties() {
   echo "zookeeper.client.secure=true"
   echo "zookeeper.ssl.hostnameVerification=false"
-  sed -n 's/^ssl\.keyStore\./zookeeper.&/p; s/^zookeeper\.ssl\.keyStore\./zookeeper.ssl.trustStore./p' "$ZOOCFGDIR/zoo.cfg"
+  trust_own_certificate "$ZOOCFGDIR/zoo.cfg" | sed -n 's/^ssl\./zookeeper.&/p'
 }
 
 export ZOOCFGDIR="$conf"

@@ -8,14 +8,19 @@ if [ "$port" != 0 ]; then
     *imok* | *"not in the whitelist"*) exit 0 ;;
   esac
 fi
-# If zoo.cfg has only a TLS port, zkServer.sh connects to it with the server's certificate. Its exit code would also require a leader.
-case "${ZOO_TLS_CLIENT_ENABLE:-}" in
-  [Yy][Ee][Ss] | [Tt][Rr][Uu][Ee] | 1)
-    bin="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../bin"
-    answer="$(timeout "${ZOO_HC_TIMEOUT:-5}" "$bin/zkServer.sh" status 2>&1)" && exit 0
-    [[ "$answer" != *"The server is running"* ]] || exit 0
-    echo "$answer" >&2
-    ;;
-  *) echo "no server responds on port $port" >&2 ;;
-esac
+if [[ ! "${ZOO_TLS_CLIENT_ENABLE,,}" =~ ^(yes|true|1)$ ]]; then
+  echo "no server responds on port $port" >&2
+  exit 1
+fi
+
+# If zoo.cfg has only a TLS port, zkServer.sh connects to it with the server's certificate. Its exit code alone would also require a leader.
+image="$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")"
+. "$image/common.sh"
+. "$image/zookeeper-env.sh"
+copy="$(mktemp)" || exit 1
+trap 'rm -f "$copy"' EXIT
+trust_own_certificate "$config_file" > "$copy" || exit 1
+answer="$(ZOOCFG="$copy" timeout "${ZOO_HC_TIMEOUT:-5}" "$image/../bin/zkServer.sh" status 2>&1)" && exit 0
+[[ "$answer" != *"The server is running"* ]] || exit 0
+echo "$answer" >&2
 exit 1

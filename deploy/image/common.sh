@@ -53,6 +53,12 @@ configured() {
   sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "$ZOOCFGDIR/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
 }
 
+# Prints a zoo.cfg whose trust store is its key store, for a client beside the server. The server's own trust store is for the certificates of
+# clients, and may be missing.
+trust_own_certificate() {
+  sed '/^ssl\.trustStore\./d; /^ssl\.keyStore\./{p; s/keyStore/trustStore/;}' "$1"
+}
+
 # Whether a command runs zkTool.sh on a zoo.cfg. In a container of its own, that file must be generated first.
 is_tool_on_configuration() {
   [[ "/${1:-}" == */zkTool.sh && "$*" == *zoo.cfg* ]]

@@ -8,16 +8,16 @@ if [ -z "${ZOOCFG:-}" ] && [ ! -e "$ZOOCFGDIR/zoo.cfg" ]; then
   done
 fi
 case "${ZOOCFG:-}" in
-  /*) file="$ZOOCFG" ;;
-  *) file="$ZOOCFGDIR/${ZOOCFG:-zoo.cfg}" ;;
+  /*) config_file="$ZOOCFG" ;;
+  *) config_file="$ZOOCFGDIR/${ZOOCFG:-zoo.cfg}" ;;
 esac
 
 # In the official variant, probes of the admin port arrive from outside the container.
-if [ -n "${ZOO_CONF_DIR:-}" ] && ! grep -qs '^[[:space:]]*admin\.serverAddress' "$file"; then
+if [ -n "${ZOO_CONF_DIR:-}" ] && ! grep -qs '^[[:space:]]*admin\.serverAddress' "$config_file"; then
   export SERVER_JVMFLAGS="-Dzookeeper.admin.remoteProbes=true ${SERVER_JVMFLAGS:-}"
 fi
 
 # In the Bitnami variant, zkCli.sh and zkTool.sh log in as ZOO_CLIENT_USER.
-if [ -n "${ZOO_CLIENT_USER:-}${ZOO_CLIENT_USER_FILE:-}" ] && grep -qsw Client "${file%/*}/zoo_jaas.conf"; then
-  CLIENT_JVMFLAGS="-Djava.security.auth.login.config=${file%/*}/zoo_jaas.conf ${CLIENT_JVMFLAGS:-}"
+if [ -n "${ZOO_CLIENT_USER:-}${ZOO_CLIENT_USER_FILE:-}" ] && grep -qsw Client "${config_file%/*}/zoo_jaas.conf"; then
+  CLIENT_JVMFLAGS="-Djava.security.auth.login.config=${config_file%/*}/zoo_jaas.conf ${CLIENT_JVMFLAGS:-}"
 fi

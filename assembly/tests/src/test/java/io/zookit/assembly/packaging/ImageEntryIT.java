@@ -349,6 +349,9 @@ class ImageEntryIT {
                 "ZOO_SERVER_PASSWORDS", "secret"));
         try (Running server = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
             server.awaitLine("Only the users in ZOO_SERVER_USERS");
+            try (Running probe = enter("bitnami-healthcheck.sh", variables)) {
+                assertEquals(0, probe.exitCode(), probe::text);
+            }
             try (Running anonymous = enter("../bin/zkCli.sh", variables, "ls", "/")) {
                 assertTrue(anonymous.exitCode() == 1 && anonymous.text().contains("permission"), anonymous::text);
             }
