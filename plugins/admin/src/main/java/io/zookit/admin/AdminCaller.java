@@ -1,6 +1,6 @@
 package io.zookit.admin;
 
-import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.CallerAccess;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.transport.PeerFacts;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +16,12 @@ import java.util.Optional;
  * @param secret the credentials from that header; may be empty
  */
 record AdminCaller(PeerFacts client, String scheme, String secret) {
+    /** The remedy in a refusal that only the superuser avoids. */
+    static final String SUPERUSER_SETUP =
+            "To configure one, add DigestAuthenticationProvider.superDigest=super:HASH to zoo.cfg, and restart the server."
+                    + " HASH is the output of: printf super:PASSWORD | openssl sha1 -binary | openssl base64."
+                    + " Then send the header 'Authorization: digest super:PASSWORD'.";
+
     /**
      * Identifies the caller. Returns empty if there is no {@code Authorization} header, or if the forwarded address is
      * invalid.
@@ -37,9 +43,9 @@ record AdminCaller(PeerFacts client, String scheme, String secret) {
         return secret.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Checks whether the caller has all permissions on the root znode. */
-    Clearance clearance(StateAccess state) {
-        return state.clearance(client, scheme, credentials());
+    /** Returns the caller's access, or empty if its credentials are not accepted. */
+    Optional<CallerAccess> authenticate(StateAccess state) {
+        return state.authenticate(client, scheme, credentials());
     }
 
     @Override

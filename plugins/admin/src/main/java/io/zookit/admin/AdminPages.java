@@ -45,6 +45,8 @@ final class AdminPages {
             Set.of("connection_stat_reset", "observer_connection_stat_reset", "set_trace_mask", "stat_reset");
     /** The names and aliases of the commands whose responses grow with the data. */
     private static final Set<String> BULK = Set.of("dump", "watches", "wchc", "watches_by_path", "wchp");
+    /** The commands that show more paths to a caller with credentials. The others ignore credentials. */
+    private static final Set<String> LISTING_PATHS = Set.of("dump", "top", "watches", "watches_by_path");
 
     private final WatchedServer server;
     private final StateCommands commands;
@@ -183,7 +185,11 @@ final class AdminPages {
         }
         String name = primaryName(commandName(request));
         try {
-            CommandAnswer answer = server.run(commandName(request), request.parameters());
+            CommandAnswer answer = server.state()
+                    .filter(state -> LISTING_PATHS.contains(name))
+                    .flatMap(state -> commands.authenticate(request, state))
+                    .map(caller -> caller.run(name, request.parameters()))
+                    .orElseGet(() -> server.run(commandName(request), request.parameters()));
             return HttpAnswer.json(OK, fields(name, answer.facts(), answer.error()));
         } catch (ServerBusyException busy) {
             return HttpAnswer.json(UNAVAILABLE, fields(name, Map.of(), busy.getMessage()));

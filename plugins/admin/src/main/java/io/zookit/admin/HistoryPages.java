@@ -1,7 +1,8 @@
 package io.zookit.admin;
 
 import io.zookit.http.Json;
-import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.CallerAccess.Privilege;
 import io.zookit.spi.metrics.HistoryAccess;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
@@ -19,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the HTTP API for the history of znode changes. The history exposes all data, so it requires the same
- * permissions as the {@code snapshot} command. The required {@code Authorization} header also prevents cross-site
+ * Serves the HTTP API for the history of znode changes. The history exposes all data, so it requires the
+ * superuser. The required {@code Authorization} header also prevents cross-site
  * requests, because a browser never adds it automatically. Thread-safe.
  */
 final class HistoryPages implements PluginPages {
@@ -28,6 +29,10 @@ final class HistoryPages implements PluginPages {
     private static final String UNDELETE = PATH + "/undelete";
     private static final List<String> ROUTES =
             List.of(PATH + "/range", PATH + "/changes", PATH + "/deletions", PATH + "/znodes", UNDELETE);
+
+    private static final String NEEDS_SUPERUSER =
+            "The history requires the superuser, because it shows all data regardless of ACLs. "
+                    + AdminCaller.SUPERUSER_SETUP;
 
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
@@ -88,7 +93,7 @@ final class HistoryPages implements PluginPages {
     private PageAnswer authorizeAndRun(PageRequest request) {
         String authorization = request.headers().get("authorization");
         if (authorization == null) {
-            return error(UNAUTHORIZED, "History requires credentials with all permissions on the root znode.");
+            return error(UNAUTHORIZED, NEEDS_SUPERUSER);
         }
         WatchedServer running = server;
         Optional<StateAccess> state = running == null ? Optional.empty() : running.state();
@@ -97,16 +102,13 @@ final class HistoryPages implements PluginPages {
         }
         AdminCaller caller =
                 AdminCaller.of(request.client(), request.headers(), behindProxy).orElse(null);
-        if (caller == null) {
-            return error(UNAUTHORIZED, "Not authenticated.");
+        CallerAccess access =
+                caller == null ? null : caller.authenticate(state.get()).orElse(null);
+        if (caller == null || access == null) {
+            return error(UNAUTHORIZED, "Not authenticated. " + NEEDS_SUPERUSER);
         }
-        Clearance clearance = caller.clearance(state.get());
-        if (clearance != Clearance.GRANTED) {
-            return clearance == Clearance.DENIED
-                    ? error(
-                            FORBIDDEN,
-                            "History requires all permissions on the root znode, and the consent of any authorization policy.")
-                    : error(UNAUTHORIZED, "Not authenticated.");
+        if (!access.has(Privilege.HISTORY)) {
+            return error(FORBIDDEN, NEEDS_SUPERUSER);
         }
         if (!enabled) {
             return error(UNAVAILABLE, "History is disabled by admin.snapshot.enabled=false.");

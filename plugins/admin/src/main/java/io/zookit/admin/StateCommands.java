@@ -8,7 +8,8 @@ import io.zookit.snapshot.SnapshotInput;
 import io.zookit.snapshot.SnapshotReader;
 import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.MemoryBudget;
-import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.CallerAccess.Privilege;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
@@ -28,8 +29,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Implements the admin commands {@code snapshot}, {@code restore} and {@code shed_connections}, which all need the same
- * permissions. The first two export and replace all data as a byte stream in Apache ZooKeeper's snapshot format.
+ * Implements the admin commands {@code snapshot}, {@code restore} and {@code shed_connections}. The first two
+ * export and replace all data as a byte stream in Apache ZooKeeper's snapshot format.
  * Command names, headers, status codes and the order of the checks match Apache ZooKeeper's admin server.
  */
 final class StateCommands {
@@ -107,32 +108,41 @@ final class StateCommands {
                     .with("Allow", method);
         }
         try {
-            if (command.equals(SHED)) {
-                return unauthorized(command, request, state).orElseGet(() -> shed(request, state));
-            }
-            return unauthorized(command, request, state)
-                    .or(() -> unavailable(command))
-                    .orElseGet(() -> isSnapshot ? snapshot(request, state) : restore(request, state));
+            return authorizeAndRun(command, request, state);
         } catch (ServerBusyException | StorageException failure) {
             return failure(INTERNAL_ERROR, command, String.valueOf(failure.getMessage()));
         }
     }
 
-    private Optional<HttpAnswer> unauthorized(Command command, HttpRequest request, StateAccess state) {
-        Optional<String> authorization = request.header("authorization");
-        if (authorization.isEmpty()) {
-            return Optional.of(failure(UNAUTHORIZED, command, "Auth info is missing for the command"));
+    private HttpAnswer authorizeAndRun(Command command, HttpRequest request, StateAccess state) {
+        if (request.header("authorization").isEmpty()) {
+            return failure(UNAUTHORIZED, command, "Auth info is missing for the command");
         }
-        Clearance clearance = AdminCaller.of(request.client(), request.headers(), behindProxy)
-                .map(caller -> caller.clearance(state))
-                .orElse(Clearance.UNPROVED);
-        if (clearance != Clearance.GRANTED) {
-            return Optional.of(
-                    clearance == Clearance.DENIED
-                            ? failure(FORBIDDEN, command, "Not authorized")
-                            : failure(UNAUTHORIZED, command, "Not authenticated"));
+        CallerAccess caller = authenticate(request, state).orElse(null);
+        if (caller == null) {
+            return failure(UNAUTHORIZED, command, "Not authenticated");
         }
-        return Optional.empty();
+        if (!caller.has(Privilege.MANAGE)) {
+            return failure(FORBIDDEN, command, "Not authorized");
+        }
+        if (command.equals(SHED)) {
+            return shed(request, state);
+        }
+        boolean isSnapshot = command.equals(SNAPSHOT);
+        if (!caller.has(isSnapshot ? Privilege.SNAPSHOT : Privilege.RESTORE)) {
+            return failure(
+                    FORBIDDEN,
+                    command,
+                    "Not authorized: the ACL of a znode denies this caller. Use the superuser. "
+                            + AdminCaller.SUPERUSER_SETUP);
+        }
+        return unavailable(command).orElseGet(() -> isSnapshot ? snapshot(request, caller) : restore(request, caller));
+    }
+
+    /** Returns the access of a request's caller, or empty if it has no accepted credentials. */
+    Optional<CallerAccess> authenticate(HttpRequest request, StateAccess state) {
+        return AdminCaller.of(request.client(), request.headers(), behindProxy)
+                .flatMap(caller -> caller.authenticate(state));
     }
 
     private Optional<HttpAnswer> unavailable(Command command) {
@@ -182,8 +192,10 @@ final class StateCommands {
         return HttpAnswer.json(OK, AdminPages.fields(SHED.name(), result, null));
     }
 
-    private static HttpAnswer snapshot(HttpRequest request, StateAccess state) {
-        StoredSnapshot taken = state.takeSnapshot();
+    private static HttpAnswer snapshot(HttpRequest request, CallerAccess caller) {
+        StoredSnapshot taken = caller.takeSnapshot();
+        // This reads the snapshot once, so a znode that the caller may not read fails the command before anything is
+        // sent.
         SnapshotStream stream = new SnapshotStream(taken::read, taken.zxid());
         boolean streams = request.parameters().getOrDefault("streaming", "true").equalsIgnoreCase("true");
         HttpAnswer answer = streams
@@ -209,9 +221,9 @@ final class StateCommands {
         }
     }
 
-    private static HttpAnswer restore(HttpRequest request, StateAccess state) {
+    private static HttpAnswer restore(HttpRequest request, CallerAccess caller) {
         try {
-            long zxid = state.restore(sink -> read(request.body(), sink));
+            long zxid = caller.restore(sink -> read(request.body(), sink));
             return HttpAnswer.json(OK, AdminPages.fields(RESTORE.name(), Map.of("last_zxid", zxid), null));
         } catch (UncheckedIOException e) {
             return failure(

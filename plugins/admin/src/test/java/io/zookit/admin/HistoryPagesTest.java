@@ -2,6 +2,8 @@ package io.zookit.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.CallerAccess.Privilege;
 import io.zookit.spi.metrics.Clearance;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -20,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +39,16 @@ class HistoryPagesTest {
 
         @Override
         public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
-            return client.remoteAddress().getAddress().isLoopbackAddress()
-                    ? Clearance.valueOf(scheme)
-                    : Clearance.DENIED;
+            throw new UnsupportedOperationException();
+        }
+
+        /** The scheme names the only privilege that a local caller has. */
+        @Override
+        public Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
+            boolean isLocal = client.remoteAddress().getAddress().isLoopbackAddress();
+            return scheme.equals("unknown")
+                    ? Optional.empty()
+                    : Optional.of(new FixedCaller(isLocal ? Set.of(Privilege.valueOf(scheme)) : Set.of(), this));
         }
 
         @Override
@@ -82,8 +92,8 @@ class HistoryPagesTest {
         }
     }
 
-    private int status(boolean enabled, Clearance clearance) {
-        return status(new HistoryPages(enabled, false), Map.of("authorization", clearance.name()));
+    private int status(boolean enabled, String scheme) {
+        return status(new HistoryPages(enabled, false), Map.of("authorization", scheme));
     }
 
     private int status(HistoryPages pages, Map<String, String> headers) {
@@ -102,23 +112,23 @@ class HistoryPagesTest {
 
     @Test
     void behindAProxyTheForwardedAddressIsChecked() {
-        Map<String, String> remote = Map.of("authorization", "GRANTED", "x-forwarded-for", "192.0.2.7");
+        Map<String, String> remote = Map.of("authorization", "HISTORY", "x-forwarded-for", "192.0.2.7");
         assertEquals(403, status(new HistoryPages(true, true), remote));
         assertEquals(
                 401,
-                status(new HistoryPages(true, true), Map.of("authorization", "GRANTED", "x-forwarded-for", "unknown")));
+                status(new HistoryPages(true, true), Map.of("authorization", "HISTORY", "x-forwarded-for", "unknown")));
         assertEquals(0, accesses);
         status(new HistoryPages(true, false), remote);
         assertEquals(1, accesses);
     }
 
     @Test
-    void theHistoryIsReachedOnlyWithTheRightsOfASnapshot() {
-        assertEquals(401, status(true, Clearance.UNPROVED));
-        assertEquals(403, status(true, Clearance.DENIED));
-        assertEquals(503, status(false, Clearance.GRANTED));
+    void theHistoryIsReachedOnlyByTheSuperuser() {
+        assertEquals(401, status(true, "unknown"));
+        assertEquals(403, status(true, "SNAPSHOT"));
+        assertEquals(503, status(false, "HISTORY"));
         assertEquals(0, accesses);
-        assertEquals(503, status(true, Clearance.GRANTED));
+        assertEquals(503, status(true, "HISTORY"));
         assertEquals(1, accesses);
     }
 }

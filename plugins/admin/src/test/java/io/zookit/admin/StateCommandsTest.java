@@ -7,6 +7,8 @@ import io.zookit.http.HttpAnswer;
 import io.zookit.http.HttpRequest;
 import io.zookit.model.Acl;
 import io.zookit.model.PersistedStat;
+import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.CallerAccess.Privilege;
 import io.zookit.spi.metrics.Clearance;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.metrics.StoredSnapshot;
@@ -25,6 +27,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -51,12 +55,19 @@ class StateCommandsTest {
     private final class State implements StateAccess, StoredSnapshot {
         @Override
         public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
             clientAddresses.add(client.remoteAddress().getHostString());
             String identity = scheme + " " + new String(credentials, StandardCharsets.UTF_8);
             if (identity.equals("digest root:a b") || identity.equals("ip ")) {
-                return Clearance.GRANTED;
+                return Optional.of(new FixedCaller(Set.of(Privilege.values()), this));
+            } else if (identity.equals("digest reader:x")) {
+                return Optional.of(new FixedCaller(Set.of(Privilege.MANAGE, Privilege.SNAPSHOT), this));
             }
-            return identity.startsWith("digest ") ? Clearance.DENIED : Clearance.UNPROVED;
+            return identity.startsWith("digest ") ? Optional.of(new FixedCaller(Set.of(), this)) : Optional.empty();
         }
 
         @Override
@@ -144,6 +155,17 @@ class StateCommandsTest {
             assertEquals(status, answer.status());
             assertEquals("{\n  \"command\" : \"" + name + "\",\n  \"error\" : \"" + error + "\"\n}", text(answer));
         }
+        assertEquals(List.of(), restored);
+    }
+
+    @Test
+    void eachCommandNeedsItsOwnPrivilege() throws IOException {
+        HttpAnswer snapshot = send("GET", "snapshot", "digest reader:x", Map.of(), new byte[0]);
+        assertEquals(200, snapshot.status());
+        assertEquals(200, shed("digest reader:x", "{\"percentage\": 0}").status());
+        HttpAnswer restore = send("POST", "restore", "digest reader:x", Map.of(), body(snapshot));
+        assertEquals(403, restore.status());
+        assertTrue(text(restore).contains("DigestAuthenticationProvider.superDigest"));
         assertEquals(List.of(), restored);
     }
 

@@ -63,7 +63,9 @@ final class QueryHandler {
             case "deletions" -> history.query("deletions", visitors.reader(request), request);
             case "earlier" -> history.query("znodes", visitors.reader(request), request);
             case "sessions" -> json(tables.sessions(filter));
-            case "watches" -> bulk.run(() -> json(tables.watches(filter)));
+            case "watches" ->
+                bulk.run(() -> json(tables.watches(
+                        filter, visitors.of(request).flatMap(visitor -> visitor.adminAccess(request.client())))));
             case "diagnostics" -> {
                 Diagnostics diagnostics =
                         new Diagnostics(visitors.reader(request).znodes());

@@ -1,6 +1,7 @@
 package io.zookit.console;
 
 import io.zookit.model.Zxid;
+import io.zookit.spi.metrics.CallerAccess;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.Sample;
@@ -12,13 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the console's tables of clients, watches, ensemble members and metrics. The tables reveal nothing new, because
- * the admin commands return the same data to anyone who can reach the admin port.
+ * the admin commands return the same data to the same caller.
  */
 final class ServerTables {
     /** The row limit of a table. Rows beyond the limit can be found with a filter. */
@@ -26,6 +28,7 @@ final class ServerTables {
     /** The maximum number of sessions listed for one watched znode. */
     private static final int SESSIONS_MAX = 20;
 
+    private static final String WATCHES = "watches_by_path";
     private static final List<String> CONNECTION_COLUMNS = List.of(
             "remote_socket_address",
             "established",
@@ -43,7 +46,10 @@ final class ServerTables {
     }
 
     private CommandAnswer run(String command) {
-        CommandAnswer result = server.run(command, Map.of());
+        return requireFacts(server.run(command, Map.of()));
+    }
+
+    private static CommandAnswer requireFacts(CommandAnswer result) {
         if (result.error() != null && result.facts().isEmpty()) {
             throw new RefusedException(RefusedException.UNAVAILABLE, result.error());
         }
@@ -74,10 +80,12 @@ final class ServerTables {
      * Returns the watched znodes.
      *
      * @param filter a substring of the path or of a watching session's id; empty for all
+     * @param user the logged-in user, who may see more paths than an anonymous caller
      */
-    Map<String, @Nullable Object> watches(String filter) {
+    Map<String, @Nullable Object> watches(String filter, Optional<CallerAccess> user) {
         Rows rows = new Rows(filter);
-        CommandAnswer result = run("watches_by_path");
+        CommandAnswer result =
+                user.map(caller -> requireFacts(caller.run(WATCHES, Map.of()))).orElseGet(() -> run(WATCHES));
         if (result.facts().get("path_to_session_ids") instanceof Map<?, ?> byPath) {
             byPath.forEach((path, ids) -> {
                 List<String> sessions =

@@ -1,5 +1,6 @@
 package io.zookit.console;
 
+import io.zookit.spi.metrics.CallerAccess;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.spi.transport.PeerFacts;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The web session of a logged-in user or a guest. Thread-safe. */
 final class WebSession implements AutoCloseable {
+    private final WatchedServer server;
     private final @Nullable String user;
     private final @Nullable String credentials;
     private final boolean writes;
@@ -25,6 +27,7 @@ final class WebSession implements AutoCloseable {
      */
     WebSession(
             WatchedServer server, PeerFacts client, @Nullable String credentials, boolean writes, SessionCache kept) {
+        this.server = server;
         this.user = credentials == null ? null : Users.name(credentials);
         this.credentials = credentials;
         this.writes = writes;
@@ -41,6 +44,12 @@ final class WebSession implements AutoCloseable {
     /** Returns the user's credentials as an {@code Authorization} header, or empty for a visitor without a login. */
     Optional<String> authorization() {
         return Optional.ofNullable(credentials).map("digest "::concat);
+    }
+
+    /** Returns the user's access to the admin commands, or empty for a visitor without a login. */
+    Optional<CallerAccess> adminAccess(PeerFacts client) {
+        return Optional.ofNullable(credentials).flatMap(login -> server.state()
+                .flatMap(state -> state.authenticate(client, "digest", login.getBytes(StandardCharsets.UTF_8))));
     }
 
     boolean writes() {

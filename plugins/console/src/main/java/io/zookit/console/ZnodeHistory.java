@@ -15,6 +15,13 @@ import java.util.Map;
 final class ZnodeHistory {
     private static final String API = "/history";
 
+    /** The history ignores ACLs, so the API serves only the superuser. */
+    private static final String NEEDS_SUPERUSER =
+            "History shows all data regardless of ACLs, so it requires the login of the superuser."
+                    + " To configure one, add DigestAuthenticationProvider.superDigest=super:HASH and management.console.users=super:HASH to zoo.cfg,"
+                    + " and restart the server. HASH is the output of: printf super:PASSWORD | openssl sha1 -binary | openssl base64."
+                    + " On the server's machine, zkTool.sh history and zkTool.sh undelete need no login.";
+
     private final WatchedServer server;
 
     ZnodeHistory(WatchedServer server) {
@@ -31,13 +38,10 @@ final class ZnodeHistory {
 
     private PageAnswer forward(String method, String name, WebSession visitor, PageRequest request) {
         Map<String, String> headers = new HashMap<>();
-        // The history ignores the ACLs of single znodes, and a visitor without a login is bound by them.
         headers.put(
                 "authorization",
                 visitor.authorization()
-                        .orElseThrow(() -> new RefusedException(
-                                RefusedException.FORBIDDEN,
-                                "history requires the login of a user with all permissions on the root znode")));
+                        .orElseThrow(() -> new RefusedException(RefusedException.FORBIDDEN, NEEDS_SUPERUSER)));
         headers.compute("x-forwarded-for", (header, absent) -> request.headers().get(header));
         PluginPages api = server.pages().stream()
                 .filter(pages -> pages.path().equals(API))
@@ -53,8 +57,7 @@ final class ZnodeHistory {
                 request.encrypted(),
                 InputStream.nullInputStream()));
         if (answer.status() == RefusedException.UNKNOWN || answer.status() == RefusedException.FORBIDDEN) {
-            throw new RefusedException(
-                    RefusedException.FORBIDDEN, "history requires a user with all permissions on the root znode");
+            throw new RefusedException(RefusedException.FORBIDDEN, NEEDS_SUPERUSER);
         }
         return new PageAnswer(answer.status(), Map.of("Content-Type", "application/json"), answer.body());
     }

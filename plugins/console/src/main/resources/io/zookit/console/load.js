@@ -76,9 +76,10 @@ export function slowView(box) {
 }
 
 export function watchesView(box) {
+  const isCut = row => row.path.endsWith('/...');
   const watchers = row => [row.sessions.map((id, index) => [index > 0 && ', ', sessionLink(id)]), row.watches > row.sessions.length && ', …'];
   const table = new Table('Watches', [
-    pathColumn('Znode', 'path'),
+    {...pathColumn('Znode', 'path'), cell: row => znodeLink(isCut(row) ? row.path.slice(0, -4) || '/' : row.path, row.path)},
     numberColumn('Watches', 'watches'),
     {title: 'Sessions', cell: watchers, class: 'text'},
   ], 'No watch on this server matches.');
@@ -87,6 +88,7 @@ export function watchesView(box) {
     const warning = 'This server has too many watches, so the table and the filter omit some. The wchp command lists all.';
     return [
       element('p', {class: 'kind'}, "Only the watches of this server's clients are listed. Each member's console lists its own."),
+      rows.some(isCut) && element('p', {class: 'kind'}, 'A path that ends in /... stands for names below a znode that is missing, or that you may not list.'),
       incomplete && element('p', {class: 'callout warn'}, warning),
       gaps({missing: [], truncated: total > rows.length}),
       table.show(rows),

@@ -7,6 +7,7 @@ import io.zookit.spi.metrics.WatchedServer;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ServerTablesTest {
@@ -22,6 +23,6 @@ class ServerTablesTest {
                 WatchedServer.class.getClassLoader(),
                 new Class<?>[] {WatchedServer.class},
                 (proxy, method, arguments) -> result);
-        return new ServerTables(server).watches("/other");
+        return new ServerTables(server).watches("/other", Optional.empty());
     }
 }

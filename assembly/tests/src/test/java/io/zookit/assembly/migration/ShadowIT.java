@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -35,6 +36,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A shadow of an ensemble of Apache ZooKeeper. */
 @Timeout(600)
 class ShadowIT {
+    private static final String HISTORY = "/history/znodes?path=/secret";
+
     @TempDir
     Path directory = Path.of("");
 
@@ -110,17 +113,19 @@ class ShadowIT {
                 .openStream()) {
             assertTrue(Client.text(page.readAllBytes()).contains("<html"));
         }
-        assertEquals(401, historyStatus(shadow, "ip"), "being local proves nothing");
-        assertEquals(403, historyStatus(shadow, "digest ann:secret"));
-        assertEquals(200, historyStatus(shadow, "digest admin:secret"));
+        assertEquals(401, status(shadow, HISTORY, "ip"), "being local proves nothing");
+        for (String route : List.of(HISTORY, "/commands/snapshot")) {
+            assertEquals(403, status(shadow, route, "digest ann:secret"), route);
+            assertEquals(200, status(shadow, route, "digest admin:secret"), route);
+        }
         assertEquals(zxid, Shadow.zxid(leader.word("srvr")));
         String metrics = leader.word("mntr");
         assertTrue(
                 metrics.contains("zk_synced_followers\t2\n") && metrics.contains("zk_synced_observers\t1\n"), metrics);
     }
 
-    private static int historyStatus(Shadow shadow, String authorization) throws IOException {
-        URI page = URI.create("http://127.0.0.1:" + shadow.adminPort() + "/history/znodes?path=/secret");
+    private static int status(Shadow shadow, String route, String authorization) throws IOException {
+        URI page = URI.create("http://127.0.0.1:" + shadow.adminPort() + route);
         HttpURLConnection request = (HttpURLConnection) page.toURL().openConnection();
         request.setRequestProperty("Authorization", authorization);
         try {

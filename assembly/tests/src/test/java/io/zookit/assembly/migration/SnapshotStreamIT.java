@@ -45,7 +45,7 @@ class SnapshotStreamIT {
 
     private static HttpRequest.Builder command(int port, String name) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/commands/" + name))
-                .header("Authorization", "ip");
+                .header("Authorization", "digest " + Znodes.USER);
     }
 
     private static HttpResponse<byte[]> snapshot(int port) throws IOException, InterruptedException {

@@ -111,10 +111,10 @@ class AuthorizationIT {
                                 || page.body().contains("confidential"),
                         page::body);
             }
-            for (String route : List.of("/commands/snapshot", "/history/changes?path=/a")) {
-                assertEquals(403, status(admin, route, "alice:guess"), route);
-                assertEquals(200, status(admin, route, ALICE), route);
-            }
+            assertEquals(403, status(admin, "/commands/snapshot", "alice:guess"));
+            assertEquals(200, status(admin, "/commands/snapshot", ALICE));
+            String top = HttpPage.get(admin, "/commands/top").body();
+            assertTrue(top.contains("/...") && !top.contains("/a/b"), top);
             ToolRun backup = tool(
                     "alice:guess",
                     "backup",
@@ -131,7 +131,7 @@ class AuthorizationIT {
             // From now on Alice has no permission outside her subtree.
             policy();
             tool(SUPER, "reload", server.connectString()).expect(0, "the policy of authorization/file");
-            assertEquals(403, status(admin, "/history/changes?path=/a", ALICE));
+            assertEquals(403, status(admin, "/commands/snapshot", ALICE));
             assertEquals(200, status(admin, "/history/changes?path=/a", SUPER));
             alice.zk().delete("/a/b", -1);
             tool(

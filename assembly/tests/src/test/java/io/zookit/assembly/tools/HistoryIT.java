@@ -286,10 +286,15 @@ class HistoryIT {
     }
 
     @Test
-    void theAdminPortServesHistoryToAdministratorsOnly() throws Exception {
+    void theAdminPortServesHistoryToTheSuperuserOnly() throws Exception {
         int port = Ports.free();
         try (Member server = Member.standalone(
-                        DISTRIBUTION, directory, "extendedTypesEnabled=true", "admin.serverPort=" + port);
+                        DISTRIBUTION,
+                        directory,
+                        "extendedTypesEnabled=true",
+                        "admin.serverPort=" + port,
+                        "DigestAuthenticationProvider.superDigest="
+                                + DigestAuthenticationProvider.generateDigest(Znodes.USER));
                 Client client = Client.connect(server)) {
             ZooKeeper zk = client.zk();
             Znodes.authenticate(zk);

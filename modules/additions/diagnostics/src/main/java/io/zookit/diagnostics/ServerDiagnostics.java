@@ -13,6 +13,7 @@ import io.zookit.session.Session;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.wire.MemberQuery;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,8 +56,8 @@ final class ServerDiagnostics implements Diagnostics {
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters) {
-        return new TopCommand(server, usage).top(parameters);
+    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
+        return new TopCommand(server, usage, pathMask).top(parameters);
     }
 
     @Override
@@ -76,7 +77,7 @@ final class ServerDiagnostics implements Diagnostics {
     }
 
     private Map<String, ?> rankings(long count) {
-        CommandAnswer answer = new TopCommand(server, usage).rankings(count);
+        CommandAnswer answer = new TopCommand(server, usage, UnaryOperator.identity()).rankings(count);
         return answer.error() == null ? answer.facts() : MemberQueries.failure(answer.error());
     }
 

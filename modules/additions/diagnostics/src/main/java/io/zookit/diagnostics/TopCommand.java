@@ -7,7 +7,9 @@ import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.Subtrees;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -30,8 +32,11 @@ final class TopCommand {
 
     private final ServerContext server;
     private final UsageSamples samples;
+    private final UnaryOperator<String> pathMask;
 
-    TopCommand(ServerContext server, UsageSamples samples) {
+    /** @param pathMask hides the names that the caller may not list; paths that become equal are summed */
+    TopCommand(ServerContext server, UsageSamples samples, UnaryOperator<String> pathMask) {
+        this.pathMask = pathMask;
         this.server = server;
         this.samples = samples;
     }
@@ -53,11 +58,11 @@ final class TopCommand {
         long nowNanos = server.clock().monotonicNanos();
         Usage usage = samples.usage();
         ResponseFields fields = new ResponseFields().put("seconds", Math.round(usage.seconds(nowNanos)));
-        fields.put("paths_by_requests_per_second", shares(usage.requests(By.PATH, count, nowNanos)))
-                .put("paths_by_bytes_per_second", shares(usage.bytes(By.PATH, count, nowNanos)))
-                .put("paths_by_watches", values(samples.mostWatches(count)))
-                .put("paths_by_children", values(samples.mostChildren(count)))
-                .put("paths_by_data_bytes", values(samples.mostData(count)));
+        fields.put("paths_by_requests_per_second", shares(masked(usage.requests(By.PATH, count, nowNanos))))
+                .put("paths_by_bytes_per_second", shares(masked(usage.bytes(By.PATH, count, nowNanos))))
+                .put("paths_by_watches", pathValues(samples.mostWatches(count)))
+                .put("paths_by_children", pathValues(samples.mostChildren(count)))
+                .put("paths_by_data_bytes", pathValues(samples.mostData(count)));
         fields.put("clients_by_requests_per_second", shares(usage.requests(By.CLIENT, count, nowNanos)))
                 .put("clients_by_bytes_per_second", shares(usage.bytes(By.CLIENT, count, nowNanos)))
                 .put("clients_by_watches", watches(count, watcher -> List.of(watcher.address())));
@@ -71,13 +76,28 @@ final class TopCommand {
                         .toList();
         fields.put(
                         "subtrees_by_requests_per_second",
-                        shares(selected.apply(usage.requests(By.SUBTREE, COUNT_MAX, nowNanos))))
+                        shares(masked(selected.apply(usage.requests(By.SUBTREE, COUNT_MAX, nowNanos)))))
                 .put(
                         "subtrees_by_bytes_per_second",
-                        shares(selected.apply(usage.bytes(By.SUBTREE, COUNT_MAX, nowNanos))))
+                        shares(masked(selected.apply(usage.bytes(By.SUBTREE, COUNT_MAX, nowNanos)))))
                 .put("sessions_by_requests_per_second", shares(usage.requests(By.SESSION, count, nowNanos)))
                 .put("sessions_by_bytes_per_second", shares(usage.bytes(By.SESSION, count, nowNanos)));
         return fields.answer();
+    }
+
+    private List<Share> masked(List<Share> paths) {
+        Map<String, Double> sums = new LinkedHashMap<>();
+        paths.forEach(path -> sums.merge(pathMask.apply(path.name()), path.perSecond(), Double::sum));
+        return sums.entrySet().stream()
+                .map(sum -> new Share(sum.getKey(), sum.getValue()))
+                .sorted(Comparator.comparingDouble(Share::perSecond).reversed())
+                .toList();
+    }
+
+    private List<Map<String, @Nullable Object>> pathValues(List<Map.Entry<String, Long>> paths) {
+        Map<String, Long> sums = new HashMap<>();
+        paths.forEach(path -> sums.merge(pathMask.apply(path.getKey()), path.getValue(), Long::sum));
+        return values(UsageSamples.most(sums, sums.size()));
     }
 
     /** Sums watch counts by name. The connections are read in chunks and summed on the requesting thread. */

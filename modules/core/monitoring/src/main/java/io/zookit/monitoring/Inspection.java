@@ -1,5 +1,6 @@
 package io.zookit.monitoring;
 
+import io.zookit.model.Id;
 import io.zookit.monitoring.admin.AdminCommand;
 import io.zookit.monitoring.admin.AdminCommands;
 import io.zookit.monitoring.admin.ChunkedResult;
@@ -175,9 +176,10 @@ public final class Inspection {
     /**
      * Runs an admin server command.
      *
+     * @param identities those of the caller, which determine the paths that it sees; empty for an anonymous one
      * @throws ServerBusyException if the state thread does not respond in time
      */
-    public CommandAnswer run(String name, Map<String, String> parameters) {
+    public CommandAnswer run(String name, Map<String, String> parameters, List<Id> identities) {
         AdminCommand command = allCommands().find(name);
         if (command == null) {
             return CommandAnswer.failed("Unknown command: " + name);
@@ -187,8 +189,8 @@ public final class Inspection {
         RuntimeFacts collected =
                 command.needsRuntimeFacts() ? runtime.facts(command.needsSizes()) : RuntimeFacts.NOT_COLLECTED;
         List<ObserverFacts> observed = command.needsObservers() ? queryObservers(command.resetsObservers()) : List.of();
-        CommandAnswer partial = callWithEnsembleFacts(ensembleFacts -> command.answer(
-                new CommandContext(facts, collected.with(ensembleFacts), process, observed, parameters)));
+        CommandAnswer partial = callWithEnsembleFacts(ensembleFacts -> command.answer(new CommandContext(
+                facts, collected.with(ensembleFacts), process, observed, parameters, facts.pathMask(identities))));
         // A long result is completed in steps, between which the state thread serves requests.
         return ChunkedResult.completed(partial, step -> callOnStateThread(step::getAsBoolean));
     }

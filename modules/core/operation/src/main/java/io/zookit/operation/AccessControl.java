@@ -62,7 +62,7 @@ public final class AccessControl {
         return isUnrestricted(acl) || singleCheck().allows(path, acl, permission, identities);
     }
 
-    /** Returns whether a client may read and replace all data, which bypasses the checks of single znodes. */
+    /** Returns whether a client has all permissions on the root, and every authorizer lets it bypass the checks of single znodes. */
     public boolean allowsFullAccess(List<Acl> rootAcl, List<Id> identities) {
         for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
             if (!allows(ZnodePath.ROOT, rootAcl, permission, identities)) {
@@ -130,7 +130,8 @@ public final class AccessControl {
         return skipAcl ? isSuper(identities) : allows(ZnodePath.CONFIG, configAcl, Permissions.WRITE, identities);
     }
 
-    private AccessCheck singleCheck() {
+    /** Returns a check whose denials and exceeded limits are not reported. */
+    AccessCheck singleCheck() {
         return new AccessCheck(this, (limit, message) -> {});
     }
 

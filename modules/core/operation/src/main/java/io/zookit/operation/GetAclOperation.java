@@ -45,15 +45,16 @@ final class GetAclOperation implements ReadOperation<PathRequest> {
     private static List<Acl> masked(List<Acl> acl) {
         List<Acl> masked = new ArrayList<>(acl.size());
         for (Acl entry : acl) {
-            Id id = entry.id();
-            int colon = id.id().indexOf(':');
-            boolean secret = id.scheme().equals("digest") && colon >= 0;
-            masked.add(secret ? new Acl(entry.permissions(), hidden(id, colon)) : entry);
+            masked.add(hasPasswordHash(entry) ? new Acl(entry.permissions(), hidden(entry.id())) : entry);
         }
         return masked;
     }
 
-    private static Id hidden(Id id, int colon) {
-        return new Id(id.scheme(), id.id().substring(0, colon + 1) + HIDDEN);
+    static boolean hasPasswordHash(Acl entry) {
+        return entry.id().scheme().equals("digest") && entry.id().id().contains(":");
+    }
+
+    private static Id hidden(Id id) {
+        return new Id(id.scheme(), id.id().substring(0, id.id().indexOf(':') + 1) + HIDDEN);
     }
 }

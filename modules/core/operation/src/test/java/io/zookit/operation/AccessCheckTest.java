@@ -125,6 +125,10 @@ class AccessCheckTest {
     }
 
     private AccessCheck checkWithMatcher() {
+        return new AccessCheck(accessWithMatcher(), (limit, message) -> violations.add(limit));
+    }
+
+    private AccessControl accessWithMatcher() {
         AuthScheme scheme = new CountingScheme() {
             @Override
             public Optional<AccessMatcher> accessMatcher() {
@@ -132,8 +136,15 @@ class AccessCheckTest {
                         (identity, expression, request) -> request.path().equals("/a"));
             }
         };
-        return new AccessCheck(
-                new AccessControl(Map.of("name", scheme), Map.of(), false), (limit, message) -> violations.add(limit));
+        return new AccessControl(Map.of("name", scheme), Map.of(), false);
+    }
+
+    @Test
+    void anEntryWithAMatcherGrantsNoSnapshot() {
+        List<Id> identities = users(0, 1);
+        List<Acl> acl = List.of(new Acl(Permissions.ALL, identities.get(0)));
+        assertTrue(accessWithMatcher().allows("/a", acl, Permissions.READ, identities));
+        assertFalse(new SnapshotPermissions(accessWithMatcher(), identities).mayDownload(acl));
     }
 
     @Test

@@ -1,33 +1,40 @@
 package io.zookit.operator;
 
-import io.zookit.model.Acl;
 import io.zookit.model.Id;
 import io.zookit.model.ZnodePath;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.operation.AccessControl;
+import io.zookit.operation.SnapshotPermissions;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.spi.metrics.CallerAccess;
+import io.zookit.spi.metrics.CallerAccess.Privilege;
 import io.zookit.spi.metrics.Clearance;
+import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.StateAccess;
 import io.zookit.spi.metrics.StoredSnapshot;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.transport.PeerFacts;
+import io.zookit.tree.DataTree;
 import io.zookit.tree.Znode;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Implements the administrative operations on a server's data: snapshot and restore, and their authorization. The
  * calling thread blocks, while the state thread does its part in short tasks.
  */
 public final class Administration implements StateAccess, AutoCloseable {
+    /** The identity with which a plugin acts on its own behalf. */
+    private static final List<Id> SUPERUSER = List.of(new Id("super", ""));
 
     private final Inspection inspection;
     private final PipelineFacts facts;
@@ -59,13 +66,20 @@ public final class Administration implements StateAccess, AutoCloseable {
     }
 
     @Override
-    public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
+    public Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
         List<Id> identities = authenticator.authenticate(client, scheme, credentials);
-        if (identities.isEmpty() || !hasRequiredScheme(identities)) {
-            return Clearance.UNPROVED;
-        }
-        boolean hasFullAccess = inspection.callOnStateThread(() -> hasFullAccess(identities));
-        return hasFullAccess ? Clearance.GRANTED : Clearance.DENIED;
+        return identities.isEmpty() || !facts.hasRequiredScheme(identities)
+                ? Optional.empty()
+                : Optional.of(new AuthenticatedCaller(identities));
+    }
+
+    @Override
+    public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
+        return authenticate(client, scheme, credentials)
+                .map(caller -> caller.has(Privilege.SNAPSHOT) && caller.has(Privilege.RESTORE)
+                        ? Clearance.GRANTED
+                        : Clearance.DENIED)
+                .orElse(Clearance.UNPROVED);
     }
 
     @Override
@@ -78,33 +92,70 @@ public final class Administration implements StateAccess, AutoCloseable {
         return inspection.callOnStateThread(() -> access.explainDenial(identities, path, permissions));
     }
 
-    /**
-     * Returns whether a client has an identity of a scheme that {@code enforce.auth} requires, if any is required. The
-     * client port applies the same check.
-     */
-    private boolean hasRequiredScheme(List<Id> identities) {
-        Set<String> required = facts.options().limits().requiredSchemes();
-        return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
-    }
+    private final class AuthenticatedCaller implements CallerAccess {
+        private final List<Id> identities;
+        private final SnapshotPermissions permissions;
 
-    private boolean hasFullAccess(List<Id> identities) {
-        Znode root = facts.state().tree().find(ZnodePath.ROOT);
-        if (root == null) {
-            return false;
+        AuthenticatedCaller(List<Id> identities) {
+            this.identities = identities;
+            this.permissions = new SnapshotPermissions(access, identities);
         }
-        boolean isShadow = facts.ensemble() != null && facts.ensemble().isShadow();
-        return access.allowsFullAccess(isShadow ? withoutWorld(root.acl()) : root.acl(), identities);
+
+        @Override
+        public boolean has(Privilege privilege) {
+            if (AccessControl.isSuper(identities)) {
+                return true;
+            }
+            return switch (privilege) {
+                case MANAGE -> readTree(this::hasFullAccess);
+                // The ACLs are evaluated on the calling thread, because there can be very many.
+                case SNAPSHOT ->
+                    has(Privilege.MANAGE) && readTree(DataTree::acls).stream().allMatch(permissions::mayDownload);
+                case RESTORE ->
+                    has(Privilege.MANAGE)
+                            && readTree(DataTree::aclsWithoutConfig).stream().allMatch(permissions::mayReplace);
+                case HISTORY -> false;
+            };
+        }
+
+        private boolean hasFullAccess(DataTree tree) {
+            Znode root = tree.find(ZnodePath.ROOT);
+            return root != null && access.allowsFullAccess(root.acl(), identities);
+        }
+
+        @Override
+        public CommandAnswer run(String command, Map<String, String> parameters) {
+            return inspection.run(command, parameters, identities);
+        }
+
+        @Override
+        public StoredSnapshot takeSnapshot() {
+            return new CheckedSnapshot(Administration.this.takeSnapshot(), permissions);
+        }
+
+        @Override
+        public long restore(Consumer<SnapshotSink> content) {
+            if (!restoring.compareAndSet(false, true)) {
+                throw new ServerBusyException("a restore is already in progress on this server");
+            }
+            try {
+                return restorer.restore(content.andThen(loaded -> requireRestorePrivilege()), permissions);
+            } finally {
+                restoring.set(false);
+            }
+        }
+
+        /** Repeats the check after the upload, which the caller can prolong. */
+        private void requireRestorePrivilege() {
+            if (!has(Privilege.RESTORE)) {
+                throw new ServerBusyException(
+                        "a client has protected a znode during the upload. Nothing has changed; repeat the command as the superuser");
+            }
+        }
     }
 
-    /**
-     * Returns an ACL without its {@code world} entries, or a read-only one if it has no others. The operator of a shadow cannot protect the root, and
-     * the members may not expose their admin ports at all.
-     */
-    private static List<Acl> withoutWorld(List<Acl> acl) {
-        List<Acl> named = acl.stream()
-                .filter(entry -> !entry.id().scheme().equals("world"))
-                .toList();
-        return named.isEmpty() ? Acl.READ_UNSAFE : named;
+    private <T> T readTree(Function<DataTree, T> query) {
+        return inspection.callOnStateThread(() -> query.apply(facts.state().tree()));
     }
 
     /** A reference to a stored snapshot. */
@@ -196,14 +247,7 @@ public final class Administration implements StateAccess, AutoCloseable {
 
     @Override
     public long restore(Consumer<SnapshotSink> content) {
-        if (!restoring.compareAndSet(false, true)) {
-            throw new ServerBusyException("a restore is already in progress on this server");
-        }
-        try {
-            return restorer.restore(content);
-        } finally {
-            restoring.set(false);
-        }
+        return new AuthenticatedCaller(SUPERUSER).restore(content);
     }
 
     @Override

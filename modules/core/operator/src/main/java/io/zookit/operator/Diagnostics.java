@@ -8,6 +8,7 @@ import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.QueryException;
 import io.zookit.wire.MemberQuery;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reports load, slow requests and sessions. The module {@code diagnostics} provides it. Called on the state thread. */
 public interface Diagnostics extends RequestObserver {
@@ -19,8 +20,8 @@ public interface Diagnostics extends RequestObserver {
         Diagnostics create(ServerContext server, UserNames users, long serverId);
     }
 
-    /** Returns the response to the admin command {@code top}. */
-    default CommandAnswer top(Map<String, String> parameters) {
+    /** Returns the response to the admin command {@code top}, with the mask applied to its paths. */
+    default CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
         return CommandAnswer.failed("The server cannot respond, because " + QueryException.omitted("diagnostics"));
     }
 

@@ -60,6 +60,7 @@ public final class Operators implements CommandHandler, AutoCloseable {
                 given.version(),
                 ensemble == null ? null : new EnsembleMemberFacts(ensemble),
                 diagnostics,
+                core.access.control(),
                 new Metrics(core.server.statistics(), core.server.metrics()),
                 new MemberStatusReport(
                         core.options, parts.repair(), core.diskSpace, core.heap, core.access.control(), acceptsRelays),

@@ -1,6 +1,7 @@
 package io.zookit.operator;
 
 import io.zookit.integrity.DataState;
+import io.zookit.model.Id;
 import io.zookit.monitoring.ConnectionStatistics;
 import io.zookit.monitoring.Metrics;
 import io.zookit.monitoring.fourletter.ConnectionFacts;
@@ -15,7 +16,9 @@ import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
 import io.zookit.monitoring.fourletter.ServerFacts.WatchTotals;
 import io.zookit.monitoring.metrics.Measurements;
 import io.zookit.monitoring.metrics.MetricRegistry;
+import io.zookit.operation.AccessControl;
 import io.zookit.operation.Caller;
+import io.zookit.operation.PathMask;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.setup.PipelineOptions;
 import io.zookit.pipeline.setup.PipelineParts;
@@ -42,6 +45,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +61,7 @@ record PipelineFacts(
         String version,
         @Nullable EnsembleMemberFacts ensemble,
         Diagnostics diagnostics,
+        AccessControl access,
         Metrics metrics,
         MemberStatusReport status,
         OutstandingProposals proposals,
@@ -308,8 +313,22 @@ record PipelineFacts(
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters) {
-        return diagnostics.top(parameters);
+    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
+        return diagnostics.top(parameters, pathMask);
+    }
+
+    @Override
+    public UnaryOperator<String> pathMask(List<Id> identities) {
+        return hasRequiredScheme(identities) ? new PathMask(state()::tree, access, identities) : PathMask.ALL_NAMES;
+    }
+
+    /**
+     * Returns whether a client has an identity of a scheme that {@code enforce.auth} requires, if any is required. The
+     * client port applies the same check. Thread-safe.
+     */
+    boolean hasRequiredScheme(List<Id> identities) {
+        Set<String> required = options.limits().requiredSchemes();
+        return required.isEmpty() || identities.stream().map(Id::scheme).anyMatch(required::contains);
     }
 
     @Override

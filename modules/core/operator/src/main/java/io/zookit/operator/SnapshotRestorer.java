@@ -4,6 +4,7 @@ import io.zookit.model.Txn;
 import io.zookit.monitoring.Inspection;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.CloseSessionOperation;
+import io.zookit.operation.SnapshotPermissions;
 import io.zookit.persistence.SnapshotTree;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.MemoryAccount;
@@ -69,10 +70,10 @@ final class SnapshotRestorer {
         facts.server().metrics().gauge("restore_error_count", failures::get);
     }
 
-    long restore(Consumer<SnapshotSink> content) {
+    long restore(Consumer<SnapshotSink> content, SnapshotPermissions permissions) {
         long beganMillis = facts.server().clock().monotonicMillis();
         try {
-            long zxid = replace(content);
+            long zxid = replace(content, permissions);
             long tookMillis = facts.server().clock().monotonicMillis() - beganMillis;
             restoreMillis.add(tookMillis);
             LOG.info("Restored the data from the snapshot in {} ms, at zxid 0x{}", tookMillis, Long.toHexString(zxid));
@@ -96,7 +97,7 @@ final class SnapshotRestorer {
         return Math.min(fits - used, heap.headroomBytes()) + used;
     }
 
-    private long replace(Consumer<SnapshotSink> content) {
+    private long replace(Consumer<SnapshotSink> content, SnapshotPermissions permissions) {
         TreeOptions options = new TreeOptions(false, facts.options().extendedTypes());
         long bytesMax = inspection.callOnStateThread(() -> {
             requireLead();
@@ -104,6 +105,7 @@ final class SnapshotRestorer {
         });
         SnapshotTree loading = new SnapshotTree(
                 new DataTree(options), facts.options().limits().sizes().heap().layout(), bytesMax);
+        LOG.info("Receiving a snapshot to restore");
         content.accept(loading);
         DataTree wanted = loading.finish();
         LOG.info("Restoring {} znodes from a snapshot; closing all sessions", wanted.nodeCount());
@@ -120,7 +122,7 @@ final class SnapshotRestorer {
                     facts.state().pending(),
                     COMPARISONS_PER_TASK,
                     proposals::hasCredit,
-                    txn -> propose(0, txn)));
+                    txn -> proposeIfPermitted(txn, permissions, wanted)));
             long zxid = awaitApplied();
             if (replacement.changes() == 0) {
                 return zxid;
@@ -171,6 +173,15 @@ final class SnapshotRestorer {
             }
         }
         return !sessions.isEmpty();
+    }
+
+    private void proposeIfPermitted(Txn txn, SnapshotPermissions permissions, DataTree wanted) {
+        if (!permissions.mayPropose(txn, facts.state().pending(), wanted)) {
+            throw new ServerBusyException(
+                    "a client has protected a znode during the restore, so the data is only partly restored."
+                            + " Block client access and restore again as the superuser");
+        }
+        propose(0, txn);
     }
 
     private void propose(long sessionId, Txn txn) {

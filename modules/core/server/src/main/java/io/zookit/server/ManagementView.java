@@ -138,7 +138,7 @@ final class ManagementView implements WatchedServer {
     public CommandAnswer run(String command, Map<String, String> parameters) {
         return active().map(current -> command.equals(EnsembleStatusCommand.NAME)
                         ? current.status().run()
-                        : current.node().operators().inspection.run(command, parameters))
+                        : current.node().operators().inspection.run(command, parameters, List.of()))
                 .orElseGet(Inspection::notServing);
     }
 

@@ -78,6 +78,11 @@ public final class DataTree implements TreeReader {
         return znodes.find(path, path.length());
     }
 
+    /** Finds the child whose name is the characters {@code from} to {@code to} of a path. */
+    public @Nullable Znode child(Znode parent, String path, int from, int to) {
+        return znodes.child(parent, path, from, to);
+    }
+
     /** Returns the zxid of the last completely applied transaction. */
     public long lastZxid() {
         return lastZxid;
@@ -158,6 +163,16 @@ public final class DataTree implements TreeReader {
     /** Returns the distinct ACLs in use. */
     public List<List<Acl>> acls() {
         return znodes.acls.all();
+    }
+
+    /** Returns the distinct ACLs of all znodes but the config znode. */
+    public List<List<Acl>> aclsWithoutConfig() {
+        Znode config = find(ZnodePath.CONFIG);
+        List<List<Acl>> acls = new ArrayList<>(acls());
+        if (config != null && config.sharedAcl.uses == 1) {
+            acls.remove(config.acl());
+        }
+        return acls;
     }
 
     /** Returns the number of distinct ACLs in use. */

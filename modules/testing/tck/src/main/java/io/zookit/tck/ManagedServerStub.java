@@ -1,5 +1,6 @@
 package io.zookit.tck;
 
+import io.zookit.spi.metrics.CallerAccess;
 import io.zookit.spi.metrics.Clearance;
 import io.zookit.spi.metrics.Command;
 import io.zookit.spi.metrics.CommandAnswer;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
  * The stub server that {@link ManagementContract} passes to the plugin under test. It authorizes no client, and records
  * every access to its data. Thread-safe.
  */
-final class ManagedServerStub implements WatchedServer, StateAccess {
+final class ManagedServerStub implements WatchedServer, StateAccess, CallerAccess {
     private static final long VALUE = 48_611;
     /**
      * A string that this stub includes in its metrics, health results and command results while it is serving, so that
@@ -90,6 +91,17 @@ final class ManagedServerStub implements WatchedServer, StateAccess {
     @Override
     public Clearance clearance(PeerFacts client, String scheme, byte[] credentials) {
         return Clearance.DENIED;
+    }
+
+    /** Accepts any credentials, and grants no privilege. */
+    @Override
+    public Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
+        return Optional.of(this);
+    }
+
+    @Override
+    public boolean has(Privilege privilege) {
+        return false;
     }
 
     @Override

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the history of znode changes on a running server. The results reveal all data regardless of ACLs, so the
- * caller must check {@link StateAccess#clearance} first. Thread-safe. Calls block, and their time and memory are
- * bounded. Parameters and results are those of the HTTP API in {@code docs/reference/recovery.md}. Failures are
+ * caller must check {@link CallerAccess.Privilege#HISTORY} first. Thread-safe. Calls block, and their time and memory
+ * are bounded. Parameters and results are those of the HTTP API in {@code docs/reference/recovery.md}. Failures are
  * {@link io.zookit.spi.storage.HistoryException}, {@link io.zookit.spi.storage.StorageException} or
  * {@link ServerBusyException}.
  */

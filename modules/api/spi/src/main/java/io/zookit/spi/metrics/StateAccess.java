@@ -7,13 +7,22 @@ import java.util.function.Consumer;
 
 /**
  * Administrative access to all data of a running server. Thread-safe. The duration of a call grows with the size of the
- * data. {@link #takeSnapshot} and {@link #restore} perform no authorization, so the caller must check
- * {@link #clearance} first.
+ * data. {@link #takeSnapshot} and {@link #restore} perform no authorization. To act for a client, use
+ * {@link #authenticate}.
  */
 public interface StateAccess {
     /**
-     * Checks whether a client may read and replace all data, which requires all permissions on the root znode and the
-     * consent of the authorization plugins.
+     * Authenticates a client, with the parameters of {@link #clearance}.
+     *
+     * @return the client's access, or empty if the credentials are invalid or {@code enforce.auth.schemes} excludes them
+     */
+    default Optional<CallerAccess> authenticate(PeerFacts client, String scheme, byte[] credentials) {
+        return Optional.empty();
+    }
+
+    /**
+     * Checks whether a client may read and replace all data now, which requires both
+     * {@link CallerAccess.Privilege#SNAPSHOT} and {@link CallerAccess.Privilege#RESTORE}.
      *
      * @param client the client's addresses and certificates
      * @param scheme the authentication scheme that the client specified

@@ -46,7 +46,7 @@ public interface WatchedServer {
     List<Command> commands();
 
     /**
-     * Runs a command.
+     * Runs a command for an anonymous caller. A path in the response is cut at the first znode that such a caller may not list.
      *
      * @param command the name or an alias of the command; an unknown name produces an error response
      * @param parameters the parameters by name; unknown ones are ignored

@@ -39,7 +39,8 @@ public final class ChunkedResult {
         return new ChunkedResult(pieces, taken -> taken);
     }
 
-    static ChunkedResult map(Stream<? extends Map.Entry<String, ?>> entries) {
+    /** Creates a field that maps keys to lists. The lists of equal keys are concatenated. */
+    static ChunkedResult map(Stream<? extends Map.Entry<String, ? extends List<?>>> entries) {
         return new ChunkedResult(entries, ChunkedResult::map);
     }
 
@@ -102,10 +103,10 @@ public final class ChunkedResult {
     }
 
     private static Object map(List<Object> taken) {
-        Map<Object, Object> map = new LinkedHashMap<>();
+        Map<Object, List<Object>> map = new LinkedHashMap<>();
         for (Object piece : taken) {
             Map.Entry<?, ?> entry = (Map.Entry<?, ?>) piece;
-            map.put(entry.getKey(), entry.getValue());
+            map.computeIfAbsent(entry.getKey(), unused -> new ArrayList<>()).addAll((List<?>) entry.getValue());
         }
         return map;
     }

@@ -98,8 +98,16 @@ final class ClientCommands {
                 .put(
                         "session_id_to_ephemeral_paths",
                         ChunkedResult.map(facts.ephemeralOwners().stream()
-                                .map(owner -> Map.entry(owner.toString(), facts.ephemerals(owner)))))
+                                .map(owner -> Map.entry(owner.toString(), masked(facts.ephemerals(owner), context)))))
                 .answer();
+    }
+
+    /** Masks no more paths than the response can hold, which still truncates a longer list. */
+    private static List<String> masked(List<String> paths, CommandContext context) {
+        return paths.stream()
+                .limit(ChunkedResult.PIECES_MAX)
+                .map(context.pathMask())
+                .toList();
     }
 
     static CommandAnswer watchTotals(CommandContext context) {
@@ -117,7 +125,8 @@ final class ClientCommands {
                         "session_id_to_watched_paths",
                         ChunkedResult.map(context.facts()
                                 .watchesBySession()
-                                .map(each -> Map.entry(Long.toString(each.sessionId()), each.paths()))))
+                                .map(each ->
+                                        Map.entry(Long.toString(each.sessionId()), masked(each.paths(), context)))))
                 .answer();
     }
 
@@ -125,8 +134,9 @@ final class ClientCommands {
         return new ResponseFields()
                 .put(
                         "path_to_session_ids",
-                        ChunkedResult.map(
-                                context.facts().watchesByPath().map(each -> Map.entry(each.path(), each.sessionIds()))))
+                        ChunkedResult.map(context.facts()
+                                .watchesByPath()
+                                .map(each -> Map.entry(context.pathMask().apply(each.path()), each.sessionIds()))))
                 .answer();
     }
 }

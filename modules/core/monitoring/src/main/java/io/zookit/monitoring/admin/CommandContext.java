@@ -5,6 +5,7 @@ import io.zookit.monitoring.fourletter.ServerFacts;
 import io.zookit.spi.consensus.ObserverFacts;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The context of an admin command: the inputs from which its response is computed.
@@ -14,10 +15,12 @@ import java.util.Map;
  * @param process process information that requires no file access
  * @param observers the observer statistics; empty unless the command needs them
  * @param parameters the request parameters by name
+ * @param pathMask hides the names that the caller may not list; every path in a response must pass through it
  */
 public record CommandContext(
         ServerFacts facts,
         RuntimeFacts runtime,
         ProcessFacts process,
         List<ObserverFacts> observers,
-        Map<String, String> parameters) {}
+        Map<String, String> parameters,
+        UnaryOperator<String> pathMask) {}

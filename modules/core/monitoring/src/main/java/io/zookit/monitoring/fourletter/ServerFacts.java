@@ -1,5 +1,6 @@
 package io.zookit.monitoring.fourletter;
 
+import io.zookit.model.Id;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
 import io.zookit.wire.Wait;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -138,8 +140,11 @@ public interface ServerFacts {
     /** Returns the current time on the monotonic clock. Thread-safe. */
     long nowNanos();
 
-    /** Returns the response to the admin command {@code top}. */
-    CommandAnswer top(Map<String, String> parameters);
+    /** Returns the response to the admin command {@code top}, with the mask applied to its paths. */
+    CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask);
+
+    /** Returns a function that hides the names in a path that a caller may not list. It serves one response. */
+    UnaryOperator<String> pathMask(List<Id> identities);
 
     /** Resets the statistics that {@code srvr} and {@code mntr} report. */
     void resetServer();

@@ -51,7 +51,8 @@ class AdminCommandsTest {
                 new ProcessFacts("tickTime=2000\n", Map.of("java.version", "17"), "127.0.0.1:2181", 2281);
         AdminCommand command = Objects.requireNonNull(commands.find(name), name);
         return ChunkedResult.completed(
-                command.answer(new CommandContext(facts, runtime, process, observers, parameters)),
+                command.answer(
+                        new CommandContext(facts, runtime, process, observers, parameters, facts.pathMask(List.of()))),
                 BooleanSupplier::getAsBoolean);
     }
 
@@ -201,6 +202,13 @@ class AdminCommandsTest {
         assertEquals("{/a=[]}", String.valueOf(answer.facts().get("path_to_session_ids")));
         facts.byPath = List.of(new PathWatches("/a", List.of(1L, -1L)));
         assertEquals("{path_to_session_ids={/a=[1, -1]}}", facts("wchp").toString());
+    }
+
+    @Test
+    void theWatchersOfMaskedPathsAreListedTogether() {
+        facts.byPath = List.of(new PathWatches("/private/a", List.of(1L)), new PathWatches("/private/b", List.of(2L)));
+        assertEquals(
+                "{path_to_session_ids={/private/...=[1, 2]}}", facts("wchp").toString());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.zookit.monitoring.fourletter;
 
+import io.zookit.model.Id;
 import io.zookit.monitoring.admin.ResponseFields;
 import io.zookit.spi.metrics.CommandAnswer;
 import io.zookit.status.MemberStatus;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -200,7 +202,12 @@ public final class FixedFacts implements ServerFacts {
     }
 
     @Override
-    public CommandAnswer top(Map<String, String> parameters) {
+    public CommandAnswer top(Map<String, String> parameters, UnaryOperator<String> pathMask) {
         return new ResponseFields().answer();
+    }
+
+    @Override
+    public UnaryOperator<String> pathMask(List<Id> identities) {
+        return path -> path.replaceAll("^/private/.*", "/private/...");
     }
 }

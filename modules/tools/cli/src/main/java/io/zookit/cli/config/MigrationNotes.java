@@ -116,9 +116,7 @@ final class MigrationNotes {
 
     private void addVersion310Notes() {
         if (!MonitoringKey.ADMIN_ENABLE_SERVER.isSet(config)) {
-            add(
-                    " 3.10",
-                    "the admin server runs by default, and gives a snapshot to whoever the root's ACL admits. To keep it off, set admin.enableServer=false");
+            add(" 3.10", "the admin server runs by default. To keep it off, set admin.enableServer=false");
         }
         if (!BasicKey.ZNODE_CONTAINER_MAX_NEVER_USED_INTERVAL_MS.isSet(config)) {
             add(

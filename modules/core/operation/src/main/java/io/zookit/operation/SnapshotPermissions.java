@@ -1,0 +1,80 @@
+package io.zookit.operation;
+
+import io.zookit.model.Acl;
+import io.zookit.model.Id;
+import io.zookit.model.Permissions;
+import io.zookit.model.Txn;
+import io.zookit.model.ZnodePath;
+import io.zookit.tree.DataTree;
+import io.zookit.tree.PendingTree;
+import io.zookit.tree.PendingZnode;
+import io.zookit.tree.Znode;
+import java.util.List;
+
+/**
+ * Decides which znodes the ACLs let a caller download in a snapshot, or replace in a restore. The authorization plugins consent separately, through
+ * {@link AccessControl#allowsFullAccess}. Immutable and thread-safe.
+ */
+public final class SnapshotPermissions {
+    private final AccessControl access;
+    private final List<Id> identities;
+
+    public SnapshotPermissions(AccessControl access, List<Id> identities) {
+        this.access = access;
+        this.identities = identities;
+    }
+
+    /** Returns whether {@code getData} and {@code getACL} would give the caller all that a snapshot holds of a znode with this ACL. */
+    public boolean mayDownload(List<Acl> acl) {
+        return grants(acl, Permissions.READ)
+                && (grants(acl, Permissions.ADMIN) || acl.stream().noneMatch(GetAclOperation::hasPasswordHash));
+    }
+
+    /** Returns whether the caller has all permissions on a znode with this ACL. */
+    public boolean mayReplace(List<Acl> acl) {
+        for (int permission = 1; permission <= Permissions.ALL; permission <<= 1) {
+            if (!grants(acl, permission)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Returns whether a restore may propose a transaction. Call on the state thread.
+     *
+     * @param snapshot the tree that is being restored
+     */
+    public boolean mayPropose(Txn txn, PendingTree pending, DataTree snapshot) {
+        if (txn instanceof Txn.Create create) {
+            return mayChange(ZnodePath.parent(create.path()), pending, snapshot);
+        } else if (txn instanceof Txn.Delete delete) {
+            return mayChange(ZnodePath.parent(delete.path()), pending, snapshot)
+                    && mayChange(delete.path(), pending, snapshot);
+        } else if (txn instanceof Txn.SetData set) {
+            return mayChange(set.path(), pending, snapshot);
+        }
+        return txn instanceof Txn.SetAcl set && mayChange(set.path(), pending, snapshot);
+    }
+
+    private boolean mayChange(String path, PendingTree pending, DataTree snapshot) {
+        PendingZnode live = pending.find(path);
+        if (live == null || mayReplace(live.acl())) {
+            return true;
+        }
+        // An ACL that the restore itself has set must not keep it from completing that subtree.
+        Znode restored = snapshot.find(path);
+        return restored != null && restored.acl().equals(live.acl());
+    }
+
+    /** Leaves out the entries whose scheme has a matcher, because they may grant the permission for some paths only. */
+    private boolean grants(List<Acl> acl, int permission) {
+        if (access.isOpen(acl) || AccessControl.isSuper(identities)) {
+            return true;
+        }
+        List<Acl> unconditional = acl.stream()
+                .filter(entry -> access.matcher(entry.id().scheme()) == null)
+                .toList();
+        return !unconditional.isEmpty() && access.singleCheck().aclAllows(unconditional, permission, identities);
+    }
+}
