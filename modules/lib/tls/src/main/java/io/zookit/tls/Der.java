@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One ASN.1 element in DER. Supports the subset that private keys and revocation lists use: one-byte tags and definite lengths. Immutable. */
+/**
+ * One ASN.1 element in DER, with a one-byte tag. It may also have the indefinite length of BER, with which programs stream PKCS#7 structures.
+ * Immutable.
+ */
 final class Der {
     static final int INTEGER = 0x02;
     static final int OCTET_STRING = 0x04;
@@ -17,10 +20,13 @@ final class Der {
     static final int SEQUENCE = 0x30;
 
     private static final int CONSTRUCTED = 0x20;
+    private static final int INDEFINITE_LENGTH = 0x80;
+    private static final int INDEFINITE_DEPTH_MAX = 16;
 
     private final byte[] source;
     private final int start;
     private final int contentStart;
+    private final int contentEnd;
     private final int end;
 
     /** Receives an element. */
@@ -28,15 +34,17 @@ final class Der {
         void accept(Der element) throws IOException;
     }
 
-    private Der(byte[] source, int start, int limit) throws IOException {
+    /** @param depth the number of enclosing elements whose ends are still being searched for */
+    private Der(byte[] source, int start, int limit, int depth) throws IOException {
         if (limit - start < 2) {
             throw truncated();
         }
-        // A value below 0x80 is the length itself. 0x80 means an indefinite length, and 0x80 + n announces n length
-        // bytes.
+        // A value below 0x80 is the length itself, and 0x80 + n announces n length bytes.
         int lengthOctet = source[start + 1] & 0xff;
-        int lengthBytes = lengthOctet < 0x80 ? 0 : lengthOctet - 0x80;
-        if (lengthOctet == 0x80 || lengthBytes > Integer.BYTES) {
+        int lengthBytes = Math.max(0, lengthOctet - INDEFINITE_LENGTH);
+        boolean indefinite = lengthOctet == INDEFINITE_LENGTH;
+        if (lengthBytes > Integer.BYTES
+                || (indefinite && ((source[start] & CONSTRUCTED) == 0 || depth == INDEFINITE_DEPTH_MAX))) {
             throw new IOException("invalid DER length");
         }
         this.source = source;
@@ -45,21 +53,32 @@ final class Der {
         if (contentStart > limit) {
             throw truncated();
         }
+        if (indefinite) {
+            // Two zero bytes follow the last child.
+            int next = contentStart;
+            while (limit - next < 2 || source[next] != 0 || source[next + 1] != 0) {
+                next = new Der(source, next, limit, depth + 1).end;
+            }
+            this.contentEnd = next;
+            this.end = next + 2;
+            return;
+        }
         long length = lengthBytes == 0 ? lengthOctet : new BigInteger(1, source, start + 2, lengthBytes).longValue();
         if (length > limit - contentStart) {
             throw truncated();
         }
-        this.end = contentStart + (int) length;
+        this.contentEnd = contentStart + (int) length;
+        this.end = contentEnd;
     }
 
     /** Parses the element that starts at an offset. */
     static Der at(byte[] source, int offset) throws IOException {
-        return new Der(source, offset, source.length);
+        return new Der(source, offset, source.length, 0);
     }
 
     /** Parses a SEQUENCE that spans the whole array. */
     static Der sequence(byte[] encoded) throws IOException {
-        Der element = new Der(encoded, 0, encoded.length).expect(SEQUENCE);
+        Der element = at(encoded, 0).expect(SEQUENCE);
         if (element.end != encoded.length) {
             throw new IOException("data after the end of the DER structure");
         }
@@ -109,8 +128,8 @@ final class Der {
             expect(SEQUENCE);
         }
         int next = contentStart;
-        while (next < end) {
-            Der child = new Der(source, next, end);
+        while (next < contentEnd) {
+            Der child = new Der(source, next, contentEnd, 0);
             visitor.accept(child);
             next = child.end;
         }
@@ -173,7 +192,7 @@ final class Der {
 
     private byte[] content(int tag) throws IOException {
         expect(tag);
-        return Arrays.copyOfRange(source, contentStart, end);
+        return Arrays.copyOfRange(source, contentStart, contentEnd);
     }
 
     private Der expect(int tag) throws IOException {

@@ -140,7 +140,7 @@ final class RevocationFileReader {
         try {
             List<RevocationList> lists = new ArrayList<>();
             int offset = 0;
-            // No text has this second byte, which starts a length above 127.
+            // No text has this second byte, which starts a length that is indefinite or above 127.
             while (offset + 1 < bytes.length && bytes[offset] == Der.SEQUENCE && bytes[offset + 1] < 0) {
                 Der element = Der.at(bytes, offset);
                 add(element, lists);

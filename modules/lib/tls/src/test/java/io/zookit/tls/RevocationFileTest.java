@@ -142,9 +142,18 @@ class RevocationFileTest {
                 null,
                 new DERSet(CertificateList.getInstance(toDer(otherCrl))),
                 new DERSet());
-        byte[] pkcs7 = new ContentInfo(PKCSObjectIdentifiers.signedData, bundle).getEncoded("DER");
-        assertRevokesBothCertificates(latin1(pkcs7) + rootCrl);
-        assertRevokesBothCertificates(rootCrl + KeyFiles.pem("PKCS7", pkcs7));
+        for (String encoding : List.of("DER", "BER")) {
+            byte[] pkcs7 = new ContentInfo(PKCSObjectIdentifiers.signedData, bundle).getEncoded(encoding);
+            assertEquals(
+                    encoding.equals("BER"), pkcs7[1] == (byte) 0x80, "only a streamed file has an indefinite length");
+            assertRevokesBothCertificates(latin1(pkcs7) + rootCrl);
+            assertRevokesBothCertificates(rootCrl + KeyFiles.pem("PKCS7", pkcs7));
+            for (int length = 1; length < pkcs7.length; length++) {
+                String truncated = latin1(pkcs7).substring(0, length);
+                assertThrows(StoreException.class, () -> read(truncated));
+            }
+        }
+        assertThrows(StoreException.class, () -> read("0\u0080".repeat(100_000)));
     }
 
     private void assertRevokesBothCertificates(String content) throws Exception {
