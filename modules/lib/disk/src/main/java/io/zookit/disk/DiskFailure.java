@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 
-/** Converts an I/O error into an exception whose message gives the operation, the file and, if known, a remedy. */
+/** Converts an I/O error into an exception whose message gives the operation, the file and the cause. */
 public final class DiskFailure {
     private DiskFailure() {}
 
@@ -36,9 +36,6 @@ public final class DiskFailure {
         }
         String message = String.valueOf(cause.getMessage());
         String kind = cause.getClass().getSimpleName();
-        String reason = kind.equals("IOException") ? message : kind + " " + message;
-        return message.contains("No space left") || message.contains("quota exceeded")
-                ? reason + "; free space on its volume"
-                : reason;
+        return kind.equals("IOException") ? message : kind + " " + message;
     }
 }

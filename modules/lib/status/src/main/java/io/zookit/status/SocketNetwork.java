@@ -36,6 +36,9 @@ public final class SocketNetwork implements Network {
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
     private static final int CHUNK_BYTES = 8 << 10;
 
+    /** The shortest connect timeout that Linux can be configured for. */
+    private static final long SYSTEM_TIMEOUT_NANOS_MIN = TimeUnit.SECONDS.toNanos(3);
+
     private final @Nullable SSLSocketFactory tls;
     private final int timeoutMillis;
     private final Function<Endpoint, String> certifiedNames;
@@ -176,17 +179,18 @@ public final class SocketNetwork implements Network {
     }
 
     private void connect(Socket socket, InetSocketAddress server) throws ProbeException {
+        long startNanos = System.nanoTime();
         try {
             socket.connect(server, timeoutMillis);
         } catch (SocketTimeoutException silent) {
             throw new ProbeException(Kind.NO_CONNECTION, "no connection within " + timeoutMillis + " ms");
         } catch (IOException failure) {
-            String message = String.valueOf(failure.getMessage());
+            // Java has one exception type for a refusal and for a timeout of the operating system.
             boolean refused =
-                    failure instanceof ConnectException && !message.matches("(?i).*(timed out|unreachable).*");
+                    failure instanceof ConnectException && System.nanoTime() - startNanos < SYSTEM_TIMEOUT_NANOS_MIN;
             throw refused
                     ? new ProbeException(Kind.REFUSED, "connection refused")
-                    : new ProbeException(Kind.NO_CONNECTION, message);
+                    : new ProbeException(Kind.NO_CONNECTION, String.valueOf(failure.getMessage()));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.zookit.tls;
 
+import java.io.IOException;
+import java.net.SocketException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -74,16 +76,18 @@ public final class HandshakeFailure {
                 return peer + "'s certificate was revoked";
             }
         }
-        String rootMessage = String.valueOf(causes.get(causes.size() - 1).getMessage());
         String messages = causes.stream()
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .reduce("", (before, next) -> before + "\n" + next)
                 .toLowerCase(Locale.ROOT);
-        return diagnoseByMessage(messages, peer, self, prefix) + " (" + rootMessage + ")";
+        Throwable root = causes.get(causes.size() - 1);
+        // A reset or a broken pipe. Its text comes from the operating system, and depends on the locale.
+        boolean isBroken = root instanceof SocketException || root.getClass() == IOException.class;
+        return diagnoseByMessage(messages, isBroken, peer, self, prefix) + " (" + root.getMessage() + ")";
     }
 
-    /** Recognizes known causes by the message text of the JDK or BoringSSL, the only indication available. */
-    private static String diagnoseByMessage(String text, String peer, String self, String prefix) {
+    /** Recognizes known causes by the message text of the JDK or BoringSSL, which is the only indication, and is never translated. */
+    private static String diagnoseByMessage(String text, boolean isBroken, String peer, String self, String prefix) {
         if (text.contains("empty client certificate chain") || text.contains("peer_did_not_return_a_certificate")) {
             return peer + " presented no certificate from a CA in " + prefix
                     + "trustStore.location; configure one, or set " + prefix + "clientAuth=want";
@@ -129,13 +133,9 @@ public final class HandshakeFailure {
         if (text.contains("no cipher suites in common") || text.contains("no_shared_cipher")) {
             return peer + " offers no enabled cipher suite; see " + prefix + "ciphersuites";
         }
-        if (Stream.of(
-                        "unrecognized ssl message",
-                        "remote host terminated",
-                        "remote host closed",
-                        "connection reset",
-                        "broken pipe")
-                .anyMatch(text::contains)) {
+        if (isBroken
+                || Stream.of("unrecognized ssl message", "remote host terminated", "remote host closed")
+                        .anyMatch(text::contains)) {
             return peer + " ended the handshake; check that the peer uses TLS, and see the peer's log";
         }
         return "the handshake failed";

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,17 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MessageRulesTest {
     /** The classes that convert a text into a typed value, because its source offers nothing else. */
     private static final Set<String> TEXT_PARSERS = Set.of(
-            // The JDK reports an error of the operating system only as text.
-            "disk.DiskFailure",
-            "spi.storage.DirectorySync",
-            "spi.storage.UnreadableStorageException",
-            "status.SocketNetwork",
-            "transport.netty.BindFailure",
-            // The JDK and BoringSSL have one exception type for many causes.
+            // The JDK and BoringSSL have one exception type for many causes. They do not translate these texts.
             "kernel.loading.ClassVersionErrors",
             "sasl.KerberosLogin",
             "sasl.LoginSection",
             "sasl.SaslFailure",
+            "status.SocketNetwork",
             "tls.HandshakeFailure",
             "tls.Stores",
             // The text comes from another process, which may be ZooKeeper or an earlier release.
@@ -41,22 +38,62 @@ class MessageRulesTest {
             "gateway.GatewayFile",
             "spi.Setting");
 
+    /** The classes that need an errno, which Java exposes only as text. They obtain its translation from a call that fails in the same way. */
+    private static final Set<String> ERRNO_PARSERS =
+            Set.of("spi.storage.DirectorySync", "spi.storage.UnreadableStorageException");
+
+    /** Distinctive parts of the C library's error messages. */
+    private static final Pattern SYSTEM_ERROR =
+            Pattern.compile("(?i)in use|cannot assign|connection re(set|fused)|broken pipe|timed out"
+                    + "|unreachable|no route|no space|quota exceeded|ermission denied|not permitted|no such file|open files|input/output"
+                    + "|read-only file|not supported|invalid argument");
+
     /** Reason: rewording a message must not change behavior. Carry the fact as an enum, a field or an exception type. */
     @Test
     @Tag("slow")
     void onlyTheListedParsersSearchMessages() {
+        Map<String, String> found = MessageSearches.find(sources());
+        Set<String> listed = new TreeSet<>(TEXT_PARSERS);
+        listed.addAll(ERRNO_PARSERS);
+        Set<String> obsolete = new TreeSet<>(listed);
+        obsolete.removeAll(found.keySet());
+        found.keySet().removeAll(listed);
+        assertEquals(Map.of(), found, "These classes search a message");
+        assertEquals(Set.of(), obsolete, "These classes no longer need an exception");
+    }
+
+    /** Reason: the C library translates its messages. Use the type of the exception, or test the suspected cause. */
+    @Test
+    @Tag("slow")
+    void noParserSearchesForATextOfTheOperatingSystem() {
+        Map<String, String> sources = sources();
+        for (String parser : TEXT_PARSERS) {
+            assertEquals(
+                    List.of(),
+                    MessageSearches.searchedLiterals(sources.getOrDefault(parser, ""))
+                            .filter(SYSTEM_ERROR.asPredicate())
+                            .toList(),
+                    parser);
+        }
+    }
+
+    @Test
+    void theSearchedLiteralsAreFound() {
+        String code =
+                "a.contains(\"one\"); log(\"two\"); b.matches(\"(three)\"); Stream.of(\"four\",\n\"five\").anyMatch(c::contains);";
+        assertEquals(
+                List.of("\"one\"", "\"(three)\"", "\"four\"", "\"five\""),
+                MessageSearches.searchedLiterals(code).toList());
+    }
+
+    private static Map<String, String> sources() {
         Map<String, String> sources = new HashMap<>();
         for (SourceModule module : SourceTree.here().all()) {
             if (!module.group().equals("testing")) {
                 module.sources().forEach(file -> sources.put(className(module, file), SourceTree.textOf(file)));
             }
         }
-        Map<String, String> found = MessageSearches.find(sources);
-        Set<String> obsolete = new TreeSet<>(TEXT_PARSERS);
-        obsolete.removeAll(found.keySet());
-        found.keySet().removeAll(TEXT_PARSERS);
-        assertEquals(Map.of(), found, "These classes search a message");
-        assertEquals(Set.of(), obsolete, "These classes no longer need an exception");
+        return sources;
     }
 
     @ParameterizedTest
@@ -69,6 +106,8 @@ class MessageRulesTest {
                 "String why = String.valueOf(failure.getMessage()); why.matches(form);",
                 "FORM.matcher(failure.getMessage()).find()",
                 "catch (IOException failure) { failure.toString().contains(key); }",
+                "Stream.of(\"reset\").anyMatch(String.valueOf(failure.getMessage())::contains)",
+                "Stream.of(\"reset\", \"broken pipe\").anyMatch(text::contains)",
                 "line.startsWith(\"NOTE unlike\")",
                 "String GONE = \"is gone\"; text.contains(GONE);",
                 "text.endsWith(Messages.REVOKED)",

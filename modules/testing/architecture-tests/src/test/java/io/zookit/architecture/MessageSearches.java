@@ -28,6 +28,11 @@ final class MessageSearches {
     private static final String EQUALS = "equals(?:IgnoreCase)?";
     private static final String MESSAGE = "\\b(?:getMessage|getLocalizedMessage|message|detail)\\(\\)";
 
+    /** The end of {@code Stream.of("a", "b").anyMatch(text::contains)}, after one of its literals. */
+    private static final String ANY_MATCH = "(?:,\\s*" + LITERAL + ")*\\)\\s*\\.\\w+Match\\([^;:]*::" + SEARCH;
+
+    private static final Pattern SEARCHED_LITERAL = Pattern.compile("\\.(?:" + SEARCH + "|" + EQUALS
+            + "|compile)\\(\\s*(" + LITERAL + ")|(" + LITERAL + ")(?=" + ANY_MATCH + ")");
     private static final Pattern PHRASE_CONSTANT = Pattern.compile("String ([A-Z_]+) =\\s*" + PHRASE);
     private static final Pattern MESSAGE_VARIABLE = Pattern.compile("String (\\w+) =[^;]*?" + MESSAGE);
     private static final Pattern THROWABLE_VARIABLE = Pattern.compile("\\w*(?:Exception|Error|Throwable) ([a-z]\\w*)");
@@ -57,6 +62,14 @@ final class MessageSearches {
         return found;
     }
 
+    /** Returns the string literals that the code searches for, with their quotes. */
+    static Stream<String> searchedLiterals(String text) {
+        return SEARCHED_LITERAL
+                .matcher(withoutComments(text))
+                .results()
+                .map(each -> each.group(each.group(1) == null ? 2 : 1));
+    }
+
     private static Stream<String> searchesInMessages(String code) {
         if (!Stream.of("essage", "detail()", "Exception", "Error", "Throwable").anyMatch(code::contains)) {
             return Stream.empty();
@@ -66,6 +79,7 @@ final class MessageSearches {
         String receiver = message + "\\)?(?:\\s*\\.(?:toLowerCase|strip|trim)\\([\\w.]*\\))*\\s*\\.";
         return Stream.of(
                 receiver + "(?:" + SEARCH + "\\(|" + EQUALS + "\\([\"A-Z])",
+                message + "\\)?::" + SEARCH,
                 "\\.matcher\\((?:String\\.valueOf\\()?[\\w.]*?" + message + "\\)");
     }
 
@@ -73,6 +87,7 @@ final class MessageSearches {
         String phrase = "(?:" + PHRASE + "|" + anyOf(constants) + ")";
         return Stream.of(
                 "\\.(?:" + SEARCH + "|" + EQUALS + ")\\(\\s*" + phrase,
+                PHRASE + "[^\"\\n]*\"" + ANY_MATCH,
                 phrase + "(?:[^\"\\n]*\")?\\." + EQUALS + "\\(");
     }
 

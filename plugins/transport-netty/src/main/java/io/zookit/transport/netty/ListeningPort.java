@@ -45,7 +45,7 @@ final class ListeningPort {
             listening = bind(bootstrap, address);
             before.close().awaitUninterruptibly();
         } catch (TransportException failure) {
-            if (!BindFailure.isInUse(failure.getCause()) || !overlaps(old, address)) {
+            if (!BindFailure.isCausedByPort(address) || !overlaps(old, address)) {
                 throw failure;
             }
             before.close().awaitUninterruptibly();
@@ -92,7 +92,7 @@ final class ListeningPort {
             try {
                 return bind(bootstrap, address);
             } catch (TransportException notYet) {
-                if (!BindFailure.isInUse(notYet.getCause())) {
+                if (!BindFailure.isCausedByPort(address)) {
                     throw notYet;
                 }
                 LOG.debug("The port is still in use; retrying: {}", notYet.getMessage());

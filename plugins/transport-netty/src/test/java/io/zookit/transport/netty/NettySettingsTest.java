@@ -11,6 +11,7 @@ import io.zookit.spi.Settings;
 import io.zookit.spi.transport.TransportProvider;
 import io.zookit.tck.PluginUnderTest;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -75,14 +76,17 @@ class NettySettingsTest {
                 "Cannot listen on zoo1:2181: the host name cannot be resolved."
                         + " Correct clientPortAddress or the DNS configuration.",
                 BindFailure.message(address, new BindException("whatever")));
-        InetSocketAddress port = new InetSocketAddress(2181);
-        assertTrue(BindFailure.message(port, new BindException("Address already in use"))
-                .contains("0.0.0.0:2181: the port is in use. Stop"));
-        assertTrue(BindFailure.message(port, new BindException("Permission denied"))
-                .contains("above 1023"));
-        assertTrue(BindFailure.message(port, new BindException("Cannot assign requested address"))
+        BindException translated = new BindException("Keine Angabe");
+        InetAddress local = InetAddress.getLoopbackAddress();
+        assertTrue(BindFailure.message(new InetSocketAddress(local, 2181), translated)
+                .contains(":2181: the port is in use. Stop"));
+        assertTrue(BindFailure.message(new InetSocketAddress(local, 81), translated)
+                .contains("Keine Angabe. Choose a port above 1023"));
+        // This address is reserved for documentation, so no machine has it.
+        assertTrue(BindFailure.message(new InetSocketAddress("192.0.2.1", 2181), translated)
                 .contains("does not belong to this machine"));
-        assertTrue(BindFailure.message(port, new BindException("odd")).contains("odd. Check clientPort"));
+        assertTrue(BindFailure.message(new InetSocketAddress(local, 0), translated)
+                .contains("Keine Angabe. Check clientPort"));
     }
 
     private static Setting declared(String name) {

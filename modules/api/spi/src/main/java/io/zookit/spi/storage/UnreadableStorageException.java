@@ -1,6 +1,7 @@
 package io.zookit.spi.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -35,10 +36,22 @@ public final class UnreadableStorageException extends StorageException {
                 return true;
             }
         }
-        // A native storage engine passes an errno on in its own exception. These are the texts of EIO in glibc and in
-        // musl.
+        // A native storage engine passes an errno on in its own exception, with the English or the translated text of
+        // EIO.
         String text = String.valueOf(failure.getMessage());
-        return text.contains("Input/output error") || text.contains("I/O error");
+        return text.contains("Input/output error")
+                || text.contains("I/O error")
+                || (!(failure instanceof FileSystemException) && hasTranslatedError(text));
+    }
+
+    /** Compares a text with that of a harmless call that fails with EIO on Linux: a read at the null address. */
+    private static boolean hasTranslatedError(String text) {
+        try (InputStream memory = Files.newInputStream(Path.of("/proc/self/mem"))) {
+            var unused = memory.read();
+            return false;
+        } catch (IOException probe) {
+            return isFailedRead(probe) && text.contains(String.valueOf(probe.getMessage()));
+        }
     }
 
     /**
