@@ -234,16 +234,18 @@ final class Requests {
                 .toList();
     }
 
-    /** Creates a znode and its missing ancestors: as containers, or as persistent znodes if the server has no containers. */
+    /** Creates a znode and its missing ancestors. They are containers, unless the server has none, or {@link ParentMode} must preserve their ACL. */
     void ensure(String path) {
         ensure(path, InheritedAcl.Use.PARENT);
     }
 
     void ensure(String path, InheritedAcl.Use use) {
         while (!exists(path)) {
-            ensure(ZnodePath.parent(path));
+            String parent = ZnodePath.parent(path);
+            ensure(parent);
+            CreateMode mode = acl == null ? CreateMode.CONTAINER : ParentMode.below(parent, acl, client, this);
             try {
-                create(path, CreateMode.CONTAINER, use);
+                create(path, mode, use);
             } catch (ClientException failure) {
                 if (failure.code() != ErrorCode.UNIMPLEMENTED) {
                     throw failure;

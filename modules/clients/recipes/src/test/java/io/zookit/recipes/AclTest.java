@@ -19,8 +19,11 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +45,7 @@ class AclTest {
 
     @BeforeEach
     void start() {
-        server = new LocalServer(directory);
+        server = new LocalServer(directory, Map.of("znode.container.checkIntervalMs", "20"));
         app = Client.connect(ClientOptions.of(server.connectString()));
         other = Client.connect(ClientOptions.of(server.connectString()));
         app.blocking().authenticate("digest", "app:secret".getBytes(UTF_8));
@@ -105,6 +108,28 @@ class AclTest {
     @Test
     void aChosenAclAppliesToEveryZnode() throws Exception {
         useEveryRecipe(List.of(grant("app", Permissions.ALL)));
+    }
+
+    /** A participant without an ACL would create a removed container again, with the ACL of the znode above it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aParentIsAContainerOnlyIfItWouldInheritItsProtection(boolean byCreator) throws Exception {
+        List<Acl> acl = byCreator ? Acl.CREATOR_ALL : List.of(grant("app", WITHOUT_ADMIN));
+        List<Acl> team = List.of(grant("app", Permissions.ALL), grant("other", Permissions.ALL));
+        Client.await(app.create("/team", null, CreateMode.PERSISTENT, team, 0));
+        Lock.exclusive(app, "/team/lock", acl).close();
+        new WorkQueue(app, "/queue", acl).put(null);
+        assertTrue(new WorkQueue(app, "/queue").take().done());
+
+        Lock inner = Lock.exclusive(app, "/app/locks/one", acl);
+        CompletableFuture<Object> removed = new CompletableFuture<>();
+        Client.await(app.stat("/app/locks", removed::complete));
+        inner.close();
+        removed.get(60, TimeUnit.SECONDS);
+
+        for (String path : List.of("/team/lock", "/queue", "/app")) {
+            assertTrue(countPrivate(path) > 0, path);
+        }
     }
 
     @ParameterizedTest
