@@ -3,7 +3,7 @@
 #
 # Builds a distribution from this one with exactly the plugins in LIST, and checks that a server would start with them.
 #
-#   --config DIR   the files for conf/. By default, this installation's files get the lines that select the listed plugins
+#   --config DIR   the files for conf/. By default, it has only logback.xml and the samples, which get the lines that select the plugins
 #   --runtime      adds a Java runtime for this operating system and processor, built by jlink from the JDK in JAVA_HOME or the PATH
 #
 # LIST has one plugin per line, such as storage-mapdb; # starts a comment, and lists/ has examples. In a line of the form group:artifact:version,

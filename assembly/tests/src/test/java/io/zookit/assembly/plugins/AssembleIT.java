@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -305,6 +306,7 @@ class AssembleIT {
     void anUnsafeSelectionIsNotImplied(String storages, String settings, String reason) throws Exception {
         Path conf = directory.resolve("conf");
         ZooCfg.write(conf, 2181, settings.split(" ", -1));
+        Files.move(conf.resolve("zoo.cfg"), conf.resolve("zoo_sample.cfg"));
         Files.writeString(
                 directory.resolve("my.list"),
                 ("transport-netty consensus-single auth-world session-buckets " + storages).replace(' ', '\n'));
@@ -315,6 +317,27 @@ class AssembleIT {
         }
         try (Running run = Running.start(directory, Map.of("ZOOCFGDIR", conf.toString()), command)) {
             assertRefused(run, reason);
+        }
+    }
+
+    @Test
+    void withoutAConfigurationNoSecretOfTheInstallationIsCopied() throws Exception {
+        Path conf = directory.resolve("conf");
+        ZooCfg.write(conf, 2181, "plugin.auth=world", "ssl.keyStore.password=hidden", "auth.own.token=hidden");
+        Files.writeString(conf.resolve("tls.key"), "hidden");
+        Path sample = Files.copy(conf.resolve("zoo.cfg"), conf.resolve("zoo_sample.cfg"));
+        Files.write(
+                directory.resolve("my.list"),
+                Stream.concat(SMALL.stream(), Stream.of("auth-digest")).toList());
+        List<String> command = List.of(Distribution.built().directory() + "/bin/zkAssemble.sh", "my.list", "made");
+        Map<String, String> environment = Map.of("ZOOCFGDIR", conf.toString());
+        ToolRun.of(directory, environment, command).expect(2, "zoo_sample.cfg sets ssl.keyStore.password");
+
+        Files.delete(sample);
+        ToolRun.of(directory, environment, command).expect(0, "not copied from " + conf + ": tls.key, zoo.cfg");
+        assertEquals(List.of("plugin.auth=world", "plugin.storage=memory"), selection("made"));
+        for (Path file : Distribution.list(directory.resolve("made/conf"))) {
+            assertFalse(Files.readString(file).contains("=hidden") || file.endsWith("tls.key"), file::toString);
         }
     }
 

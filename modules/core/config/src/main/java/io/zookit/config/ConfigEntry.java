@@ -74,7 +74,7 @@ public record ConfigEntry(String key, String value, Origin origin) {
     }
 
     /** Returns whether the name of the key or the form of the value indicates a secret. */
-    boolean isSecret() {
+    public boolean isSecret() {
         return isNameOfSecret(key) || EMBEDDED_CREDENTIALS.matcher(value).find();
     }
 

@@ -51,7 +51,11 @@ public record PluginConfig(Path source, Map<String, String> entries) {
      * @throws IOException if its configuration is unreadable, because that file may select encryption or a policy
      */
     public static PluginConfig of(Path home, Map<String, String> properties) throws IOException {
-        Path source = sourceIn(home);
+        return from(sourceIn(home), properties);
+    }
+
+    /** Like {@link #of}, for a configuration file anywhere. */
+    public static PluginConfig from(Path source, Map<String, String> properties) throws IOException {
         Config config = Config.read(List.of(source.toString()), properties);
         for (Problem problem : config.problems()) {
             if (problem.isError() && problem.isAbout(source) && !Files.notExists(source)) {

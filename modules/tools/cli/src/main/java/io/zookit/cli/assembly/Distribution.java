@@ -24,13 +24,12 @@ record Distribution(Path directory) {
     private static final String SAMPLE = "zoo_sample.cfg";
     private static final String PRODUCTION = "zoo_production.cfg";
 
+    /** The files that a release has in {@code conf}. The others belong to an installation, and include its keys. */
+    static final List<String> SHIPPED_CONFIG = List.of("logback.xml", SAMPLE, PRODUCTION);
+
     /** Whatever else an installation has, such as data and logs, is not copied. */
     private static final List<String> CONTENT = List.of(
-            "bin",
             "lib",
-            "conf/logback.xml",
-            "conf/" + SAMPLE,
-            "conf/" + PRODUCTION,
             "docs",
             "deploy",
             "image",
@@ -43,14 +42,28 @@ record Distribution(Path directory) {
             "ARCHITECTURE.md",
             "CHANGELOG.md");
 
-    void copy(Path home, Path plugins, Path config) throws IOException {
+    void copy(Path home, Path plugins) throws IOException {
+        // A script that was run from bin may have created data or keys in a directory there.
+        for (Path script : Directories.list(home.resolve("bin"))) {
+            if (!Files.isDirectory(script)) {
+                PluginFiles.copy(script, directory.resolve("bin").resolve(script.getFileName()));
+            }
+        }
         for (String part : CONTENT) {
             if (Files.exists(home.resolve(part))) {
                 PluginFiles.copy(home.resolve(part), directory.resolve(part));
             }
         }
         PluginFiles.copy(plugins, directory.resolve("plugins"));
-        PluginFiles.copy(config, directory.resolve("conf"));
+        copyShippedConfig(home.resolve("conf"));
+    }
+
+    void copyShippedConfig(Path config) throws IOException {
+        for (String name : SHIPPED_CONFIG) {
+            if (Files.exists(config.resolve(name))) {
+                PluginFiles.copy(config.resolve(name), directory.resolve("conf").resolve(name));
+            }
+        }
     }
 
     Path sample() {

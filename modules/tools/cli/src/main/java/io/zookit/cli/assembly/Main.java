@@ -3,12 +3,17 @@ package io.zookit.cli.assembly;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
+import io.zookit.config.ConfigEntry;
 import io.zookit.kernel.InstalledPlugin;
+import io.zookit.model.Escapes;
 import io.zookit.server.distribution.PluginConfig;
+import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,7 +118,13 @@ public final class Main extends ToolCommand {
             throw new InvalidAssemblyException(
                     target + " is inside the configuration directory: specify another target");
         }
-        result.copy(home, plugins, configDirectory());
+        result.copy(home, plugins);
+        if (config == null) {
+            result.copyShippedConfig(homeConfig);
+            reportOmittedFiles();
+        } else {
+            PluginFiles.copy(config, result.directory().resolve("conf"));
+        }
         ImpliedConfiguration implied = new ImpliedConfiguration(plugins);
         for (String name : list.names()) {
             implied.requireLoaded(plugins.resolve(name), staging.temporary());
@@ -127,7 +138,9 @@ public final class Main extends ToolCommand {
         }
         if (projects == null && !result.wouldStart(out())) {
             throw new InvalidAssemblyException(listFile + " and "
-                    + configDirectory().resolve(result.configuration().getFileName())
+                    + (config == null
+                            ? "the sample configuration"
+                            : config.resolve(result.configuration().getFileName()))
                     + " do not produce a working server: correct the list, or specify a zoo.cfg with --config DIR");
         }
         parts.delete(list.omitted(), result.directory(), RequiredLibraries.of(home.resolve("lib"), plugins))
@@ -136,6 +149,17 @@ public final class Main extends ToolCommand {
         Notice.update(result.directory(), result.jars(), projects != null && listFile.endsWith("standard.list"));
         if (projects == null) {
             result.archive(programs);
+        }
+    }
+
+    private void reportOmittedFiles() throws IOException {
+        List<String> omitted = Directories.list(homeConfig).stream()
+                .map(file -> String.valueOf(file.getFileName()))
+                .filter(name -> !Distribution.SHIPPED_CONFIG.contains(name))
+                .toList();
+        if (!omitted.isEmpty()) {
+            out().println("not copied from " + homeConfig + ": " + Escapes.controls(String.join(", ", omitted))
+                    + ". Pass --config DIR to include files");
         }
     }
 
@@ -161,6 +185,12 @@ public final class Main extends ToolCommand {
             // These lines are for the distribution that this one is assembled from.
             ImpliedConfiguration.removeFrom(sample);
             new PluginConfig(source, Map.of()).writeTo(sample);
+            if (projects == null) {
+                requireNoSecret(sample);
+            }
+        }
+        if (config == null && Files.exists(homeConfig.resolve("zoo.cfg"))) {
+            copySelection(homeConfig.resolve("zoo.cfg"), source);
         }
         if (isEditable(source)) {
             implied.addTo(source).forEach(line -> out().println("added to conf/" + source.getFileName() + ": " + line));
@@ -172,6 +202,29 @@ public final class Main extends ToolCommand {
         for (InstalledPlugin plugin : implied.unused(source)) {
             warn(PluginFiles.name(plugin)
                     + " is included, but not in use: select it in zoo.cfg, and add the settings that it needs");
+        }
+    }
+
+    /** A server without a {@code zoo.cfg} runs on the sample, so an operator may have added a password there. */
+    private static void requireNoSecret(Path sample) throws IOException {
+        for (ConfigEntry entry : PluginConfig.ownConfig(sample, Map.of()).entries()) {
+            if (entry.isSecret()) {
+                throw new InvalidAssemblyException(
+                        "This installation's " + sample.getFileName() + " sets " + entry.key()
+                                + ", which may be a secret: move that line to zoo.cfg, or include the file with --config DIR");
+            }
+        }
+    }
+
+    /** Copies only the {@code plugin.KIND} lines, because any setting of a plugin may be a secret. */
+    private void copySelection(Path from, Path to) throws IOException {
+        Map<String, String> selection =
+                new LinkedHashMap<>(PluginConfig.from(from, Map.of()).entries());
+        selection.keySet().removeIf(key -> !key.startsWith("plugin."));
+        if (!selection.isEmpty()) {
+            String lines = PluginConfig.text(selection);
+            Files.writeString(to, "\n" + lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            lines.lines().forEach(line -> out().println("copied from " + from + ": " + line));
         }
     }
 
