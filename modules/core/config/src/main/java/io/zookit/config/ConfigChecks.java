@@ -127,12 +127,19 @@ final class ConfigChecks {
                                 .anyMatch(member -> !member.clients().isEmpty());
         checkSecurePort();
         boolean tlsOnly = config.secureClientPort().isPresent() && address == null;
-        if (config.clientPort().isEmpty() && !tlsOnly && !hasPortInServerLines && !BasicKey.CLIENT_PORT.isSet(config)) {
-            problems.add(
-                    address == null
-                            ? Problem.warning(
-                                    "clientPort is not set: the server uses a different free port at each startup. Add clientPort=2181.")
-                            : Problem.error(address, "has no port. Add clientPort=2181."));
+        if (config.clientPort().isPresent() || tlsOnly || BasicKey.CLIENT_PORT.isSet(config)) {
+            return;
+        }
+        // Without a myid file, any of the server lines may be this server's.
+        boolean lacksOwnPort =
+                config.ownLine().isPresent() && config.secureClientPort().isEmpty();
+        if (address != null && !hasPortInServerLines) {
+            problems.add(Problem.error(address, "has no port. Add clientPort=2181."));
+        } else if (!hasPortInServerLines || lacksOwnPort) {
+            String consequence = config.mode() == Mode.QUORUM
+                    ? "this member serves no clients"
+                    : "the server uses a different free port at each startup";
+            problems.add(Problem.warning("clientPort is not set: " + consequence + ". Add clientPort=2181."));
         }
     }
 

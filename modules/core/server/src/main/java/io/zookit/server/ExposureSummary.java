@@ -22,11 +22,11 @@ final class ExposureSummary {
     /**
      * Returns the summary.
      *
-     * @param clients the address on which the server accepts clients
+     * @param clients the address on which the server accepts clients; unresolved if it has none
      */
     static String text(Config config, InetSocketAddress clients) {
         List<String> open = new ArrayList<>();
-        boolean reachable = !clients.getAddress().isLoopbackAddress();
+        boolean reachable = !clients.isUnresolved() && !clients.getAddress().isLoopbackAddress();
         boolean isTlsOnly = config.secureClientPort().isPresent()
                 && config.clientPort().isEmpty()
                 && config.clientPortAddress().isEmpty();

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The id of this server and the addresses on which it accepts clients.
  *
  * @param serverId the id in the {@code myid} file, or 1 for a standalone server
- * @param clients the plaintext listen address; empty if clients must use TLS
+ * @param clients the plaintext listen address; empty if clients must use TLS, or if a member serves none
  * @param secureClients the TLS listen address, if there is one
  */
 record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Optional<InetSocketAddress> secureClients) {
@@ -46,13 +46,11 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
         InetSocketAddress address =
                 address(everywhere ? Optional.empty() : Optional.of(clients.host()), clients.port());
         boolean noPlaintextPort = clients.port() == 0 && !BasicKey.CLIENT_PORT.isSet(config);
-
-        return new ServerIdentity(serverId, unless(noPlaintextPort && secure.isPresent(), address), secure);
+        return new ServerIdentity(serverId, unless(noPlaintextPort, address), secure);
     }
 
-    /** Returns the plaintext address, or empty if the configuration has only a TLS port. */
-    private static Optional<InetSocketAddress> unless(boolean secureAlone, InetSocketAddress address) {
-        return secureAlone ? Optional.empty() : Optional.of(address);
+    private static Optional<InetSocketAddress> unless(boolean absent, InetSocketAddress address) {
+        return absent ? Optional.empty() : Optional.of(address);
     }
 
     private static InetSocketAddress address(Optional<String> host, int port) {

@@ -139,7 +139,7 @@ final class ServerRuntimeInfo implements RuntimeInfo {
         Map<String, String> lines = new LinkedHashMap<>();
         int secure = secureClients.get().map(InetSocketAddress::getPort).orElse(NO_PORT);
         int port = clients.get().getPort();
-        lines.put("clientPort", Integer.toString(port == secure ? NO_PORT : port));
+        lines.put("clientPort", Integer.toString(port == secure || port == 0 ? NO_PORT : port));
         lines.put("secureClientPort", Integer.toString(secure));
         lines.put("dataDir", files(config.dataDir()).toString());
         lines.put("dataLogDir", files(config.dataLogDir()).toString());

@@ -70,8 +70,8 @@ public final class ZookitServer implements AutoCloseable {
     /**
      * Starts a server and waits until it listens for clients. An ensemble member serves them only once it has a leader; see {@link #awaitServing}.
      *
-     * @param config the configuration, from {@link Config#read} or {@link Config#builder}; if it has no client port, a
-     *     free port is used
+     * @param config the configuration, from {@link Config#read} or {@link Config#builder}; a standalone server without a
+     *     client port uses a free one
      * @param plugins the source of the plugins
      * @throws StartException if the configuration or the plugins are invalid; the exception lists all errors
      * @throws DataDirectoryException if a data directory cannot be used
@@ -173,7 +173,7 @@ public final class ZookitServer implements AutoCloseable {
 
     /**
      * Returns the client address, with the port actually bound. Reconfiguring an ensemble may change it. If only a TLS
-     * port is configured, this is the TLS address.
+     * port is configured, this is the TLS address. It is unresolved if a member has no client port.
      */
     public InetSocketAddress clientAddress() {
         return running.clientAddress();
@@ -184,9 +184,16 @@ public final class ZookitServer implements AutoCloseable {
         return running.secureClientAddress();
     }
 
-    /** Returns a connect string for clients on this machine, such as {@code 127.0.0.1:2181}. */
+    /**
+     * Returns a connect string for clients on this machine, such as {@code 127.0.0.1:2181}.
+     *
+     * @throws IllegalStateException if this member has no client port
+     */
     public String connectString() {
         InetSocketAddress clients = clientAddress();
+        if (clients.isUnresolved()) {
+            throw new IllegalStateException("This member has no client port. Set clientPort, to 0 for any free port");
+        }
         String host = clients.getAddress().isAnyLocalAddress()
                 ? "127.0.0.1"
                 : clients.getAddress().getHostAddress();

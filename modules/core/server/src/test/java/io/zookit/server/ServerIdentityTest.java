@@ -1,6 +1,7 @@
 package io.zookit.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.config.PluginDefaults;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,17 @@ class ServerIdentityTest {
         assertEquals(
                 new ServerIdentity(1, Optional.empty(), Optional.of(new InetSocketAddress(2281))),
                 ServerIdentity.of(withId));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ";2181"})
+    void aMemberWithoutAClientPortGetsNone(String portOfOther) throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        String text = "dataDir=" + directory
+                + "\ninitLimit=10\nsyncLimit=5\nserver.1=zk1:2888:3888\nserver.2=zk2:2888:3888" + portOfOther;
+        Config config = Config.parse("zoo.cfg", text, Map.of()).withServerId();
+        assertEquals(new ServerIdentity(1, Optional.empty(), Optional.empty()), ServerIdentity.of(config));
+        assertTrue(config.problems().toString().contains("this member serves no clients"), config.problems()::toString);
     }
 
     private Config buildThenWriteMyid(String clientFields) throws IOException {

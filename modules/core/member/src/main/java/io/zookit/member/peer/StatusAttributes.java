@@ -36,7 +36,8 @@ public final class StatusAttributes {
             @Nullable InetSocketAddress plain,
             @Nullable InetSocketAddress secure,
             Optional<String> secureHost) {
-        if (plain != null) {
+        // Port 0 stands for a member without any client port.
+        if (plain != null && plain.getPort() != 0) {
             attributes.put(PLAIN, new Endpoint(plain.getHostString(), plain.getPort()).toString());
         }
         if (secure != null) {

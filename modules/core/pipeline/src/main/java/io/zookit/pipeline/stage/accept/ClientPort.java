@@ -8,6 +8,7 @@ import io.zookit.spi.transport.Transport;
 import io.zookit.spi.transport.TransportException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,9 @@ public final class ClientPort implements AutoCloseable {
     private volatile InetSocketAddress bound = InetSocketAddress.createUnresolved("none", 0);
     private volatile Optional<InetSocketAddress> secure = Optional.empty();
 
+    /** Opens the plaintext port. A member that has started without any port gets one when the membership names it. */
+    private volatile UnaryOperator<InetSocketAddress> listener = UnaryOperator.identity();
+
     // Guarded by this.
     private @Nullable String requestedAddress;
     private JobRunner.@Nullable Handle rebindWorker;
@@ -53,7 +57,7 @@ public final class ClientPort implements AutoCloseable {
 
     /**
      * Returns the bound plaintext address, or the TLS address if there is no plaintext one. Returns an unresolved
-     * address before startup. Thread-safe.
+     * address before startup, and if there is neither. Thread-safe.
      */
     public InetSocketAddress bound() {
         InetSocketAddress plain = bound;
@@ -66,16 +70,17 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
-     * Starts listening. An address passed earlier to {@link #moveTo} replaces the configured plaintext address, if there is one.
+     * Starts listening. An address passed earlier to {@link #moveTo} replaces the configured plaintext address, unless the server has only a TLS port.
      *
      * @throws TransportException if an address cannot be bound
      */
     public void start(ClientAddresses configured, ConnectionHandler handler) {
+        listener = address -> transport.start(address, configured.backlog(), handler);
         String other = configured.plain().isPresent() ? takeRequestedAddress() : null;
         Optional<InetSocketAddress> first = other == null || hasPortOf(configured.secure(), parseAddress(other))
                 ? configured.plain()
                 : Optional.of(parseAddress(other));
-        first.ifPresent(address -> bound = transport.start(address, configured.backlog(), handler));
+        first.ifPresent(address -> bound = listener.apply(address));
         secure = configured.secure().map(address -> transport.startSecure(address, configured.backlog(), handler));
         synchronized (this) {
             started = true;
@@ -153,7 +158,7 @@ public final class ClientPort implements AutoCloseable {
         if (hasPortOf(secure, address)) {
             return true;
         }
-        if (bound.isUnresolved()) {
+        if (bound.isUnresolved() && secure.isPresent()) {
             LOG.error(
                     "Not listening for plaintext clients on {} as the membership requires, because this server is configured for"
                             + " TLS only. Put its TLS port into its server.N entry with zkTool.sh member add --replace",
@@ -161,7 +166,9 @@ public final class ClientPort implements AutoCloseable {
             return true;
         }
         try {
-            if (!isSame(address, bound)) {
+            if (bound.isUnresolved()) {
+                bound = listener.apply(address);
+            } else if (!isSame(address, bound)) {
                 bound = transport.listenAt(address);
             }
             if (!failedAddress.isEmpty()) {
@@ -196,7 +203,7 @@ public final class ClientPort implements AutoCloseable {
             LOG.error(
                     "Cannot move the client port to {} as the membership requires; still listening on {}{}: {}",
                     text,
-                    bound,
+                    bound.isUnresolved() ? "no port" : bound,
                     howLong,
                     failure.getMessage());
         }

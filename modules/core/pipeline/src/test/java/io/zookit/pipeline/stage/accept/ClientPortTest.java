@@ -85,6 +85,18 @@ class ClientPortTest {
     }
 
     @Test
+    void aMemberWithoutAPortOpensOneOnlyWhenTheMembershipNamesIt() throws Exception {
+        start(Optional.empty(), Optional.empty());
+        assertEquals(List.of(), List.copyOf(transport.calls));
+        port.moveTo("127.0.0.1:2182");
+        for (Thread mover : movers) {
+            mover.join();
+        }
+        assertEquals(List.of("plain 2182"), List.copyOf(transport.calls));
+        assertEquals(at(2182), port.bound());
+    }
+
+    @Test
     void membershipReceivedBeforeStartupDeterminesThePort() {
         port.moveTo("127.0.0.1:2182");
         start(PLAIN, Optional.empty());
