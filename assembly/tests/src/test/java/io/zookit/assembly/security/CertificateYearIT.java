@@ -170,7 +170,10 @@ class CertificateYearIT {
             String refusal = "CN=zk" + id + ".example.test was revoked";
             runUntilLogged("zkSetup.sh revoke server-" + id, RELOADED, 2);
 
-            ToolRun degraded = awaitStatus(status -> problems(status).contains("Server " + id + " has a revoked"));
+            // The other members close their connections to the leader, and elect another one.
+            ToolRun degraded = awaitStatus(status -> problems(status).contains("Server " + id + " has a revoked")
+                    && status.json().get("leader") instanceof Integer next
+                    && next != id);
             assertEquals("degraded", degraded.json().get("health"), degraded.text());
             assertEquals(0, degraded.json().get("fault_tolerance"), degraded.text());
             for (String client : List.of(

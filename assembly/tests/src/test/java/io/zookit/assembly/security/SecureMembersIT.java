@@ -122,9 +122,9 @@ class SecureMembersIT {
         }
     }
 
-    /** Of equally current members, the one with the highest id wins. Its election links are older than its revocation. */
+    /** Of equally current members, the one with the highest id wins. Its links are older than its revocation. */
     @Test
-    void aRevokedMemberDoesNotKeepWinningElections() throws Exception {
+    void aRevokedMemberLosesItsLinksAndWinsNoElection() throws Exception {
         X509Bundle leaked = keys.issue("leaked");
         Path shared = keys.secret("shared", keys.issue("member"));
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 5)
@@ -142,6 +142,10 @@ class SecureMembersIT {
             for (Member member : ensemble.members()) {
                 member.process().awaitLine("revoked certificates: 1");
             }
+            for (int id = 1; id <= 4; id++) {
+                ensemble.member(id).process().awaitLine("CN=leaked was revoked");
+            }
+            ensemble.member(5).process().awaitLine("Looking for a leader: the connection to");
 
             ensemble.awaitLeader().kill();
             String log = ensemble.awaitLeader().process().text();

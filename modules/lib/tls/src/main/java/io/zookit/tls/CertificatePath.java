@@ -33,7 +33,7 @@ record CertificatePath(List<X509Certificate> presented, List<X509Certificate> an
      * Returns the candidate that has signed a certificate. A CA that was renewed with the same key has several certificates, of which the one that
      * expires last applies.
      */
-    private static Optional<X509Certificate> issuer(X509Certificate certificate, List<X509Certificate> candidates) {
+    static Optional<X509Certificate> issuer(X509Certificate certificate, List<X509Certificate> candidates) {
         return candidates.stream()
                 .filter(each -> each.getSubjectX500Principal().equals(certificate.getIssuerX500Principal()))
                 .filter(each -> hasSigned(each, certificate))

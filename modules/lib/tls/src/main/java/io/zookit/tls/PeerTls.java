@@ -106,6 +106,17 @@ public final class PeerTls {
         return RevocationSummary.of(certificates.revocationFiles());
     }
 
+    /**
+     * Describes the first certificate on the path of a peer's chain that is in the revocation file. The age of the file does not matter.
+     *
+     * @param dialed whether this server has opened the connection
+     */
+    public Optional<String> revoked(List<X509Certificate> chain, boolean dialed) {
+        return (dialed ? certificates.outgoing() : certificates.incoming())
+                .files()
+                .flatMap(files -> files.revoked(chain));
+    }
+
     /** Returns the fractional days until other members reject the certificate as expired: negative after that, NaN if unknown. */
     public double certificateDays() {
         return certificates.quorumDays();

@@ -165,7 +165,8 @@ final class PortCertificates {
         }
         List<String> failures = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
-        List<ServerContext> next = reloader.reload(contexts, each -> check(check, each, relevant), failures, warnings);
+        List<ServerContext> next =
+                reloader.reload(contexts, each -> check(check, each, relevant), health.now(), failures, warnings);
         warnOnce(warnings);
         boolean changed = !next.equals(contexts);
         if (changed) {

@@ -9,6 +9,7 @@ import java.security.cert.CertPathValidator;
 import java.security.cert.CertStore;
 import java.security.cert.CollectionCertStoreParameters;
 import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.PKIXParameters;
 import java.security.cert.PKIXRevocationChecker;
 import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.X509CertSelector;
@@ -100,6 +101,15 @@ record Revocation(boolean lists, boolean online, boolean onlyLeaf) {
     X509ExtendedTrustManager trustManager(KeyStore authorities, RevocationFile file, @Nullable Instant time)
             throws GeneralSecurityException {
         PKIXBuilderParameters parameters = new PKIXBuilderParameters(authorities, new X509CertSelector());
+        configure(parameters, file, time);
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(new CertPathTrustManagerParameters(parameters));
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    }
+
+    /** Adds these checks to the parameters of a validation; see {@link #trustManager}. */
+    void configure(PKIXParameters parameters, RevocationFile file, @Nullable Instant time)
+            throws GeneralSecurityException {
         parameters.setDate(time == null ? null : Date.from(time));
         parameters.setRevocationEnabled(isEnabled());
         if (isEnabled()) {
@@ -110,9 +120,6 @@ record Revocation(boolean lists, boolean online, boolean onlyLeaf) {
             parameters.addCertStore(
                     CertStore.getInstance("Collection", new CollectionCertStoreParameters(file.lists())));
         }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(new CertPathTrustManagerParameters(parameters));
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
     private Set<Option> options() {

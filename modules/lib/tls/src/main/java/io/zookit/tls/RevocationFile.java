@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,16 +30,12 @@ final class RevocationFile {
     private final long fingerprint;
 
     RevocationFile(List<RevocationList> parsed) {
-        this.lists = parsed.stream().map(RevocationList::header).toList();
-        long[] held = {};
-        for (RevocationList list : parsed.stream()
-                .sorted(Comparator.comparing(each -> each.header().getThisUpdate()))
-                .toList()) {
-            held = list.held(held);
-        }
-        long[] all = LongStream.concat(parsed.stream().flatMapToLong(RevocationList::revoked), LongStream.of(held))
-                .sorted()
-                .toArray();
+        this(parsed.stream().map(RevocationList::header).toList(), revoked(parsed));
+    }
+
+    private RevocationFile(List<RevocationListHeader> lists, LongStream revoked) {
+        this.lists = lists;
+        long[] all = revoked.sorted().toArray();
         // LongStream.distinct would box each key.
         this.keys = IntStream.range(0, all.length)
                 .filter(i -> i == 0 || all[i] != all[i - 1])
@@ -47,12 +44,40 @@ final class RevocationFile {
         this.fingerprint = LongStream.of(keys).sum();
     }
 
+    private static LongStream revoked(List<RevocationList> parsed) {
+        long[] held = {};
+        for (RevocationList list : parsed.stream()
+                .sorted(Comparator.comparing(each -> each.header().getThisUpdate()))
+                .toList()) {
+            held = list.held(held);
+        }
+        return LongStream.concat(parsed.stream().flatMapToLong(RevocationList::revoked), LongStream.of(held));
+    }
+
+    /** Returns a copy that also has the lists of some CAs from another file, and all revocations of that file. */
+    RevocationFile withListsOf(List<X500Principal> issuers, RevocationFile other) {
+        List<RevocationListHeader> both = Stream.concat(issuers.stream().flatMap(other::of), lists.stream())
+                .distinct()
+                .toList();
+        // Repeating the call with its own result as the other file costs nothing, and does not look like a change.
+        return Set.copyOf(both).equals(Set.copyOf(other.lists))
+                ? other
+                : new RevocationFile(both, LongStream.concat(LongStream.of(keys), LongStream.of(other.keys)));
+    }
+
     static Path beside(StoreContent authorities) {
         return StoreContent.beside(authorities.file(), ".crl");
     }
 
     List<RevocationListHeader> lists() {
         return lists;
+    }
+
+    List<X500Principal> issuers() {
+        return lists.stream()
+                .map(RevocationListHeader::getIssuerX500Principal)
+                .distinct()
+                .toList();
     }
 
     /** Returns the number of revoked certificates. */

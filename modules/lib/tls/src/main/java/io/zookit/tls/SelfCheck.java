@@ -99,7 +99,8 @@ record SelfCheck(TlsRules rules, boolean mutual, Revocation revocation, NameChec
                         + local.source().keys().file() + ".")
                 .or(() -> usage.or(() -> rejection(chain, path, asServer, now)).map(subject::concat))
                 .ifPresent(text -> faults.put(asServer ? Fault.INVALID : Fault.INVALID_FOR_QUORUM, text));
-        peer.missingList(revocation, path, now)
+        new RequiredLists(revocation, peer, now)
+                .missingFor(path)
                 .ifPresent(list -> faults.putIfAbsent(Fault.INVALID_FOR_QUORUM, list.text()));
         if (path.anchors().isEmpty()) {
             X509Certificate last = path.presented().get(path.presented().size() - 1);

@@ -2,10 +2,8 @@ package io.zookit.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.PublicKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,7 +20,6 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509KeyManager;
-import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,46 +58,7 @@ record ServerContext(SSLContext context, Optional<FromFiles> files, String text)
         Optional<String> revoked(List<X509Certificate> chain) {
             return revocations.revoked(chain);
         }
-
-        /** Returns the first list that a path needs, and that is neither usable in these files nor available for download. */
-        Optional<MissingList> missingList(Revocation revocation, CertificatePath path, Instant now) {
-            return revocation.needingFile(path).stream()
-                    .flatMap(each -> missingList(each.getIssuerX500Principal(), path.presented(), now).stream())
-                    .findFirst();
-        }
-
-        /** @param intermediates the CAs that may have signed the list, besides those in the trust store */
-        Optional<MissingList> missingList(X500Principal issuer, List<X509Certificate> intermediates, Instant now) {
-            List<RevocationListHeader> current = source.lists().current(issuer, now);
-            List<PublicKey> keys = Stream.concat(trusted().stream(), intermediates.stream())
-                    .filter(ca -> ca.getSubjectX500Principal().equals(issuer))
-                    .map(X509Certificate::getPublicKey)
-                    .toList();
-            if (current.stream()
-                    .anyMatch(list -> keys.isEmpty() || keys.stream().anyMatch(list::isSignedBy))) {
-                return Optional.empty();
-            }
-            String name = ConnectionFailures.oneLine(issuer.getName());
-            String text = (current.isEmpty()
-                            ? "there is no current certificate revocation list of " + name + ". Put one into "
-                            : "the certificate revocation list of " + name
-                                    + " is signed by another key than that CA's. Put the CA's own list into ")
-                    + source.authorities()
-                            .map(store -> RevocationFile.beside(store).toString())
-                            .orElse("a .crl file beside a trust store")
-                    + ", or turn off the crl setting.";
-            return Optional.of(
-                    new MissingList(text, source.lists().expiry(issuer).isPresent()));
-        }
     }
-
-    /**
-     * A required revocation list that a server lacks.
-     *
-     * @param text the cause and the remedy
-     * @param isInFile whether the file has a list of that CA, which is outdated or signed by another key
-     */
-    record MissingList(String text, boolean isInFile) {}
 
     /** Size of the session resumption cache. The JDK's default is about 20,000, each with the client's certificates. */
     private static final int SESSIONS_MAX = 2048;

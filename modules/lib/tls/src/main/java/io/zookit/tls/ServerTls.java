@@ -4,8 +4,8 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
+import io.zookit.tls.RequiredLists.Missing;
 import io.zookit.tls.SelfCheck.Fault;
-import io.zookit.tls.ServerContext.MissingList;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.KeyManagementException;
@@ -49,7 +49,7 @@ public final class ServerTls {
     private final SelfCheck selfCheck;
     private final AtomicBoolean hasExpiredSession = new AtomicBoolean();
     private volatile boolean hasDownloadedList;
-    private volatile Optional<MissingList> missingList = Optional.empty();
+    private volatile Optional<Missing> missingList = Optional.empty();
 
     private ServerTls(
             Settings settings,
@@ -242,7 +242,7 @@ public final class ServerTls {
      */
     public boolean rejectsAllClients() {
         return rules.clientAuth() == ClientAuth.NEED
-                && missingList.filter(MissingList::isInFile).isPresent();
+                && missingList.filter(Missing::affectsAll).isPresent();
     }
 
     /** Returns the expiry dates and problems. */
@@ -269,7 +269,7 @@ public final class ServerTls {
         if (changed || missingList.isPresent() || health().rejection().isPresent()) {
             health().setRejection(
                             Optional.ofNullable(certificates.check(selfCheck).get(Fault.INVALID))
-                                    .or(() -> missingList.map(MissingList::text)));
+                                    .or(() -> missingList.map(Missing::text)));
         }
         health().warnIfExpiring();
     }
@@ -278,21 +278,21 @@ public final class ServerTls {
      * Returns a revocation list that is needed to check clients, but is missing. The clients' certificates are unknown. Until one shows otherwise,
      * they are assumed to need the same lists as the server's own.
      */
-    private Optional<MissingList> findMissingList() {
+    private Optional<Missing> findMissingList() {
         Revocation revocation = certificates.revocation();
         if (rules.clientAuth() == ClientAuth.NONE || !revocation.needsLists() || hasDownloadedList) {
             return Optional.empty();
         }
         ServerContext.FromFiles files = certificates.incoming().loaded();
-        Instant now = health().now();
+        RequiredLists required = new RequiredLists(revocation, files, health().now());
         List<CertificatePath> ownPaths = files.paths(files).stream()
                 .filter(path -> !path.anchors().isEmpty())
                 .toList();
-        List<Optional<MissingList>> missingForOtherCas = files.trusted().stream()
+        List<Optional<Missing>> missingForOtherCas = files.trusted().stream()
                 .filter(ca -> ownPaths.stream().noneMatch(path -> path.anchors().contains(ca)))
                 .map(X509Certificate::getSubjectX500Principal)
                 .filter(ca -> files.source().lists().expiry(ca).isPresent())
-                .map(ca -> files.missingList(ca, List.of(), now))
+                .map(ca -> required.missingOf(ca, List.of()))
                 .toList();
         // If another trusted CA has a usable list, clients may have their certificates from that CA.
         if (missingForOtherCas.stream().anyMatch(Optional::isEmpty)) {
@@ -300,6 +300,6 @@ public final class ServerTls {
         }
         return ownPaths.isEmpty()
                 ? missingForOtherCas.stream().flatMap(Optional::stream).findFirst()
-                : files.missingList(revocation, ownPaths.get(0), now);
+                : required.missingFor(ownPaths.get(0));
     }
 }

@@ -4,6 +4,7 @@ import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
 import io.zookit.tls.SelfCheck.Fault;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,6 +109,7 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
     List<ServerContext> reload(
             List<ServerContext> inUse,
             Function<List<ServerContext>, Map<Fault, String>> check,
+            Instant now,
             List<String> failures,
             List<String> warnings) {
         List<Contents> withAllChanges = new ArrayList<>();
@@ -121,11 +123,12 @@ record StoreReloader(TlsRules rules, Revocation revocation, RevocationFileReader
             // A directory that is being replaced must not look like one without revocations.
             RevocationFile lists = readOr(() -> nextLists(trusted, old.lists(), warnings), old.lists(), failures);
             lists = lists.lists().isEmpty() && !failures.isEmpty() ? old.lists() : lists;
+            lists = new RequiredLists(revocation, context.loaded(), now).replacement(lists, failures);
             withAllChanges.add(new Contents(keys, trusted, lists));
             withOldKeys.add(new Contents(old.keys(), trusted, lists));
             withOldStores.add(new Contents(old.keys(), old.authorities(), lists));
         }
-        // New revocation lists always take effect. Then try all changes, and failing that, only the new trust stores.
+        // New revocations always take effect. Then try all changes, and failing that, only the new trust stores.
         List<ServerContext> withNewLists = readOr(() -> rebuild(inUse, withOldStores), inUse, failures);
         for (List<Contents> contents : List.of(withAllChanges, withOldKeys)) {
             List<ServerContext> next = readOr(() -> rebuild(withNewLists, contents), withNewLists, failures);

@@ -17,13 +17,21 @@ import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.IssuingDistributionPoint;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V2TBSCertListGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -414,6 +422,74 @@ class RenewalTest {
         assertEquals(Optional.empty(), rejectionOf(app));
         assertContains("was revoked", rejectionOf(revoked));
         assertContains("cannot determine", rejectionOf(KeyFiles.issued("other", root)));
+    }
+
+    /** Returns lists of the root CA that revoke a certificate, and that the JDK does not apply, by a part of the expected message. */
+    private Map<String, String> inapplicableLists(X509Bundle revoked) throws Exception {
+        Extension delta = new Extension(Extension.deltaCRLIndicator, true, new ASN1Integer(1).getEncoded());
+        Extension onlyCas = new Extension(
+                Extension.issuingDistributionPoint, true, new IssuingDistributionPoint(null, false, true).getEncoded());
+        Consumer<V2TBSCertListGenerator> entry = list -> list.addCRLEntry(
+                new ASN1Integer(revoked.getCertificate().getSerialNumber()), new Time(Date.from(Instant.EPOCH)), 0);
+        return Map.of(
+                "is a delta list",
+                        KeyFiles.revocationList(
+                                root, inDays(60), entry.andThen(list -> list.setExtensions(new Extensions(delta)))),
+                "does not cover",
+                        KeyFiles.revocationList(
+                                root, inDays(60), entry.andThen(list -> list.setExtensions(new Extensions(onlyCas)))),
+                "is not valid before",
+                        KeyFiles.revocationList(
+                                root,
+                                inDays(60),
+                                entry.andThen(list -> list.setThisUpdate(new Time(Date.from(inDays(1)))))),
+                "no current", KeyFiles.revocationList(root, inDays(-1), revoked),
+                "is signed by another key",
+                        KeyFiles.revocationList(ca("root", 900).buildSelfSigned(), inDays(60), revoked));
+    }
+
+    @Test
+    void aListThatCannotApplyIsReportedAndDoesNotReplaceTheLastGoodOne() throws Exception {
+        X509Bundle app = KeyFiles.issued("app", root);
+        X509Bundle earlier = KeyFiles.issued("earlier", root);
+        X509Bundle later = KeyFiles.issued("later", root);
+        for (Map.Entry<String, String> bad : inapplicableLists(later).entrySet()) {
+            Files.writeString(directory.resolve("ca.crl"), bad.getValue());
+            start(Map.of("ssl.crl", "true"));
+            assertContains("cannot determine", rejectionOf(app));
+            assertContains(bad.getKey(), clientPortTls.health().rejection());
+            assertContains(bad.getKey(), quorumTls.health().rejection());
+
+            writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(30), earlier));
+            assertHealthy();
+            writeAndRefresh("ca.crl", bad.getValue());
+            long version = clientPortTls.version();
+            refresh();
+            assertEquals(version, clientPortTls.version(), "an unchanged file is not reloaded");
+            assertEquals(Optional.empty(), rejectionOf(app), bad.getKey());
+            assertContains("CN=earlier was revoked", rejectionOf(earlier));
+            assertContains("CN=later was revoked", rejectionOf(later));
+            for (CertificateHealth health : List.of(quorumTls.health(), clientPortTls.health())) {
+                assertContains(bad.getKey(), health.reloadFailure());
+                assertEquals(Optional.empty(), health.rejection());
+            }
+        }
+        Files.delete(directory.resolve("ca.crl"));
+        refresh();
+        assertEquals(Optional.empty(), rejectionOf(app));
+        assertContains("no current", clientPortTls.health().reloadFailure());
+    }
+
+    @Test
+    void onlyAnEntryOfAListRevokesAConnectedMember() throws Exception {
+        X509Bundle leaked = leaf(100).buildIssuedBy(root);
+        writeAndRefresh("ca.crl", KeyFiles.revocationList(root, inDays(9), leaked));
+        start(Map.of("ssl.crl", "true"));
+        clock.setOffset(Duration.ofDays(200));
+        refresh();
+        assertContains("was revoked", quorumTls.revoked(List.of(leaked.getCertificate()), true));
+        assertEquals(Optional.empty(), quorumTls.revoked(List.of(first.getCertificate()), false));
+        assertEquals(Optional.empty(), quorumTls.revoked(List.of(), false));
     }
 
     @Test

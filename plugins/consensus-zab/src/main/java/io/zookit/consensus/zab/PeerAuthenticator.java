@@ -35,6 +35,7 @@ final class PeerAuthenticator {
     private final @Nullable PeerTls tls;
     private final @Nullable PeerSasl sasl;
     private final ConnectionFailures failures;
+    private final TlsLinks tlsLinks = new TlsLinks();
     private final CountDownLatch closed = new CountDownLatch(1);
 
     private PeerAuthenticator(
@@ -83,7 +84,7 @@ final class PeerAuthenticator {
         return tls == null ? Optional.empty() : tls.check(peerAddresses.ownHosts());
     }
 
-    /** Starts monitoring the key and certificate files. */
+    /** Starts monitoring the key, certificate and revocation files. */
     void start(PeerThreads threads) {
         PeerTls configured = tls;
         if (configured != null) {
@@ -97,6 +98,7 @@ final class PeerAuthenticator {
             while (!closed.await(ServerTls.REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (settings.takesChanges()) {
                     configured.refresh(peerAddresses.ownHosts());
+                    tlsLinks.closeRevoked(configured);
                 } else {
                     configured.check(peerAddresses.ownHosts());
                 }
@@ -149,7 +151,8 @@ final class PeerAuthenticator {
             secure.setSoTimeout(0);
             // With TLS 1.3, the peer validates this server's certificate after the handshake has completed on this
             // side, so a rejection appears only at the first read.
-            return PeerStream.encrypted(raw, secure, new RejectionReporter(secure.getInputStream(), socket, peerName));
+            InputStream input = new RejectionReporter(secure.getInputStream(), socket, peerName);
+            return tlsLinks.add(PeerStream.encrypted(raw, secure, input), secure);
         } catch (IOException failure) {
             throw reportFailure(socket, peerName, failure);
         }
@@ -183,7 +186,7 @@ final class PeerAuthenticator {
             RedirectableSocket raw = new RedirectableSocket(socket);
             SSLSocket secure = tls.accepted(raw, consumed, peerAddresses.hosts());
             secure.setSoTimeout(0);
-            return PeerStream.encrypted(raw, secure, secure.getInputStream());
+            return tlsLinks.add(PeerStream.encrypted(raw, secure, secure.getInputStream()), secure);
         } catch (IOException failure) {
             throw reportFailure(socket, "the other server", failure);
         }

@@ -37,6 +37,9 @@ final class PeerStream implements Closeable {
     private final OutputStream output;
     private final @Nullable NonBlockingChannel channel;
 
+    /** The channel of this stream or of its replacement. Closing the socket alone would not wake a thread that waits for that channel. */
+    private volatile @Nullable NonBlockingChannel channelToClose;
+
     private PeerStream(
             Socket socket,
             Socket dataSocket,
@@ -50,6 +53,7 @@ final class PeerStream implements Closeable {
         this.intake = intake;
         this.output = output;
         this.channel = channel;
+        this.channelToClose = channel;
     }
 
     /** Returns a blocking plaintext stream. */
@@ -74,6 +78,7 @@ final class PeerStream implements Closeable {
             return this;
         }
         NonBlockingChannel opened = new NonBlockingChannel(system);
+        channelToClose = opened;
         if (belowTls == null) {
             return new PeerStream(socket, socket, null, intake.withSource(opened.input()), opened.output(), opened);
         }
@@ -169,8 +174,9 @@ final class PeerStream implements Closeable {
     @Override
     public void close() {
         Sockets.close(socket);
-        if (channel != null) {
-            Sockets.close(channel);
+        NonBlockingChannel opened = channelToClose;
+        if (opened != null) {
+            Sockets.close(opened);
         }
     }
 }

@@ -86,7 +86,7 @@ final class NettyTransport implements Transport {
     Optional<String> readinessFailure() {
         return port == null && tls().filter(ServerTls::rejectsAllClients).isPresent()
                 ? Optional.of(
-                        "all clients are rejected, because a certificate revocation list (.crl) is outdated or signed by another key; see the log")
+                        "all clients are rejected, because a certificate revocation list (.crl) is outdated or cannot apply; see the log")
                 : Optional.empty();
     }
 
