@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
+import io.zookit.assembly.fixture.Maven;
 import io.zookit.assembly.fixture.Member;
+import io.zookit.assembly.fixture.PluginCompiler;
+import io.zookit.assembly.fixture.ProductionSecurity;
 import io.zookit.assembly.fixture.ToolRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,15 +26,15 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The first released build wrote the data in {@code src/test/data} and was killed, leaving snapshots and a later log.
- * Every later build must load all of it.
+ * Opens the data of standalone servers of earlier releases, and their backups and exports. Each server was killed, leaving snapshots and a later
+ * log. All archives hold the same znodes. A name ends with the commit of the release, unless the first release has written the archive.
  */
 class EarlierDataIT {
     private static final int ZNODES = 30;
@@ -40,11 +44,36 @@ class EarlierDataIT {
     @TempDir
     Path directory = Path.of("");
 
+    /** The {@code converted} directory still holds its source, because {@code convert} of 1.1.0 left it there. */
     @ParameterizedTest
-    @ValueSource(strings = {"mapdb", "files"})
-    void dataOfTheFirstReleaseIsServedCompletelyAndRemainsWritable(String storage) throws Exception {
-        DataArchive.unpack(Path.of("src/test/data/storage-" + storage + ".zip"), directory.resolve("data"));
-        try (Member server = Member.standalone(Distribution.built(), directory, "plugin.storage=" + storage, TTL)) {
+    @CsvSource({
+        "mapdb, mapdb",
+        "files, files",
+        "converted-497b76f, mapdb",
+        "encrypted-7470459, encrypted+mapdb",
+        "encrypted-78449f0, encrypted+mapdb",
+        "journal-497b76f, journal",
+        "journal-78449f0, journal"
+    })
+    void dataIsServedCompletelyAndRemainsWritable(String archive, String storage) throws Exception {
+        DataArchive.unpack(Path.of("src/test/data/storage-" + archive + ".zip"), directory.resolve("data"));
+        List<String> lines = new ArrayList<>(List.of("plugin.storage=" + storage, TTL));
+        Distribution kit = Distribution.built();
+        if (storage.equals("journal")) {
+            kit = kit.copyTo(directory.resolve("kit"));
+            PluginCompiler.build(
+                    directory,
+                    kit,
+                    Maven.source().resolve("templates/storage-plugin"),
+                    kit.plugins().resolve("storage-journal"));
+        } else if (storage.startsWith("encrypted")) {
+            kit = kit.copyTo(directory.resolve("kit"));
+            Distribution.copy(
+                    Maven.optionalPlugin("storage-encrypted"), kit.plugins().resolve("storage-encrypted"));
+            lines.add(
+                    "storage.encrypted.keyFile=" + Files.writeString(directory.resolve("keys"), "A".repeat(43) + "="));
+        }
+        try (Member server = Member.standalone(kit, directory, lines.toArray(String[]::new))) {
             try (Client client = Client.connect(server)) {
                 assertWhole(client.zk());
                 client.zk().create("/app/later", Client.bytes("new"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
@@ -56,6 +85,28 @@ class EarlierDataIT {
                 client.zk().delete("/app/later", -1);
                 assertWhole(client.zk());
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"497b76f", "78449f0"})
+    void backupsAndExportsAreRestored(String release) throws Exception {
+        DataArchive.unpack(Path.of("src/test/data/copies-" + release + ".zip"), directory);
+        Map<String, String> superuser = Map.of("ZK_AUTH", "digest:super:test");
+        try (Member server = Member.standalone(
+                        Distribution.built(), directory.resolve("server"), TTL, ProductionSecurity.SUPERUSER_LINE);
+                Client client = Client.connect(server)) {
+            ToolRun.tool(directory, superuser, "restore", "backup.zkb", "--server", server.connectString())
+                    .expect(0);
+            assertContents(client.zk(), "/app");
+            String shell =
+                    Distribution.built().directory().resolve("bin/zkCli.sh").toString();
+            ToolRun.of(
+                            directory,
+                            Map.of(),
+                            List.of(shell, "-server", server.connectString(), "cp", "file:export.txt", "/imported"))
+                    .expect(0);
+            assertContents(client.zk(), "/imported");
         }
     }
 
@@ -104,18 +155,21 @@ class EarlierDataIT {
     }
 
     private static void assertWhole(ZooKeeper client) throws Exception {
+        assertContents(client, "/app");
+        assertEquals(1, client.exists("/app/config", false).getVersion());
+    }
+
+    private static void assertContents(ZooKeeper client, String root) throws Exception {
         Set<String> names = new TreeSet<>(List.of("config", "box", "ttl", "closed", "seq-0000000031"));
         IntStream.rangeClosed(1, ZNODES).filter(i -> i != DELETED).forEach(i -> names.add("n" + i));
-        assertEquals(names, new TreeSet<>(client.getChildren("/app", false)));
+        assertEquals(names, new TreeSet<>(client.getChildren(root, false)));
         for (String name : names) {
             if (name.startsWith("n")) {
                 String value = "v" + name.substring(1);
-                assertArrayEquals(Client.bytes(value), client.getData("/app/" + name, false, null), name);
+                assertArrayEquals(Client.bytes(value), client.getData(root + "/" + name, false, null), name);
             }
         }
-        Stat stat = new Stat();
-        assertArrayEquals(Client.bytes("x=2"), client.getData("/app/config", false, stat));
-        assertEquals(1, stat.getVersion());
-        assertThrows(KeeperException.NoAuthException.class, () -> client.getData("/app/closed", false, null));
+        assertArrayEquals(Client.bytes("x=2"), client.getData(root + "/config", false, null));
+        assertThrows(KeeperException.NoAuthException.class, () -> client.getData(root + "/closed", false, null));
     }
 }
