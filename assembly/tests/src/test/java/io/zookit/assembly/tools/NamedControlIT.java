@@ -7,7 +7,6 @@ import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Member;
-import io.zookit.assembly.fixture.Release;
 import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
@@ -95,19 +94,15 @@ class NamedControlIT {
     }
 
     @Test
-    void commandsRefuseIfOnlyALoadBalancerIsReachableAlsoWithMembersOfBuild4() throws Exception {
+    void commandsRefuseIfOnlyALoadBalancerIsReachable() throws Exception {
         // Only the members can resolve the name in their server lines.
         Path hosts = Files.writeString(directory.resolve("member-hosts"), "127.0.0.1 localhost member.test\n");
         try (Ensemble ensemble = ensemble().at("member.test").started("-Djdk.net.hosts.file=" + hosts)) {
-            Member old = ensemble.member(2);
-            old.runs(Release.BUILD_4.distribution());
             ensemble.startAll();
             String others = "," + ensemble.connectStringWithout(ensemble.member(1));
-            for (Member chosen : List.of(old, ensemble.member(3))) {
-                try (Balancer balancer = new Balancer(ensemble.member(1), chosen)) {
-                    tool("drain", balancer.address() + others, "1").expect(1, ELSEWHERE);
-                    tool("reload", balancer.address() + others, "1").expect(2, ELSEWHERE);
-                }
+            try (Balancer balancer = new Balancer(ensemble.member(1), ensemble.member(3))) {
+                tool("drain", balancer.address() + others, "1").expect(1, ELSEWHERE);
+                tool("reload", balancer.address() + others, "1").expect(2, ELSEWHERE);
             }
             assertEquals(List.of(), drained(ensemble));
 

@@ -12,17 +12,15 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Release;
-import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last release without automatic repair opens the directories of a healthy and of a repaired member. */
+/** The previous release opens the directories of a healthy and of a repaired member. */
 class RepairedDataIT {
     @TempDir
     Path directory;
@@ -32,14 +30,13 @@ class RepairedDataIT {
     /** Two voters need each other for a quorum, so both must also be able to vote. */
     @Test
     void directoriesSurviveADowngradeAndAnUpgrade() throws Exception {
-        Distribution release = Release.BUILD_4.distribution();
+        Distribution release = Release.previous().distribution();
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 2)) {
             Member repaired = ensemble.member(1);
             Member healthy = ensemble.member(2);
             ensemble.start(
                     1,
                     "metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider",
-                    "storage.mapdb.snapshotFormat=blocks",
                     "metricsProvider.httpHost=127.0.0.1",
                     "metricsProvider.httpPort=" + metricsPort);
             ensemble.start(2, "plugin.storage=files");
@@ -64,7 +61,7 @@ class RepairedDataIT {
 
             writeAndRestart(ensemble, "/repaired", release);
             for (Member member : ensemble.members()) {
-                member.process().awaitLine("commit " + Release.BUILD_4.commit());
+                member.process().awaitLine("commit " + Release.previous().commit());
             }
             writeAndRestart(ensemble, "/downgraded", Distribution.built());
             ensemble.members().forEach(reports::assertNoneUnexplained);
@@ -76,14 +73,6 @@ class RepairedDataIT {
         Map<String, String> tree = ensemble.filled(root, 20).assertConsistent("With " + root);
         stop(ensemble);
         for (Member member : ensemble.members()) {
-            if (Files.exists(member.data().resolve("version-2/mapdb-1"))) {
-                // This is the documented step of a downgrade.
-                ToolRun.of(
-                                member.data(),
-                                Map.of(),
-                                List.of("sh", "-c", "mv version-2/mapdb-1 . && rm -r version-2/log.00"))
-                        .expect(0);
-            }
             member.runs(target);
             member.startAgain();
         }
