@@ -39,7 +39,7 @@ ZOOBINDIR="$(CDPATH='' cd "$(dirname "$script")" && pwd -P)"
 assembler_arguments=("$@")
 set --
 # shellcheck source=/dev/null
-. "$ZOOBINDIR/zkEnv.sh"
+. "$ZOOBINDIR/zkEnv.sh" || exit
 use_utf8
 
 # A plugin may need further modules of the JDK.
