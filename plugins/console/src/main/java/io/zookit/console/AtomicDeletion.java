@@ -15,7 +15,7 @@ final class AtomicDeletion {
     /**
      * Tries to delete a subtree. Returns false, with nothing deleted, if the server does not announce the operation,
      * the subtree exceeds a limit, or an ACL denies the operation. Deleting the znodes one by one may then still
-     * succeed, since that needs fewer permissions.
+     * succeed, since that needs no permission on the leaves.
      *
      * @param version the expected data version of the subtree's root
      * @param znodesMax the maximum number of znodes to delete, including the subtree's root
@@ -32,6 +32,12 @@ final class AtomicDeletion {
             case NO_AUTH, NOT_EMPTY, BAD_ARGUMENTS -> false;
             default -> throw RefusedException.of(error, ResponseLimits.abbreviate(top));
         };
+    }
+
+    /** Returns whether {@link #attempt} would succeed now. Unlike deleting the znodes one by one, it needs no permission to list them. */
+    static boolean isPossible(Znodes znodes, String top) {
+        return isAnnounced(znodes)
+                && znodes.attempt(ZnodeRequest.tryDeleteSubtree(top)).readMultiError() == ErrorCode.NO_NODE;
     }
 
     /**

@@ -27,9 +27,7 @@ final class DeleteHandler {
      * @return the number of znodes deleted, and whether the subtree is gone
      */
     static Map<String, Object> step(Znodes znodes, String top, int version, int confirmed) {
-        if (top.equals(ZnodePath.ROOT) || Znodes.isSystem(top)) {
-            throw new RefusedException(RefusedException.BAD_REQUEST, top + " cannot be deleted recursively");
-        }
+        checkNotSystem(top);
         // Try a plain delete of the subtree's root first. The server checks the permission and the version before it
         // returns NOT_EMPTY, so that error shows that both checks passed.
         ZnodeRequest delete = ZnodeRequest.delete(top, version);
@@ -59,6 +57,13 @@ final class DeleteHandler {
                     RefusedException.FORBIDDEN, cause + "; other znodes of the subtree may already have been deleted");
         }
         return Map.of("deleted", deletion.deleted(), "done", deletion.isDone());
+    }
+
+    /** Refuses a subtree that contains the server's own znodes. */
+    static void checkNotSystem(String top) {
+        if (top.equals(ZnodePath.ROOT) || Znodes.isSystem(top)) {
+            throw new RefusedException(RefusedException.BAD_REQUEST, top + " cannot be deleted recursively");
+        }
     }
 
     /** Returns the number of znodes in a subtree, which must not exceed the confirmed number. */

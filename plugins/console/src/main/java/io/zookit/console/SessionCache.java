@@ -15,6 +15,7 @@ final class SessionCache {
     private final ChildPages children = new ChildPages();
     private final Traversals searches = new Traversals("search");
     private final Traversals exports = new Traversals("export");
+    private final Traversals deletionPreviews = new Traversals("preview");
     private final Supplier<Optional<StateAccess>> account;
 
     // All guarded by this.
@@ -41,6 +42,11 @@ final class SessionCache {
         return exports;
     }
 
+    /** Returns the previews of recursive deletes that are in progress. */
+    Traversals deletionPreviews() {
+        return deletionPreviews;
+    }
+
     /** Releases the reloadable state of an idle visitor. */
     void rests(WebSession visitor) {
         children.forget(visitor);
@@ -51,6 +57,7 @@ final class SessionCache {
     void leaves(WebSession visitor) {
         searches.forget(visitor);
         exports.forget(visitor);
+        deletionPreviews.forget(visitor);
         rests(visitor);
     }
 
@@ -108,6 +115,6 @@ final class SessionCache {
     }
 
     private long cachedBytes() {
-        return children.heldBytes() + searches.heldBytes() + exports.heldBytes();
+        return children.heldBytes() + searches.heldBytes() + exports.heldBytes() + deletionPreviews.heldBytes();
     }
 }

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Holds the latest search or export of each browser session, so that the next HTTP request can continue it. Searches
- * and exports use separate instances. A traversal holds unvisited names in memory, so the least recently used
+ * Holds the latest traversal of each browser session, so that the next HTTP request can continue it. Each kind of
+ * traversal uses a separate instance. A traversal holds unvisited names in memory, so the least recently used
  * traversals are evicted when a limit is exceeded. Thread-safe.
  */
 final class Traversals {

@@ -33,12 +33,19 @@ final class UpdateHandler {
     private final WebSessions visitors;
     private final ZnodeHistory history;
     private final ImportHandler imports;
+    private final Traversals deletionPreviews;
     private final BulkPermit bulk;
 
-    UpdateHandler(WebSessions visitors, ZnodeHistory history, ImportHandler imports, BulkPermit bulk) {
+    UpdateHandler(
+            WebSessions visitors,
+            ZnodeHistory history,
+            ImportHandler imports,
+            Traversals deletionPreviews,
+            BulkPermit bulk) {
         this.visitors = visitors;
         this.history = history;
         this.imports = imports;
+        this.deletionPreviews = deletionPreviews;
         this.bulk = bulk;
     }
 
@@ -60,6 +67,7 @@ final class UpdateHandler {
             case "create" -> create(visitors.writer(request).znodes(), request);
             case "set" -> setData(visitors.writer(request).znodes(), request);
             case "acl" -> setAcl(visitors.writer(request).znodes(), request);
+            case "preview-delete" -> previewDelete(visitors.writer(request), request.parameters());
             case "delete" -> delete(visitors.writer(request).znodes(), request.parameters());
             case "import" -> json(imports.answer(visitors.writer(request), request));
             case "close-session" ->
@@ -126,6 +134,13 @@ final class UpdateHandler {
                     "the server has hidden a password hash in this ACL; editing it requires the ADMIN permission");
         }
         return entry;
+    }
+
+    /** Starts the preview of a delete, or continues the preview with the given id. */
+    private PageAnswer previewDelete(WebSession user, Map<String, String> parameters) {
+        return json(bulk.run(() -> parameters.containsKey("id")
+                ? deletionPreviews.resume(user, QueryHandler.number(parameters, "id", 0))
+                : deletionPreviews.begin(user, new DeletionPreview(user.znodes(), QueryHandler.path(parameters)))));
     }
 
     private PageAnswer delete(Znodes znodes, Map<String, String> parameters) {

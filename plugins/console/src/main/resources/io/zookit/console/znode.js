@@ -26,6 +26,18 @@ const button = (label, action, attributes = {}) => element('button', {...attribu
 const heading = (title, ...content) => element('div', {class: 'heading'}, element('h3', {}, title), ...content);
 const languageOf = kind => kind.endsWith('JSON') ? 'json' : kind.endsWith('XML') ? 'xml' : 'text';
 
+/** Rejects if any znode of a subtree cannot be deleted. */
+async function checkDeletion(path) {
+  try {
+    for (let step = await post('preview-delete', {path}); !step.done; step = await post('preview-delete', {id: step.id})) {
+      notice(`Checking the permissions below ${path}: ${plural(step.checked, 'znode')} so far…`, true);
+    }
+  } catch (failure) {
+    throw new Error(`Cannot delete ${path}. ${failure.message} Nothing was deleted.`);
+  }
+  notice('');
+}
+
 export class ZnodeView {
   /**
    * @param box where it is shown
@@ -226,6 +238,7 @@ export class ZnodeView {
   }
 
   async remove(znode) {
+    await checkDeletion(znode.path);
     if (await deleteSubtree(znode)) {
       await this.navigate('znodes', parentOf(znode.path));
       notice(`Deleted ${znode.path}.`, true);

@@ -181,6 +181,39 @@ class SubtreeOperationsTest {
                 export("/").lines().map(line -> line.split("\t")[0]).toList());
     }
 
+    private Page previewDelete(String path) {
+        return ann.post(API + "preview-delete", "", "path", path);
+    }
+
+    @Test
+    void thePreviewOfADeleteFindsEachAclThatWouldStopIt() {
+        create("/app", "/app/a", "/app/b", "/app/b/c", "/app/b/c/leaf");
+        // The ACL of a leaf does not matter.
+        setAcl("/app/a", "world:anyone:a", 0);
+        assertEquals("5", field("checked", assertPage(200, "\"done\":true", previewDelete("/app"))));
+
+        setAcl("/app/b/c", "world:anyone:cra", 0);
+        for (String top : List.of("/app", "/app/b/c", "/app/b/c/leaf")) {
+            assertPage(403, "the ACL of /app/b/c does not allow deleting /app/b/c/leaf", previewDelete(top));
+        }
+        setAcl("/app/b/c", "world:anyone:da", 1);
+        assertPage(403, "listing the children of /app/b/c", previewDelete("/app"));
+        assertPage(400, "cannot be deleted recursively", previewDelete("/zookeeper"));
+        assertPage(403, "login", guest.post(API + "preview-delete", "", "path", "/app"));
+
+        setAcl("/app/b/c", "auth::rd", 2);
+        assertPage(200, "\"done\":true", previewDelete("/app"));
+        assertEquals("5", field("deleted", deleteAll("/app", 5)));
+    }
+
+    @Test
+    void thePreviewOfADeleteAcceptsUnreadableZnodesThatOneTransactionRemoves() {
+        create("/app", "/app/hidden", "/app/hidden/leaf");
+        setAcl("/app/hidden", "world:anyone:d", 0);
+        assertPage(200, "\"done\":true", previewDelete("/app"));
+        assertEquals("3", field("deleted", deleteAll("/app", 3)));
+    }
+
     @Test
     void aRecursiveDeleteChecksItsTopBeforeItDeletesAnything() {
         create("/kept", "/kept/a", "/kept/a/b");

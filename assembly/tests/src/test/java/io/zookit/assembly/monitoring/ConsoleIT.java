@@ -30,13 +30,17 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the console of a standalone server in a browser. Screenshots are saved in {@code assembly/tests/target/console}. */
 class ConsoleIT {
@@ -64,6 +68,7 @@ class ConsoleIT {
                 Distribution.built(),
                 directory.resolve("server"),
                 "admin.serverPort=" + port,
+                "admin.hostNames=remote.localhost",
                 "management.console.users=ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=",
                 "management.console.writes=true");
         console = "http://localhost:" + port + "/console";
@@ -411,6 +416,61 @@ class ConsoleIT {
         assertNotNull(client.zk().exists("/shop/title", false));
         browser.clickWithMouse("dialog button.main", "Delete", 1);
         browser.awaitText("#notice", "Deleted /shop/title");
+        logOut();
+    }
+
+    @Test
+    void aDeleteThatAnAclWouldStopIsNotOffered() throws Exception {
+        ZooKeeper zk = client.zk();
+        // The ACL is found only in a later step of the preview.
+        create(zk, "/jobs/job-099999/kept", "");
+        zk.setACL(
+                "/jobs/job-099999",
+                Collections.singletonList(new ACL(Perms.READ | Perms.ADMIN, Ids.ANYONE_ID_UNSAFE)),
+                -1);
+        try {
+            logIn();
+            value("/jobs");
+            browser.click("#znode button", "Delete");
+            browser.awaitText("#notice", "The ACL of /jobs/job-099999 does not allow deleting /jobs/job-099999/kept");
+            browser.screenshot("delete-denied");
+            assertEquals(0, browser.value("document.querySelectorAll('dialog').length"));
+            assertEquals(MANY + 1, zk.getAllChildrenNumber("/jobs"));
+        } finally {
+            zk.setACL("/jobs/job-099999", Ids.OPEN_ACL_UNSAFE, -1);
+            zk.delete("/jobs/job-099999/kept", -1);
+        }
+        logOut();
+    }
+
+    /** A browser is a guest without a login only under the name localhost, so its writes then get 403, and others get 401. */
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost", "remote.localhost"})
+    void aWriteAsksForALoginThatHasEndedAndKeepsTheInput(String host) throws Exception {
+        String endLogin = "fetch('/console/api/logout', {method: 'POST'}).then(response => response.text())";
+        browser.open("about:blank");
+        browser.open(console.replace("localhost", host) + "#/znodes/shop");
+        browser.click("#login:not([hidden])", "Log in");
+        enterPassword();
+        browser.click("#znode button", "New child");
+        browser.type("draft");
+        browser.value(endLogin);
+        browser.click("dialog button", "Create");
+        browser.awaitText("dialog:last-of-type", "Your login has ended");
+        browser.screenshot("login-" + host);
+        enterPassword();
+        browser.awaitText("#znode h2", "/shop/draft");
+
+        edit("kept");
+        browser.value(endLogin);
+        browser.click("#znode button", "Save");
+        browser.click("dialog button", "Cancel");
+        browser.awaitText("#login", "Log in");
+        browser.click("#znode button", "Save");
+        browser.awaitText("dialog", "Your login has ended");
+        enterPassword();
+        browser.awaitText("#znode dl", "data 1 ");
+        assertEquals("kept", Client.text(client.zk().getData("/shop/draft", false, null)));
         logOut();
     }
 

@@ -56,6 +56,14 @@ public record ZnodeRequest(OpCode operation, String path, byte[] body) {
         return new ZnodeRequest(OpCode.MULTI, path, multi.finish());
     }
 
+    /** Returns a multi that deletes nothing. It fails with {@code NO_NODE} if a recursive remove would succeed, and otherwise with its error. */
+    public static ZnodeRequest tryDeleteSubtree(String path) {
+        RequestEncoder.Multi multi = new RequestEncoder.Multi();
+        multi.add(REMOVE_RECURSIVE, RequestEncoder.pathAndInt(path, Integer.MAX_VALUE));
+        multi.add(OpCode.DELETE, RequestEncoder.pathAndInt(path, Write.WRONG_VERSION));
+        return new ZnodeRequest(OpCode.MULTI, path, multi.finish());
+    }
+
     /** Returns the request for a transaction. */
     static ZnodeRequest of(List<Write> transaction) {
         if (!Write.needsMulti(transaction)) {
