@@ -200,7 +200,7 @@ public final class Inspection {
         return new ProcessFacts(
                 command.needsSettings() ? runtime.startConfiguration() : "",
                 command.needsSettings() ? runtime.properties() : Map.of(),
-                address.getHostString() + ":" + address.getPort(),
+                address.getPort() == 0 ? "" : address.getHostString() + ":" + address.getPort(),
                 secureClients.get().map(InetSocketAddress::getPort).orElse(-1));
     }
 
