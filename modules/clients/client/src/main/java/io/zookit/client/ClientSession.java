@@ -54,6 +54,10 @@ final class ClientSession {
         DOWN,
         /** Waiting for the connect response. */
         HANDSHAKING,
+        /** Waiting for the response to an expiry check; see {@link ClientSession#needsExpiryCheck}. */
+        CHECKING_EXPIRY,
+        /** The session has not expired. The server may have older data than the client has seen, so the connection must be closed. */
+        CHECKED_EXPIRY,
         /** Waiting for the response that shows whether the server is ClickHouse Keeper. */
         IDENTIFYING,
         /** SASL authentication is in progress. */
@@ -87,6 +91,7 @@ final class ClientSession {
     /** Whether {@link ClientOptions#FAIL_IF_REFUSED} is set, and no server has accepted a connection yet. */
     private boolean failsIfRefused;
 
+    private boolean checksExpiryNext;
     private long connectSentAt;
     private long closeDeadline = NEVER;
     private @Nullable SaslHandshake sasl;
@@ -235,14 +240,14 @@ final class ClientSession {
      * @param login the authentication exchange that precedes all other requests, or {@code null} for none
      */
     void connected(long now, @Nullable Login login) {
-        link = Link.HANDSHAKING;
+        link = checksExpiryNext ? Link.CHECKING_EXPIRY : Link.HANDSHAKING;
         sasl = login == null ? null : new SaslHandshake(login);
         timers.connected(now);
         heartbeats.restart();
         frames.out().clear();
         sessionCredentials.plain(keeper.beginHandshake());
         int frame = out().beginFrame();
-        connectRequest().writePayload(out());
+        (checksExpiryNext ? sessionCredentials.expiryCheck(requestedTimeout) : connectRequest()).writePayload(out());
         out().endFrame(frame);
         connectSentAt = now;
     }
@@ -263,6 +268,21 @@ final class ClientSession {
     /** Returns whether the handshake and authentication are complete. */
     boolean isServed() {
         return link == Link.UP;
+    }
+
+    /**
+     * Returns whether to {@linkplain #checkExpiry check for an expiry} if the server closes the current connection.
+     *
+     * <p>A server closes a new connection in the same way if it lacks a quorum, and if it has an older zxid than the client has seen. In the first
+     * case the session survives. In the second, the server may never accept the client, and so would never report the expiry.
+     */
+    boolean needsExpiryCheck(long now) {
+        return link == Link.HANDSHAKING && sessionCredentials.isKnownToAll() && timers.isExpiryCheckDue(now);
+    }
+
+    /** Makes the next connection an expiry check. */
+    void checkExpiry() {
+        checksExpiryNext = true;
     }
 
     /** Records a failed connection attempt. */
@@ -302,6 +322,7 @@ final class ClientSession {
     /** Handles a connection loss. */
     void disconnected(String reason, long now) {
         link = Link.DOWN;
+        checksExpiryNext = false;
         connectFailures.add(reason);
         frames.out().clear();
         long settledZxid = position.settled();
@@ -321,8 +342,11 @@ final class ClientSession {
      */
     void received(JuteReader frame, long now) {
         timers.received(now);
-        if (link == Link.HANDSHAKING) {
+        if (link == Link.HANDSHAKING || link == Link.CHECKING_EXPIRY) {
             handleConnectResponse(frame, now);
+            return;
+        }
+        if (link == Link.CHECKED_EXPIRY) {
             return;
         }
         if (link == Link.IDENTIFYING) {
@@ -382,6 +406,9 @@ final class ClientSession {
             }
             return null;
         }
+        if (link == Link.CHECKED_EXPIRY) {
+            return "the server has refused the session, which has not expired; it may have an older zxid than this client has seen";
+        }
         if (now >= timers.readDeadline()) {
             return "no data received from the server for " + timers.silence(now) + " ms";
         }
@@ -408,6 +435,11 @@ final class ClientSession {
             // The session no longer exists. If the client was closing it, report CLOSED: the close request may have
             // succeeded, and its response may have been lost with the previous connection.
             end(closeDeadline == NEVER ? SessionState.EXPIRED : SessionState.CLOSED);
+            return;
+        }
+        if (link == Link.CHECKING_EXPIRY) {
+            link = Link.CHECKED_EXPIRY;
+            timers.expiryCheckRenewedSession();
             return;
         }
         timers.granted(grantedTimeout);

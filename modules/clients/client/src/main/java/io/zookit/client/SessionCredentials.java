@@ -73,6 +73,14 @@ final class SessionCredentials {
     }
 
     /**
+     * Returns a connect request to which every server with a quorum responds, even if it is draining or has an older zxid than the client has seen.
+     * A read-only server, which may not know the session, refuses it.
+     */
+    ConnectRequest expiryCheck(int timeout) {
+        return new ConnectRequest(plain ? 0 : ControlRequest.ADMINISTRATIVE, 0, timeout, id, password, false, true);
+    }
+
+    /**
      * Reads the connect response.
      *
      * @return the granted session timeout, or 0 if the session has expired

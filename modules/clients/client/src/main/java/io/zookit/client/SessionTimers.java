@@ -21,6 +21,11 @@ final class SessionTimers {
     /** When the latest connection was opened or last delivered a frame. */
     private long lastActivity;
 
+    /** When a server last sent a frame. */
+    private long lastFrame;
+    /** The number of expiry checks that have found the session alive since it was last connected. */
+    private int renewingChecks;
+
     private long leaseStart = NONE;
     private long lastPing = NONE;
     private volatile long leaseEnd = NONE;
@@ -36,6 +41,7 @@ final class SessionTimers {
     /** Records the session timeout of a connect response. */
     void granted(int millis) {
         timeout = millis;
+        renewingChecks = 0;
         shortestGranted = Math.min(shortestGranted, millis);
     }
 
@@ -52,6 +58,7 @@ final class SessionTimers {
     /** Restarts the read timeout: a frame has arrived, or the client has suspended reading. Does not renew the lease. */
     void received(long now) {
         lastActivity = now;
+        lastFrame = now;
     }
 
     /** Renews the lease after a successful response to a request that was sent no earlier than {@code sentAt}. */
@@ -104,7 +111,21 @@ final class SessionTimers {
      * It may be waiting for a quorum, and no session expires without one.
      */
     long expiryDeadline() {
-        return lastActivity + timeout * 4L / 3 + 1;
+        return lastActivity + expiryMillis();
+    }
+
+    /** Returns whether the servers have been silent for so long that they have expired the session, unless they lack a quorum. */
+    boolean isExpiryCheckDue(long now) {
+        // A check that finds the session alive also renews it. The intervals grow so that the servers can expire it.
+        return now - lastFrame >= expiryMillis() * Math.max(1, renewingChecks);
+    }
+
+    void expiryCheckRenewedSession() {
+        renewingChecks++;
+    }
+
+    private long expiryMillis() {
+        return timeout * 4L / 3 + 1;
     }
 
     private static long twoThirds(int millis) {

@@ -271,8 +271,15 @@ final class SocketDriver implements Runnable {
     private void onFailure(ServerChannel from, Exception failure) {
         if (mover != null && failure instanceof IOException) {
             mover.failed(from, describe(failure));
-        } else {
-            close(describe(failure));
+            return;
+        }
+        boolean checksExpiry = session.needsExpiryCheck(now());
+        close(describe(failure));
+        if (checksExpiry) {
+            // An additional attempt, so that no server misses its ordinary one.
+            session.checkExpiry();
+            addresses.prefer(from.endpoint());
+            connectAt = now();
         }
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.client.AddressSelector.Endpoint;
 import io.zookit.client.ServerList.Server;
 import io.zookit.model.ErrorCode;
+import io.zookit.wire.ConnectRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.StandardProtocolFamily;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConnectingTest {
@@ -80,6 +83,43 @@ class ConnectingTest {
                         options(silent.name() + "," + other.name()).withSessionTimeout(Duration.ofSeconds(4)))) {
             await(SessionState.CONNECTED);
             assertEquals(other.port(), client.sessionId());
+        }
+    }
+
+    /** Connects, sees a zxid, and is then disconnected by a server that refuses some connect requests. */
+    private Client disconnectedBy(HandshakeOnlyServer server, Predicate<ConnectRequest> refuses)
+            throws InterruptedException {
+        Client client = Client.connect(options(server.name()).withSessionTimeout(Duration.ofSeconds(2)));
+        await(SessionState.CONNECTED);
+        server.greeted.take();
+        server.refuses = refuses;
+        client.blocking().delete("/a", -1);
+        await(SessionState.CONNECTING);
+        return client;
+    }
+
+    @Test
+    @Tag("slow")
+    void aServerWithAnOlderZxidIsNeverUsedButReportsTheExpiry() throws Exception {
+        try (HandshakeOnlyServer server = HandshakeOnlyServer.start();
+                Client client = disconnectedBy(server, request -> request.lastZxidSeen() > 0)) {
+            assertEquals(client.sessionId(), server.greeted.take().sessionId());
+            server.hasExpiredSessions = true;
+            assertEquals(SessionState.EXPIRED, states.poll(60, TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theSessionIsKeptWhileAServerLacksAQuorum() throws Exception {
+        try (HandshakeOnlyServer server = HandshakeOnlyServer.start();
+                Client client = disconnectedBy(server, request -> true)) {
+            for (int checks = 0; checks < 3; ) {
+                checks += server.refused.take().lastZxidSeen() == 0 ? 1 : 0;
+            }
+            server.refuses = request -> false;
+            assertEquals(SessionState.CONNECTED, states.poll(60, TimeUnit.SECONDS));
+            assertEquals(server.port(), client.sessionId());
         }
     }
 

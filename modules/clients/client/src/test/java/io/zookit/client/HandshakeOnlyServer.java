@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
 
 /** A server that responds only to connect requests, pings and closeSession. */
 final class HandshakeOnlyServer implements AutoCloseable {
@@ -25,6 +26,12 @@ final class HandshakeOnlyServer implements AutoCloseable {
     private final boolean readOnly;
     private final List<Socket> sockets = new ArrayList<>();
     final BlockingQueue<ConnectRequest> greeted = new LinkedBlockingQueue<>();
+    final BlockingQueue<ConnectRequest> refused = new LinkedBlockingQueue<>();
+
+    /** Selects the connect requests that get no response. */
+    volatile Predicate<ConnectRequest> refuses = request -> false;
+
+    volatile boolean hasExpiredSessions;
 
     private HandshakeOnlyServer(ServerSocket listener, boolean silent, boolean readOnly) {
         this.listener = listener;
@@ -92,9 +99,13 @@ final class HandshakeOnlyServer implements AutoCloseable {
                 return;
             }
             ConnectRequest request = ConnectRequest.read(JuteReader.of(in.readNBytes(length)));
+            if (refuses.test(request)) {
+                refused.add(request);
+                return;
+            }
             JuteWriter greeting = new JuteWriter(64);
             greeting.writeInt(0);
-            greeting.writeInt(request.timeoutMillis());
+            greeting.writeInt(hasExpiredSessions ? 0 : request.timeoutMillis());
             greeting.writeLong(request.sessionId() == 0 ? port() : request.sessionId());
             greeting.writeBuffer(new byte[16]);
             greeting.writeBoolean(readOnly);
