@@ -19,7 +19,10 @@ public interface DiskCalls {
         READ,
         /** Opens an existing file for reading and writing. */
         WRITE,
-        /** Creates an empty file for reading and writing, replacing any existing file of that name. */
+        /**
+         * Creates an empty file for reading and writing, replacing any existing file of that name. Only the owner and the
+         * group have access to a new file.
+         */
         CREATE,
         /**
          * Opens an existing file for writing only, with direct I/O if the system supports it. Writes must be whole

@@ -16,6 +16,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -44,6 +45,10 @@ public final class RealDisk implements DiskCalls {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
 
+    /** Excludes other users whatever the umask. The group is left to the umask, for backup agents and shared volumes. */
+    private static final FileAttribute<?> OWNER_AND_GROUP =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----"));
+
     private final boolean directIo;
     private final SharingRetry retry =
             new SharingRetry(millis -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis)));
@@ -69,7 +74,9 @@ public final class RealDisk implements DiskCalls {
         if (blocks && directIo && supportsDirectIo(file.toAbsolutePath().resolveSibling(""))) {
             options.add(ExtendedOpenOption.DIRECT);
         }
-        return new ChannelFile(file, FileChannel.open(file, options));
+        return new ChannelFile(
+                file,
+                isPosix(file) ? FileChannel.open(file, options, OWNER_AND_GROUP) : FileChannel.open(file, options));
     }
 
     @Override

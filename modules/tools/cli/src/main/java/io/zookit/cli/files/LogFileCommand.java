@@ -200,11 +200,13 @@ public final class LogFileCommand extends ToolCommand {
         if (Files.exists(file)) {
             throw new ToolException("Recovery file " + file + " already exists or not writable", ExitCodes.FINDINGS);
         }
-        // The copy holds the same data and ACLs, so it must not be more accessible than the original.
+        // The copy holds the same data and ACLs, so it is no more accessible than the original, and never to other
+        // users.
         if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Set<PosixFilePermission> permissions =
                     EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
             permissions.addAll(Files.getPosixFilePermissions(path));
+            permissions.retainAll(PosixFilePermissions.fromString("rw-rw----"));
             Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
         } else {
             Files.createFile(file);
