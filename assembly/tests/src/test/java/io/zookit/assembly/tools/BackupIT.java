@@ -132,7 +132,7 @@ class BackupIT {
         try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("to"), TTL);
                 Client client = Client.connect(server)) {
             Znodes.authenticate(client.zk());
-            tool(0, "restore", "nightly", server.connectString());
+            tool(0, "restore", "nightly", server.connectString(), "--counter-margin=0");
             Map<String, String> restored = new TreeMap<>();
             read(client.zk(), "/", "", restored, true);
             assertEquals(expected, restored);
@@ -182,13 +182,13 @@ class BackupIT {
         }
     }
 
-    private static void assertContinues(ZooKeeper client, long epochMin, int versionMin) throws Exception {
+    private static void assertContinues(ZooKeeper client, long epochMin, int versionMin, String nextName)
+            throws Exception {
         Stat stat = client.setData("/numbers", null, -1);
         assertTrue(stat.getMzxid() >> 32 >= epochMin, stat::toString);
         assertTrue(stat.getVersion() > versionMin, stat::toString);
         assertEquals(
-                "/queue/job-0000000031",
-                client.create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+                nextName, client.create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
     }
 
     @Test
@@ -200,17 +200,27 @@ class BackupIT {
             String restored = tool(0, "restore", "numbers", follower).text();
             assertFalse(restored.contains("warning"), restored);
             try (Client client = ensemble.client()) {
-                assertContinues(client.zk(), 1_000, 1_000_002);
+                assertContinues(client.zk(), 1_000, 1_000_002, "/queue/job-0001000031");
             }
         }
         // Apache ZooKeeper replays the log of the restore.
         Path files = directory.resolve("files");
         try (Member server = Member.standalone(DISTRIBUTION, files, "plugin.storage=files")) {
-            tool(0, "restore", "numbers", server.connectString(), "--epoch-margin", "7", "--version-margin", "50");
+            tool(
+                    0,
+                    "restore",
+                    "numbers",
+                    server.connectString(),
+                    "--epoch-margin",
+                    "7",
+                    "--version-margin",
+                    "50",
+                    "--counter-margin",
+                    "100");
         }
         try (ApacheProcess server = ApacheProcess.start(files);
                 Client client = Client.connect(server.connectString())) {
-            assertContinues(client.zk(), 7, 52);
+            assertContinues(client.zk(), 7, 52, "/queue/job-0000000131");
         }
     }
 
@@ -223,7 +233,8 @@ class BackupIT {
                     tool(1, "restore", "numbers", server.connectString()).text();
             assertTrue(restored.contains("warning: The epoch was not raised"), restored);
             assertTrue(restored.contains("warning: 1 znode did not get the backup's data version"), restored);
-            assertContinues(client.zk(), 0, 0);
+            assertTrue(restored.contains("Only Zookit servers can add it"), restored);
+            assertContinues(client.zk(), 0, 0, "/queue/job-0000000031");
             tool(
                     0,
                     "restore",

@@ -217,8 +217,9 @@ class HistoryIT {
             }
             zk.create("/app/1/ttl/locks/held", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
 
-            String done =
-                    tool(0, "recover", "/app", "--at", at, "--data", home.resolve("zoo.cfg"), "--delete-newer", "-y");
+            Path data = home.resolve("zoo.cfg");
+            String done = tool(
+                    0, "recover", "/app", "--at", at, "--data", data, "--delete-newer", "--counter-margin=0", "-y");
             assertTrue(done.contains("100 znodes created, 2 updated, 2 deleted"), done);
             assertNotNull(zk.exists("/other", false));
             assertEquals(0, zk.exists("/app/2/ttl", false).getVersion(), "equal znodes are not written");

@@ -22,7 +22,7 @@ import java.util.UUID;
  * child. The saved value alone is not enough, because it may have been read before the last children were created.
  *
  * <p>Zookit raises a counter in one transaction. Other servers advance it only when a child is created, so this class
- * then creates and deletes temporary children, within a budget. Not thread-safe.
+ * then creates and deletes temporary children, within a budget. Only the transaction adds a margin. Not thread-safe.
  *
  * <p>The single transaction requires {@code ADMIN} on the znode. The temporary children appear in the history.
  */
@@ -34,12 +34,14 @@ public final class CounterAdvance {
     private static final int BATCH_CHARS_MAX = 1024 * 1024;
     private static final int MULTI_CHILDREN_MAX = 250;
     private static final int MULTI_CHARS_MAX = 64 * 1024;
+    private static final String NAMES_MAY_REPEAT = "Sequential creates there may reuse names.";
 
     /** A znode whose counter may be too low. */
     private static final class Parent {
         private final String path;
         private final List<String> children = new ArrayList<>();
         private int savedCounter;
+        private int margin;
         private int liveCounter;
         private int counterAboveChildren;
 
@@ -49,6 +51,15 @@ public final class CounterAdvance {
 
         int target() {
             return Math.max(savedCounter, counterAboveChildren);
+        }
+
+        /** Returns the target plus the margin, or only the target if the sum would overflow. */
+        int targetWithMargin() {
+            return isTooHighForMargin() ? target() : target() + margin;
+        }
+
+        boolean isTooHighForMargin() {
+            return target() > Integer.MAX_VALUE - margin;
         }
 
         /** Reduces the names of the children to one number. The higher the known counter, the more names count as sequential. */
@@ -65,6 +76,9 @@ public final class CounterAdvance {
     private final String temporaryName = "zookit-counter-" + UUID.randomUUID();
     private final Map<String, Parent> parents = new LinkedHashMap<>();
     private final ZnodeTally tooLowCounters = new ZnodeTally();
+    private final ZnodeTally lostMargins = new ZnodeTally();
+    private final ZnodeTally unsupportedMargins = new ZnodeTally();
+    private final ServerFeatures features;
     private final Set<String> reported = new HashSet<>();
     private long budget;
     private int batchZnodes;
@@ -72,6 +86,7 @@ public final class CounterAdvance {
 
     private CounterAdvance(ZnodeSession session, long budget, boolean requiresSaved, Runnable completeWrites) {
         this.session = session;
+        this.features = new ServerFeatures(session.withoutChroot());
         this.budget = budget;
         this.requiresSaved = requiresSaved;
         this.completeWrites = completeWrites;
@@ -96,6 +111,15 @@ public final class CounterAdvance {
 
     /** Adds the counter of a znode, and the sequence number in its name. */
     public void add(SavedZnode znode) {
+        add(znode, 0);
+    }
+
+    /**
+     * Like {@link #add(SavedZnode)}, for a znode that may have had further sequential children since it was saved.
+     *
+     * @param margin the amount added to a counter above 0, so that their names are not issued again
+     */
+    public void add(SavedZnode znode, int margin) {
         String path = znode.path();
         boolean numbered = SequenceNumbers.counterAbove(path, Integer.MAX_VALUE) > 0;
         if ((!numbered && znode.nextNumber() <= 0) || RestorePaths.isReserved(session.absolute(path))) {
@@ -106,7 +130,9 @@ public final class CounterAdvance {
             raiseAllButAncestorsOf(path);
         }
         if (znode.nextNumber() > 0) {
-            parents.computeIfAbsent(path, Parent::new).savedCounter = znode.nextNumber();
+            Parent parent = parents.computeIfAbsent(path, Parent::new);
+            parent.savedCounter = znode.nextNumber();
+            parent.margin = margin;
         }
         if (numbered) {
             parents.computeIfAbsent(ZnodePath.parent(path), Parent::new)
@@ -148,7 +174,8 @@ public final class CounterAdvance {
                 .execute(low.stream().map(this::transaction).toList())
                 .iterator();
         for (Parent parent : low) {
-            if (results.next() != ErrorCode.OK) {
+            ErrorCode raised = results.next();
+            if (raised != ErrorCode.OK) {
                 // The single transaction has failed, so use temporary children. If the budget does not suffice, at
                 // least pass the restored children.
                 int required = requiresSaved ? parent.target() : parent.counterAboveChildren;
@@ -159,6 +186,12 @@ public final class CounterAdvance {
                             parent,
                             parent.liveCounter + " instead of " + required
                                     + (result == ErrorCode.OK ? "" : ": " + result));
+                } else if (parent.liveCounter < parent.targetWithMargin()) {
+                    if (features.raisesVersions()) {
+                        lostMargins.add(parent.path + " (" + raised + ")");
+                    } else {
+                        unsupportedMargins.add(parent.path);
+                    }
                 }
             }
         }
@@ -176,7 +209,10 @@ public final class CounterAdvance {
             } else if (stat != null && !EphemeralOwner.isSession(stat.ephemeralOwner())) {
                 parent.liveCounter = SequenceNumbers.counter(stat);
                 parent.readChildren();
-                if (parent.target() > parent.liveCounter) {
+                if (parent.isTooHighForMargin()) {
+                    lostMargins.add(parent.path + " (too high)");
+                }
+                if (parent.targetWithMargin() > parent.liveCounter) {
                     low.add(parent);
                 }
             }
@@ -186,8 +222,9 @@ public final class CounterAdvance {
 
     private List<Write> transaction(Parent parent) {
         String child = session.absolute(ZnodePath.child(parent.path, temporaryName));
-        byte[] counter =
-                ByteBuffer.allocate(Integer.BYTES).putInt(parent.target()).array();
+        byte[] counter = ByteBuffer.allocate(Integer.BYTES)
+                .putInt(parent.targetWithMargin())
+                .array();
         return List.of(
                 new Write.Create(RestorePaths.of(RestorePaths.COUNTER, child), counter, Acl.OPEN_UNSAFE),
                 new Write.Delete(child, 0));
@@ -231,5 +268,21 @@ public final class CounterAdvance {
                 "has a sequence counter that is too low",
                 "have a sequence counter that is too low",
                 "Sequential creates there may fail or reuse names. " + advice);
+    }
+
+    /** Returns a message about the counters that lack their margin although the servers can add one, or none. */
+    public List<String> lostMargins() {
+        return lostMargins.messages(
+                "has no margin on its sequence counter",
+                "have no margin on their sequence counters",
+                "Adding it requires CREATE, DELETE and ADMIN permission, and room in any quota. " + NAMES_MAY_REPEAT);
+    }
+
+    /** Returns a message about the counters that lack their margin because only Zookit can add one, or none. */
+    public List<String> unsupportedMargins() {
+        return unsupportedMargins.messages(
+                "has no margin on its sequence counter",
+                "have no margin on their sequence counters",
+                "Only Zookit servers can add it. " + NAMES_MAY_REPEAT);
     }
 }

@@ -7,9 +7,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,11 +43,22 @@ public final class SubtreeRecovery {
     private final ZnodeSession session;
     private final Source source;
     private final Mode mode;
+    private final int counterMargin;
     private final Baseline baseline;
     private final Set<String> restoredPaths;
+    private List<String> warnings = List.of();
 
-    /** @param session must have no chroot */
+    /** Creates a recovery without a margin for the counters, which suits znodes as they were when they were deleted. */
     public SubtreeRecovery(ZnodeSession session, Source source, Mode mode) {
+        this(session, source, mode, 0);
+    }
+
+    /**
+     * @param session must have no chroot
+     * @param counterMargin the amount added to the sequence counter of each znode that has been deleted since the earlier state
+     */
+    public SubtreeRecovery(ZnodeSession session, Source source, Mode mode, int counterMargin) {
+        this.counterMargin = counterMargin;
         this.session = session;
         this.source = source;
         this.mode = mode;
@@ -94,15 +108,29 @@ public final class SubtreeRecovery {
 
     private List<String> raiseCounters(List<SavedZnode> all) {
         CounterAdvance counters = CounterAdvance.afterRestore(session, CounterAdvance.BUDGET);
+        Predicate<SavedZnode> isParent = znode -> znode.nextNumber() > 0 || !restoredPaths.contains(znode.path());
+        Map<String, Reply<Stat>> parents = new HashMap<>();
+        session.stats(all.stream().filter(isParent).map(SavedZnode::path).toList())
+                .forEachRemaining(reply -> parents.put(reply.path(), reply));
         for (SavedZnode znode : all) {
+            Reply<Stat> reply = parents.get(znode.path());
+            Stat live = reply == null ? null : reply.ifReadable();
             // Restoring a subtree does not require the permission to read its ancestors.
-            if (restoredPaths.contains(znode.path())
-                    || session.stats(List.of(znode.path())).next().ifReadable() != null) {
-                counters.add(znode);
+            if (restoredPaths.contains(znode.path()) || live != null) {
+                // The counter of a znode that was never deleted is still above all the names that it has issued.
+                counters.add(znode, live != null && live.czxid() > source.zxid() ? counterMargin : 0);
             }
         }
         counters.finish();
-        return counters.notes("Check the permissions and the quota, and try again.");
+        warnings = counters.unsupportedMargins();
+        List<String> notes = new ArrayList<>(counters.notes("Check the permissions and the quota, and try again."));
+        notes.addAll(counters.lostMargins());
+        return notes;
+    }
+
+    /** Returns what the last run has omitted because the servers do not support it. The result is complete regardless. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** Deletes or reports the znodes that are not part of the earlier state. */

@@ -76,6 +76,36 @@ class CounterAdvanceTest {
         assertEquals(5_000, tree.counter("/queue"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheSingleTransactionAddsAMargin(boolean extensions) {
+        tree.extensions = extensions;
+        tree.put("", "/leaf", "/queue");
+        for (int repetition = 0; repetition < 2; repetition++) {
+            CounterAdvance counters = CounterAdvance.afterRestore(tree, CounterAdvance.BUDGET);
+            counters.add(saved("/leaf", 0), 100);
+            counters.add(saved("/queue", 7), 100);
+            counters.finish();
+
+            assertEquals(0, tree.counter("/leaf"));
+            assertEquals(extensions ? 107 : 7, tree.counter("/queue"));
+            assertEquals(extensions ? 0 : 1, counters.unsupportedMargins().size());
+            assertEquals(List.of(), counters.lostMargins());
+            assertEquals(0, counters.failures());
+        }
+    }
+
+    @Test
+    void aMarginNeverOverflowsACounter() {
+        tree.put("", "/queue");
+        CounterAdvance counters = CounterAdvance.afterRestore(tree, 0);
+        counters.add(saved("/queue", Integer.MAX_VALUE - 99), 100);
+        counters.finish();
+
+        assertEquals(Integer.MAX_VALUE - 99, tree.counter("/queue"));
+        assertTrue(counters.lostMargins().get(0).contains("/queue (too high)"));
+    }
+
     @Test
     void deniedCountersAreReported() {
         tree.put("", "/hidden", "/readOnly", "/withoutAdmin");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.Acl;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,26 @@ class RecoveryModesTest {
     void missingAncestorsAreCreated() {
         assertEquals(List.of(), recovery(SubtreeRecovery.Mode.CREATE_MISSING, 0).run(false, new Report()));
         assertEquals("{/top=old, /top/a=old, /top/a/lost=old}", tree.content());
+    }
+
+    @Test
+    void onlyTheCountersOfRecreatedZnodesGetAMargin() {
+        tree.put("old", "/top", "/top/kept");
+        SubtreeRecovery.Source source = new SubtreeRecovery.Source(
+                List.of(old("/top/kept", 3), old("/top/lost", 40), old("/top/leaf", 0)),
+                List.of(old("/top", 3)),
+                tree.sync(),
+                0);
+
+        assertEquals(
+                List.of(),
+                new SubtreeRecovery(tree, source, SubtreeRecovery.Mode.OVERWRITE, 100).run(false, new Report()));
+
+        assertEquals(
+                List.of(3, 3, 140, 0),
+                Stream.of("/top", "/top/kept", "/top/lost", "/top/leaf")
+                        .map(tree::counter)
+                        .toList());
     }
 
     @Test

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * Writes the znodes of a backup to a running ensemble. The whole file is validated before anything is written.
  *
  * <p>The server recalculates the usage of restored quotas, and deletes restored containers that once had children and
- * are now empty. A data version gets no margin if it would then exceed {@link Integer#MAX_VALUE}.
+ * are now empty. A data version or sequence counter gets no margin if it would then exceed {@link Integer#MAX_VALUE}.
  */
 public final class Restore {
     private static final long BATCH_BYTES_MAX = 128 * 1024;
@@ -258,7 +258,8 @@ public final class Restore {
                 }
             });
             writer.flush();
-            notes.addAll(raiseCounters());
+            CounterAdvance counters = raiseCounters();
+            notes.addAll(counters.notes("Restore again with --overwrite and a higher --numbers, or raise the quota."));
             // Quotas come after the counters, because an exhausted quota would reject even a temporary child.
             forEachZnode((part, znode) -> {
                 if (part == Part.QUOTA) {
@@ -272,10 +273,13 @@ public final class Restore {
             writer.flush();
             notes.addAll(0, report.notes(REPEAT));
             boolean marginsApplied = lostMargins.isEmpty()
+                    && counters.lostMargins().isEmpty()
                     && (options.versionMargin() == 0 || report.versionWarnings().isEmpty());
             List<String> warnings = new ArrayList<>(formatWarnings);
             warnings.addAll(lostMargins);
             warnings.addAll(report.versionWarnings());
+            warnings.addAll(counters.lostMargins());
+            warnings.addAll(counters.unsupportedMargins());
             List<String> open = withoutAcl(ancestors).stream()
                     .filter(createdAncestors::contains)
                     .toList();
@@ -333,16 +337,16 @@ public final class Restore {
                             .equals(session.acls(List.of(saved.path())).next().ifReadable());
         }
 
-        private List<String> raiseCounters() throws IOException {
+        private CounterAdvance raiseCounters() throws IOException {
             CounterAdvance counters = CounterAdvance.afterRestore(session, options.numbersMax());
             forEachZnode((part, znode) -> {
                 boolean isCreatedAncestor = part == Part.ANCESTOR && createdAncestors.contains(znode.path());
                 if (isCreatedAncestor || part == Part.ROOT || part == Part.OTHER) {
-                    counters.add(znode);
+                    counters.add(znode, options.counterMargin());
                 }
             });
             counters.finish();
-            return counters.notes("Restore again with --overwrite and a higher --numbers, or raise the quota.");
+            return counters;
         }
 
         /** Reads the file, and visits the znodes to restore under their absolute target paths. */

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     epoch unchanged. With {@code null} the margin is {@link #EPOCH_MARGIN}, and an ensemble that holds data and is
  *     already ahead of the backup is left unchanged.
  * @param versionMargin the amount added to the data version of each znode that was ever modified
+ * @param counterMargin the amount added to each sequence counter above 0, if the servers are Zookit's
  */
 public record RestoreOptions(
         @Nullable String place,
@@ -22,18 +23,23 @@ public record RestoreOptions(
         boolean overwriting,
         long numbersMax,
         @Nullable Integer epochMargin,
-        int versionMargin) {
+        int versionMargin,
+        int counterMargin) {
     /** The default epoch margin. */
     public static final int EPOCH_MARGIN = 1_000;
     /** The default version margin. */
     public static final int VERSION_MARGIN = 1_000_000;
 
+    /** The default margin of a sequence counter. */
+    public static final int COUNTER_MARGIN = 1_000_000;
+
     /**
      * @throws IllegalArgumentException if a margin is negative
      */
     public RestoreOptions {
-        if ((epochMargin != null && epochMargin < 0) || versionMargin < 0) {
-            throw new IllegalArgumentException("--epoch-margin and --version-margin must not be negative");
+        if ((epochMargin != null && epochMargin < 0) || versionMargin < 0 || counterMargin < 0) {
+            throw new IllegalArgumentException(
+                    "--epoch-margin, --version-margin and --counter-margin must not be negative");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.zookit.backup;
 import static io.zookit.backup.RestoreOptions.VERSION_MARGIN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,9 +44,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ContinuityTest {
     private static final RestoreOptions DEFAULTS =
-            new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN);
+            new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN, 0);
     private static final RestoreOptions OVERWRITE =
-            new RestoreOptions(null, null, true, true, 1_000, null, VERSION_MARGIN);
+            new RestoreOptions(null, null, true, true, 1_000, null, VERSION_MARGIN, 0);
     private static final List<Acl> WITHOUT_ADMIN = List.of(new Acl(Permissions.ALL & ~Permissions.ADMIN, Id.ANYONE));
     private static final String QUOTA_STATS = "/zookeeper/quota/app/zookeeper_stats";
 
@@ -138,10 +139,26 @@ class ContinuityTest {
     }
 
     @Test
+    void aCounterMarginThatIsDeniedMakesTheRestoreIncomplete() throws IOException {
+        writeBackup(
+                1,
+                new SavedZnode("/denied", null, WITHOUT_ADMIN, EphemeralOwner.PERSISTENT, 5, 0),
+                znode("/orders", 3, 0),
+                znode("/leaf", 0, 0));
+        RestoreSummary summary = restore(new RestoreOptions(null, null, true, false, 1_000, null, 0, 500));
+
+        assertEquals(
+                List.of(5, 503, 0),
+                List.of(sequenceCounter("/denied"), sequenceCounter("/orders"), sequenceCounter("/leaf")));
+        assertOnlyMessageContains("no margin on its sequence counter: /denied", summary.warnings());
+        assertFalse(summary.marginsApplied());
+    }
+
+    @Test
     void restoringOneChildRaisesTheCounterOfItsExistingParent() throws IOException {
         znodes.create("/queue", null, CreateMode.PERSISTENT);
         writeBackup(1, znode("/queue", 9, 0), znode("/queue/item-0000000008", 0, 0));
-        restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0, null, VERSION_MARGIN));
+        restore(new RestoreOptions(null, "/queue/item-0000000008", true, false, 0, null, VERSION_MARGIN, 0));
         assertEquals(9, sequenceCounter("/queue"));
     }
 
@@ -175,7 +192,7 @@ class ContinuityTest {
     void marginsAreConfigurableAndApplyBelowAChroot() throws IOException {
         writeBackup(Zxid.of(7, 99), znode("/numbers", 2_000_000, 100), znode("/nearly-full", 0, Integer.MAX_VALUE - 2));
         RestoreSummary summary =
-                restore(server.connectString() + "/sub", new RestoreOptions("/", null, true, false, 0, 3, 5));
+                restore(server.connectString() + "/sub", new RestoreOptions("/", null, true, false, 0, 3, 5, 0));
 
         assertEquals(7 + 3, currentEpoch());
         assertEquals(100 + 5, znodes.get("/sub/numbers").stat().version());
@@ -201,7 +218,7 @@ class ContinuityTest {
         for (int i = 0; i < 5; i++) {
             znodes.set("/numbers", null, Client.ANY_VERSION);
         }
-        RestoreSummary summary = restore(new RestoreOptions(null, null, true, true, 0, null, 0));
+        RestoreSummary summary = restore(new RestoreOptions(null, null, true, true, 0, null, 0, 0));
 
         assertEquals(List.of(), summary.warnings());
         assertEquals(0, currentEpoch());
@@ -300,7 +317,8 @@ class ContinuityTest {
         backUp(server.connectString() + "/a/b/config");
         List.of("/a/b/config", "/a/b", "/a").forEach(path -> znodes.delete(path, Client.ANY_VERSION));
 
-        RestoreSummary summary = restore(new RestoreOptions("/a/b/config", null, true, false, 0, null, VERSION_MARGIN));
+        RestoreSummary summary =
+                restore(new RestoreOptions("/a/b/config", null, true, false, 0, null, VERSION_MARGIN, 0));
         assertEquals(List.of(), summary.warnings());
         assertTrue(summary.marginsApplied());
         assertEquals(
@@ -335,11 +353,11 @@ class ContinuityTest {
     void aSubtreeThatTheBackupLacksIsRefused() throws IOException {
         writeBackup(Zxid.of(7, 99), znode("/app", 0, 0));
         assertRestoreRefused(
-                "/ap is not in the backup", new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN));
+                "/ap is not in the backup", new RestoreOptions(null, "/ap", true, true, 0, null, VERSION_MARGIN, 0));
         assertEquals(0, currentEpoch());
         assertEquals(
                 1,
-                restore(new RestoreOptions(null, "/app", true, true, 0, null, VERSION_MARGIN))
+                restore(new RestoreOptions(null, "/app", true, true, 0, null, VERSION_MARGIN, 0))
                         .created());
     }
 
@@ -393,7 +411,7 @@ class ContinuityTest {
         znodes.create("/app/b", bytes("12"), CreateMode.PERSISTENT);
 
         for (RestoreOptions options :
-                List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0, null, VERSION_MARGIN))) {
+                List.of(OVERWRITE, new RestoreOptions(null, null, false, true, 0, null, VERSION_MARGIN, 0))) {
             restore(options);
             assertArrayEquals(bytes("count=3,bytes=7"), znodes.get(QUOTA_STATS).bytes());
             assertEquals(ErrorCode.QUOTA_EXCEEDED, errorOfMulti(new Change.Create("/app/c", null)));
@@ -467,7 +485,7 @@ class ContinuityTest {
             znodes.create(parent + "/" + i, null, CreateMode.PERSISTENT);
         }
         backUp(server.connectString());
-        restore(new RestoreOptions("/copy", null, true, false, 0, null, VERSION_MARGIN));
+        restore(new RestoreOptions("/copy", null, true, false, 0, null, VERSION_MARGIN, 0));
         assertEquals(150, znodes.children("/copy" + parent).size());
     }
 

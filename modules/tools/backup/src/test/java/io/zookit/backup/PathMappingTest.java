@@ -63,7 +63,7 @@ class PathMappingTest {
             String source, String top, @Nullable String place, @Nullable String only, String target) {
         return PathMapping.of(
                 new Header(1, 1, source, top, AncestorAcls.NONE),
-                new RestoreOptions(place, only, true, false, 0, null, VERSION_MARGIN),
+                new RestoreOptions(place, only, true, false, 0, null, VERSION_MARGIN, 0),
                 new ConnectionSettings(target, List.of(), Map.of(), null));
     }
 }

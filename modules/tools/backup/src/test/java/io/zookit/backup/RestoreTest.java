@@ -66,7 +66,7 @@ class RestoreTest {
                 Client client = Client.connect(ClientOptions.of(to.connectString()))) {
             RestoreSummary summary = new Restore(
                             new ConnectionSettings(to.connectString(), List.of(), Map.of(), null), SILENT)
-                    .run(file, new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN));
+                    .run(file, new RestoreOptions(null, null, true, false, 1_000, null, VERSION_MARGIN, 100));
             assertEquals(List.of(), summary.notes());
 
             BlockingClient znodes = client.blocking();
@@ -76,7 +76,7 @@ class RestoreTest {
             assertEquals(ErrorCode.QUOTA_EXCEEDED, full.code());
             znodes.delete("/queue/item-0000000005", Client.ANY_VERSION);
             assertEquals(
-                    "/queue/item-0000000006", znodes.create("/queue/item-", null, CreateMode.PERSISTENT_SEQUENTIAL));
+                    "/queue/item-0000000106", znodes.create("/queue/item-", null, CreateMode.PERSISTENT_SEQUENTIAL));
         }
     }
 

@@ -83,6 +83,12 @@ public final class RestoreCommand extends ToolCommand {
                     "Add this to the data version of each znode that was ever modified (default: ${DEFAULT-VALUE}).")
     private int versionMargin = RestoreOptions.VERSION_MARGIN;
 
+    @Option(
+            names = "--counter-margin",
+            paramLabel = "COUNT",
+            description = "Add this to each sequence counter above 0, on Zookit servers (default: ${DEFAULT-VALUE}).")
+    private int counterMargin = RestoreOptions.COUNTER_MARGIN;
+
     @Override
     public Integer call() {
         ToolContext context = context();
@@ -91,7 +97,8 @@ public final class RestoreCommand extends ToolCommand {
         TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes written");
         RestoreOptions options;
         try {
-            options = new RestoreOptions(path, only, !withoutAcls, overwriting, numbers, epochMargin, versionMargin);
+            options = new RestoreOptions(
+                    path, only, !withoutAcls, overwriting, numbers, epochMargin, versionMargin, counterMargin);
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
@@ -118,7 +125,7 @@ public final class RestoreCommand extends ToolCommand {
             line.getErr()
                     .println(
                             "If an application relies on these values, correct the cause and repeat with --overwrite."
-                                    + " Otherwise they need no action, and scripts can pass --epoch-margin 0 --version-margin 0.");
+                                    + " Otherwise they need no action, and scripts can pass --epoch-margin 0 --version-margin 0 --counter-margin 0.");
         }
         line.getErr().flush();
         return (summary.notes().isEmpty() && summary.marginsApplied()) ? ExitCodes.NORMAL : ExitCodes.FINDINGS;

@@ -48,7 +48,7 @@ abstract class RebuildCommand extends ToolCommand {
             names = "--counter-margin",
             paramLabel = "COUNT",
             description = "Add this to each sequence counter above 0 (default: ${DEFAULT-VALUE}).")
-    private int counterMargin = RestoreOptions.VERSION_MARGIN;
+    private int counterMargin = RestoreOptions.COUNTER_MARGIN;
 
     final void checkMargins() {
         if (epochMargin < 1 || versionMargin < 0 || counterMargin < 0) {

@@ -71,23 +71,26 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
         return query(history -> history.awaitLog(until, appliedZxid, () -> LiveSubtree.lastChangeZxid(session, path)));
     }
 
+    /** The amounts that are added to the data version and the sequence counter of a recreated znode. */
+    record Margins(int version, int counter) {}
+
     /** Restores deleted znodes. The result is incomplete if the history may hold only a part of the mistake. */
     final int restore(
             ZnodeSession session,
             DeletedSubtree deleted,
             Optional<String> lag,
             SubtreeRecovery.Mode mode,
-            int versionMargin,
+            Margins margins,
             PrintWriter out)
             throws IOException {
         int exitCode =
                 printNotes(Stream.concat(lag.stream(), deleted.notes().stream()).toList(), out);
-        return Math.max(exitCode, restore(session, deleted.subtree(), mode, versionMargin, out));
+        return Math.max(exitCode, restore(session, deleted.subtree(), mode, margins, out));
     }
 
     /** Prints the dry run, and writes the changes once they are confirmed. Returns the exit code. */
     final int restore(
-            ZnodeSession session, PastSubtree subtree, SubtreeRecovery.Mode mode, int versionMargin, PrintWriter out)
+            ZnodeSession session, PastSubtree subtree, SubtreeRecovery.Mode mode, Margins margins, PrintWriter out)
             throws IOException {
         if (subtree.ephemerals() > 0) {
             out.println("note: "
@@ -96,7 +99,8 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                             "ephemeral znode is not restored. Its owner must create it again.",
                             "ephemeral znodes are not restored. Their owners must create them again."));
         }
-        SubtreeRecovery recovery = new SubtreeRecovery(session, subtree.source(versionMargin), mode);
+        SubtreeRecovery recovery =
+                new SubtreeRecovery(session, subtree.source(margins.version()), mode, margins.counter());
         Report plan = printingReport(action -> verbose || !isKept(action), out);
         List<String> notes = recovery.run(true, plan);
         boolean skipsPrompt = yes && !dryRun;
@@ -123,6 +127,7 @@ abstract class LiveRestoreCommand extends HistoryQueryCommand {
                 plan.changes() + done.changes() == 0 && notes.isEmpty()
                         ? "Nothing to restore."
                         : "Restored: " + summary(done, "created", "updated", "deleted"));
+        recovery.warnings().forEach(warning -> out.println("warning: " + HistoryText.printable(warning)));
         return printNotes(notes, out);
     }
 

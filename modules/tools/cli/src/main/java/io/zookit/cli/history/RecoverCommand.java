@@ -66,13 +66,20 @@ public final class RecoverCommand extends LiveRestoreCommand {
                     + " later versions do not repeat (default: ${DEFAULT-VALUE}).")
     private int versionMargin = RestoreOptions.VERSION_MARGIN;
 
+    @Option(
+            names = "--counter-margin",
+            paramLabel = "COUNT",
+            description = "Add this to the sequence counter of each recreated znode that has had children, so that"
+                    + " their names do not repeat (default: ${DEFAULT-VALUE}).")
+    private int counterMargin = RestoreOptions.COUNTER_MARGIN;
+
     @Override
     int run(PrintWriter out) throws IOException {
         if (missingOnly && deleteNewer) {
             throw new ToolException("--missing-only and --delete-newer exclude each other.", ExitCodes.INVALID);
         }
-        if (versionMargin < 0) {
-            throw new ToolException("--version-margin must not be negative.", ExitCodes.INVALID);
+        if (versionMargin < 0 || counterMargin < 0) {
+            throw new ToolException("--version-margin and --counter-margin must not be negative.", ExitCodes.INVALID);
         }
         if (Stream.of(at, before, deletedSince).filter(Objects::nonNull).count() != 1
                 || (deletedSince != null && deleteNewer)) {
@@ -85,7 +92,7 @@ public final class RecoverCommand extends LiveRestoreCommand {
             return connected(session -> {
                 Optional<String> lag = historyLag(session, path, null);
                 DeletedSubtree deleted = query(history -> history.deletedSince(path, since));
-                return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, versionMargin, out);
+                return restore(session, deleted, lag, SubtreeRecovery.Mode.CREATE_MISSING, margins(), out);
             });
         }
         Moment mistake = pastMoment(before);
@@ -117,6 +124,10 @@ public final class RecoverCommand extends LiveRestoreCommand {
         out.println(HistoryText.printable(path) + " had "
                 + Plural.znodes(subtree.znodes().size()) + " at zxid " + Zxid.text(subtree.zxid()) + ".");
         SubtreeRecovery.Mode mode = deleteNewer ? SubtreeRecovery.Mode.MIRROR : SubtreeRecovery.Mode.OVERWRITE;
-        return restore(session, subtree, missingOnly ? SubtreeRecovery.Mode.CREATE_MISSING : mode, versionMargin, out);
+        return restore(session, subtree, missingOnly ? SubtreeRecovery.Mode.CREATE_MISSING : mode, margins(), out);
+    }
+
+    private Margins margins() {
+        return new Margins(versionMargin, counterMargin);
     }
 }

@@ -145,6 +145,7 @@ public final class UndeleteCommand extends LiveRestoreCommand {
                 + Zxid.text(deletion.lastZxid()) + ").");
 
         SubtreeRecovery.Mode mode = overwrite ? SubtreeRecovery.Mode.OVERWRITE : SubtreeRecovery.Mode.CREATE_MISSING;
-        return restore(session, deleted, whole ? Optional.empty() : lag, mode, 0, out);
+        // The znodes have their last versions and counters, so no later value has been issued.
+        return restore(session, deleted, whole ? Optional.empty() : lag, mode, new Margins(0, 0), out);
     }
 }
