@@ -147,7 +147,7 @@ public final class DataRepair implements AutoCloseable {
         }
     }
 
-    /** Like {@link #read}, for the step that recovers the state. If it succeeds, the storage is opened for writing. */
+    /** Like {@link #read}, for the step that recovers the state. If it succeeds, the storage is opened for writing, and the whole log is durable. */
     public synchronized <T> T recover(Supplier<T> step) {
         return read(() -> {
             T recovered = step.get();
@@ -161,6 +161,7 @@ public final class DataRepair implements AutoCloseable {
 
     private void openForWriting(InspectedData data) {
         data.openForWriting();
+        files.log().sync();
         files.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
         StoredValues values = data.values();
         ActiveData writable = activeData(files, values);

@@ -174,11 +174,23 @@ public final class InspectedData implements AutoCloseable {
         return new Extent(reached.get(), isReadable && lostState().isEmpty());
     }
 
-    /** Ends the inspection, and opens the storage itself, which removes what a crash has left. */
+    /**
+     * Ends the inspection, and opens the storage itself, which removes what a crash has left.
+     *
+     * @throws StorageException if the log no longer ends with the inspected record
+     */
     public void openForWriting() {
         if (view != files) {
+            long inspectedZxid = view.log().lastZxid();
             close();
             files.open();
+            // After a failed fsync, the last records exist only until the page cache drops them.
+            if (files.log().lastZxid() < inspectedZxid) {
+                throw new StorageException(
+                        "the log in " + files.location()
+                                + " has lost an unacknowledged write during the startup. Start the server again",
+                        null);
+            }
         }
     }
 

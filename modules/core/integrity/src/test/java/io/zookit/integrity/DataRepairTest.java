@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,21 @@ class DataRepairTest {
         }
         original.truncateAfter(4);
         assertThrows(CorruptStorageException.class, () -> location.open(STANDALONE));
+    }
+
+    @Test
+    void onlyAStartupThatSucceedsSyncsTheLogAndItFailsIfTheSyncDoes() {
+        StorageException diskError = new StorageException("the disk has failed", null);
+        original.failures.put("sync", diskError);
+        try (DataRepair repair = new DataRepair(original, location, MEMBER)) {
+            repair.open();
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> repair.recover(() -> {
+                        throw new IllegalStateException("refused");
+                    }));
+            assertSame(diskError, assertThrows(StorageException.class, () -> repair.recover(() -> "the state")));
+        }
     }
 
     @Test

@@ -29,7 +29,7 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     final NavigableSet<Long> snapshots = new TreeSet<>();
     final Map<String, byte[]> values = new TreeMap<>();
 
-    /** The failures, by {@code open}, {@code truncate}, {@code leave}, {@code record ZXID}, {@code snapshot ZXID} or the name of a value. */
+    /** The failures, by {@code open}, {@code sync}, {@code truncate}, {@code leave}, {@code record ZXID}, {@code snapshot ZXID} or the name of a value. */
     final Map<String, StorageException> failures = new HashMap<>();
 
     long precedingZxid;
@@ -126,7 +126,9 @@ final class MemoryStorage implements Storage, TransactionLog, SnapshotStore, Val
     }
 
     @Override
-    public void sync() {}
+    public void sync() {
+        access("sync");
+    }
 
     @Override
     public LogReader read(long afterZxid) {

@@ -60,6 +60,7 @@ final class ObservedRepair {
             storage = repair.storage();
         } else {
             files.open();
+            files.log().sync();
             storage = files;
         }
     }

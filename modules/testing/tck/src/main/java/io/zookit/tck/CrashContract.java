@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Crash recovery contract for a storage that performs its file operations through {@link DiskCalls}. The test simulates
- * power loss or a full disk at each file operation in turn. An arbitrary part of the data that was not forced to disk
+ * power loss, a failed force or a full disk at each file operation in turn. An arbitrary part of the data that was not forced to disk
  * survives. The storage must reopen without manual repair and contain everything that it reported as durable.
  */
 @Remedy("Force files and directories before a call promises durability, and make the recovery in open() repeatable.")
@@ -107,6 +107,55 @@ public abstract class CrashContract {
     }
 
     @Test
+    @Remedy(
+            "In the first TransactionLog.sync(), write the records again that an earlier process may have failed to force.")
+    void whatARestartFindsAfterAFailedForceSurvivesPowerLoss() {
+        for (long seed = 301; seed <= 303; seed++) {
+            int forces = completeRun(seed).forces();
+            for (int failing = 1; failing <= forces; failing++) {
+                for (int variant = 0; variant < 4; variant++) {
+                    CrashWorkload workload = newWorkload(seed);
+                    try {
+                        restartAfterFailedForce(
+                                workload, failing, variant, new Random(seed * 1_000_003 + failing * 31L + variant));
+                    } catch (RuntimeException | AssertionError e) {
+                        throw workload.failure("seed " + seed + ", force " + failing + " fails, variant " + variant, e);
+                    }
+                }
+            }
+        }
+    }
+
+    /** In variant 1, a tool opens the storage before the restart. In variant 2, a force of the restart fails too. */
+    private void restartAfterFailedForce(CrashWorkload workload, int failing, int variant, Random random) {
+        SimulatedDisk disk = new SimulatedDisk();
+        disk.failForce(failing, random);
+        disk = runUntilForceFails(disk, storage -> workload.run(storage, STEPS));
+        if (variant == 1) {
+            openOn(disk).close();
+        } else if (variant == 2) {
+            disk.failForce(1 + random.nextInt(4), random);
+            disk = runUntilForceFails(disk, storage -> storage.log().sync());
+        }
+        Storage restarted = openOn(disk);
+        restarted.log().sync();
+        workload.verify(restarted);
+        workload.run(restarted, random.nextInt(3));
+        verifyAndGoOn(disk.afterPowerLoss(random), workload);
+    }
+
+    /** Returns the disk as the next process finds it. */
+    private SimulatedDisk runUntilForceFails(SimulatedDisk disk, Consumer<Storage> work) {
+        try (Storage storage = newStorage(disk)) {
+            storage.open();
+            work.accept(storage);
+        } catch (StorageException e) {
+            assertTrue(disk.hasFailed(), () -> "failure not caused by the failed force: " + e);
+        }
+        return disk.afterKill();
+    }
+
+    @Test
     @Remedy("Write and force all files through the given DiskCalls.")
     void thisTestNoticesAFileThatWasNotForced() {
         assertTrue(noticed(SimulatedDisk::lieAboutForces), "no state showed that files were never forced");
@@ -136,11 +185,15 @@ public abstract class CrashContract {
     }
 
     private int callsOf(long seed) {
+        return completeRun(seed).calls();
+    }
+
+    private SimulatedDisk completeRun(long seed) {
         SimulatedDisk disk = new SimulatedDisk();
         try (Storage storage = openOn(disk)) {
             newWorkload(seed).run(storage, STEPS);
         }
-        return disk.calls();
+        return disk;
     }
 
     private void crash(long seed, int cut, int variant, int cutInRecovery) {
@@ -182,6 +235,7 @@ public abstract class CrashContract {
         Storage storage = newStorage(disk);
         try {
             storage.open();
+            storage.log().sync();
             disk.cutPowerAt(0);
         } catch (StorageException e) {
             assertTrue(causedByPowerCut(e), () -> "failure not caused by the simulated power loss: " + e);

@@ -57,8 +57,8 @@ public final class SimulatedDisk implements DiskCalls {
     }
 
     /**
-     * Fails only the n-th file force from now, counting from 1. Some of the affected data never becomes durable,
-     * although it stays readable until the process exits.
+     * Fails only the n-th file force from now, counting from 1. Some of the affected data becomes durable only if it
+     * is written again, although it stays readable until the power fails.
      */
     public synchronized void failForce(int force, Random random) {
         failures.failForce(force, random);

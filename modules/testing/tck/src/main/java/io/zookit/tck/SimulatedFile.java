@@ -21,8 +21,8 @@ final class SimulatedFile {
     private byte[] durable;
     /** Whether {@link #current} is shared and must be copied before a change. */
     private boolean isShared = true;
-    /** Whether a force has failed, so that some data will never become durable. */
-    private boolean hasLost;
+    /** The content of the page cache before the {@link #changes}. It is not the array {@link #durable} if a force has lost data. */
+    private byte[] cached;
 
     /** The changes that have reached the disk but were not forced. */
     private final List<Change> changes = new ArrayList<>();
@@ -31,6 +31,7 @@ final class SimulatedFile {
     SimulatedFile(byte[] bytes) {
         current = bytes;
         durable = bytes;
+        cached = bytes;
     }
 
     int length() {
@@ -82,15 +83,21 @@ final class SimulatedFile {
      * @param bytes the readable content at the time the force was requested
      */
     void force(byte[] bytes) {
-        durable = hasLost ? withChanges() : bytes;
+        byte[] stored = hasLost() ? Arrays.copyOf(withChanges(durable), bytes.length) : bytes;
+        durable = Arrays.equals(stored, bytes) ? bytes : stored;
+        cached = bytes;
         changes.clear();
     }
 
-    /** Simulates a failed force: some of the data becomes durable, and the rest never will. */
+    /** Simulates a failed force: some of the data becomes durable. As on Linux, the rest stays readable, but no later force stores it. */
     void failForce(Random random) {
+        cached = withChanges(cached);
         durable = survivor(random.nextDouble(), random).durable;
         changes.clear();
-        hasLost = true;
+    }
+
+    private boolean hasLost() {
+        return cached != durable;
     }
 
     /** Returns whether all bytes, except trailing zeros, are certain to survive power loss. */
@@ -100,7 +107,7 @@ final class SimulatedFile {
                 return false;
             }
         }
-        return !hasLost;
+        return !hasLost();
     }
 
     byte[] content() {
@@ -109,6 +116,7 @@ final class SimulatedFile {
 
     void content(byte[] bytes) {
         current = bytes.clone();
+        cached = durable;
         force(share());
     }
 
@@ -133,9 +141,9 @@ final class SimulatedFile {
         return -1;
     }
 
-    /** Returns the durable content plus all changes that have reached the disk. */
-    private byte[] withChanges() {
-        byte[] bytes = durable.clone();
+    /** Returns a copy of some content, with all changes that have reached the disk. */
+    private byte[] withChanges(byte[] before) {
+        byte[] bytes = before.clone();
         for (Change change : changes) {
             byte[] written = change.bytes();
             if (written == null) {
@@ -155,7 +163,8 @@ final class SimulatedFile {
      */
     SimulatedFile afterKill() {
         SimulatedFile copy = new SimulatedFile(durable);
-        copy.current = changes.isEmpty() ? durable : withChanges();
+        copy.cached = cached;
+        copy.current = changes.isEmpty() ? cached : withChanges(cached);
         copy.changes.addAll(changes);
         return copy;
     }
@@ -169,7 +178,7 @@ final class SimulatedFile {
         if (changes.isEmpty() || keep == 0) {
             return new SimulatedFile(durable);
         }
-        byte[] whole = withChanges();
+        byte[] whole = withChanges(durable);
         return new SimulatedFile(keep == 1 ? whole : torn(whole.length, keep, random));
     }
 

@@ -109,7 +109,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void aLaterForceDoesNotRepairAFailedOne() throws IOException {
+    void onlyAnotherWriteRepairsAFailedForce() throws IOException {
         int lost = 0;
         for (int seed = 0; seed < 50; seed++) {
             SimulatedDisk copy = disk.afterKill();
@@ -120,9 +120,17 @@ class SimulatedDiskTest {
                 file.force();
                 assertEquals(1700, file.length());
             }
-            assertFalse(copy.isForced());
-            byte[] left = copy.afterKill().content(A);
-            lost += Arrays.equals(filled(1000, 2), Arrays.copyOfRange(left, 700, 1700)) ? 0 : 1;
+            SimulatedDisk restarted = copy.afterKill();
+            assertArrayEquals(filled(1000, 2), Arrays.copyOfRange(restarted.content(A), 700, 1700));
+            byte[] left = restarted.afterPowerLoss(1, new Random(seed)).content(A);
+            try (DiskFile file = restarted.open(A, Access.WRITE)) {
+                write(file, 1000, 2, 700);
+                file.force();
+            }
+            assertTrue(restarted.isForced());
+            boolean isStored = Arrays.equals(filled(1000, 2), Arrays.copyOfRange(left, 700, 1700));
+            assertEquals(isStored, copy.isForced());
+            lost += isStored ? 0 : 1;
         }
         assertTrue(lost > 25, lost + " of 50 were lost");
     }

@@ -10,6 +10,7 @@ import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.LogFailure;
 import io.zookit.disk.internal.LogFiles;
 import io.zookit.disk.internal.OldFiles;
+import io.zookit.disk.internal.UnsyncedTail;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The previous file is finished and synced before the new file gets its final name.
  *   <li>A truncation deletes files one at a time, and each deletion is durable before the next starts.
  *   <li>After a failed write, fsync, truncation or retirement, all further writes are rejected.
+ *   <li>After a crash, the first sync writes the {@linkplain UnsyncedTail last entries} again, before any file follows them.
  * </ul>
  */
 final class FileLog implements TransactionLog, AutoCloseable {
@@ -65,6 +67,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private volatile long unbrokenFrom = UNKNOWN;
 
     private @Nullable LogFileWriter writer;
+    // The last entries that recovery has found, until they are known to be durable.
+    private @Nullable UnsyncedTail unsynced;
     private final PendingEntries pending = new PendingEntries();
     private long firstPendingZxid;
     private long lastAppendedZxid;
@@ -99,6 +103,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         this.beforeFirstEntry = beforeFirstEntry;
         this.lastZxid = found.lastZxid();
         this.lastAppendedZxid = lastZxid;
+        this.unsynced = found.unsynced();
         this.links = links;
         this.snapshots = snapshots;
         this.place = place;
@@ -224,6 +229,12 @@ final class FileLog implements TransactionLog, AutoCloseable {
     @Override
     public void sync() {
         failure.requireNone();
+        UnsyncedTail found = unsynced;
+        if (found != null) {
+            List<LogFile> all = files.all();
+            modify("write the log in", () -> LogRecovery.rewrite(disk, all.get(all.size() - 1), found));
+            unsynced = null;
+        }
         if (pending.isEmpty()) {
             return;
         }
@@ -287,6 +298,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         failure.requireNone();
         Check.state(pending.isEmpty(), "the log must be synced before truncation");
         if (zxid != lastZxid) {
+            sync();
             modify(TRUNCATE, this::finishFile);
             files.withoutPurge(() -> truncate(zxid));
         }
@@ -315,6 +327,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private void endAt(long zxid) {
         lastZxid = zxid;
         lastAppendedZxid = zxid;
+        unsynced = null;
         unbrokenFrom = UNKNOWN;
         gapPossible = false;
     }

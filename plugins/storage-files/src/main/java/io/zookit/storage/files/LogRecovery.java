@@ -6,6 +6,7 @@ import io.zookit.disk.DiskFile;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.OldFiles;
+import io.zookit.disk.internal.UnsyncedTail;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -15,11 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the end of the log after a clean shutdown or a crash. Recovery scans the newest file and truncates a torn write
  * (see {@link LogEnd}); older files are validated when they are read. Existing files are never appended to, so files
- * written by Apache ZooKeeper stay unchanged unless they end with a torn write.
+ * written by Apache ZooKeeper keep their content unless they end with a torn write.
  */
 final class LogRecovery {
     /**
@@ -27,8 +29,13 @@ final class LogRecovery {
      *
      * @param files all files that contain entries, oldest first
      * @param lastZxid the zxid of the last entry, or 0 if there is none
+     * @param unsynced the entries of the newest file that are not known to be synced, or {@code null} if there are none
      */
-    record Found(List<LogFile> files, long lastZxid) {}
+    record Found(
+            List<LogFile> files, long lastZxid, @Nullable UnsyncedTail unsynced) {}
+
+    /** The most transactions that Apache ZooKeeper writes between two syncs, unless {@code maxBatchSize} is raised. */
+    private static final int APACHE_BATCH_MAX = 1_000;
 
     private final DiskCalls disk;
     private final Path directory;
@@ -69,7 +76,39 @@ final class LogRecovery {
             }
         }
         Collections.reverse(files);
-        return new Found(List.copyOf(files), lastZxid);
+        return new Found(
+                List.copyOf(files),
+                lastZxid,
+                files.isEmpty() ? null : findUnsynced(files.get(files.size() - 1), lastZxid));
+    }
+
+    private @Nullable UnsyncedTail findUnsynced(LogFile newest, long lastZxid) {
+        try (DiskFile file = disk.open(newest.path(), DiskCalls.Access.READ)) {
+            long recorded = LogEnd.syncedOffset(file);
+            long start = recorded != 0 ? recorded : new LogCursor(file, newest, lastZxid - APACHE_BATCH_MAX).offset();
+            return start < newest.end() ? new UnsyncedTail(newest.path(), start, newest.end()) : null;
+        } catch (IOException e) {
+            throw DiskFailure.ofRead("read", newest.path(), e);
+        }
+    }
+
+    /** Makes the {@linkplain Found#unsynced last entries} of the newest file durable, and only then records them as synced. */
+    static void rewrite(DiskCalls disk, LogFile newest, UnsyncedTail entries) throws IOException {
+        try (DiskFile file = disk.open(newest.path(), DiskCalls.Access.WRITE)) {
+            entries.rewrite(disk, () -> {
+                LogCursor cursor = new LogCursor(file, newest);
+                cursor.seek(entries.start());
+                while (cursor.next(entries.end()) == LogCursor.Step.ENTRY) {
+                    // Reading verifies the checksums.
+                }
+                // Recovery has accepted the damage, because a snapshot covers it.
+                return cursor.offset() == entries.end() || newest.isDamaged();
+            });
+            if (LogEnd.syncedOffset(file) != 0) {
+                file.write(syncedOffset(entries.end()), LogFormat.SYNCED_OFFSET_AT);
+                file.force();
+            }
+        }
     }
 
     /** Scans the newest file, adds it to the list and returns its last zxid. If it has no entries, deletes it and returns 0. */
@@ -193,12 +232,10 @@ final class LogRecovery {
         }
         // Only this storage records a synced offset. A file from Apache ZooKeeper keeps its trailing zeros.
         boolean isOurs = LogEnd.syncedOffset(file) != 0;
-        // Data that survived only in the page cache is treated as durable from now on, so sync it before the header
-        // records it as synced.
         try {
             file.force();
             if (end.isTorn() || (isOurs && length != cursor.offset())) {
-                cut(file, cursor.offset(), isOurs);
+                cut(file, cursor.offset(), false);
             }
         } catch (IOException e) {
             throw DiskFailure.of("write", path, e);

@@ -7,6 +7,7 @@ import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.ReadOnlyDisk;
 import io.zookit.disk.SnapshotsOnDisk;
 import io.zookit.disk.internal.OldFiles;
+import io.zookit.disk.internal.UnsyncedTail;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotStore;
@@ -37,8 +38,13 @@ final class LogRecovery {
      * @param segments all segments, oldest first
      * @param tail the end of the newest segment, or {@code null} if there is no segment
      * @param lastZxid the zxid of the last record, or 0 if there is none
+     * @param unsynced the frames that no later frame shows to be synced, or {@code null} if none of them has records
      */
-    record Found(List<LogSegment> segments, @Nullable SegmentTail tail, long lastZxid) {}
+    record Found(
+            List<LogSegment> segments,
+            @Nullable SegmentTail tail,
+            long lastZxid,
+            @Nullable UnsyncedTail unsynced) {}
 
     /**
      * The end of a segment, opened for appending.
@@ -49,8 +55,8 @@ final class LogRecovery {
      */
     record End(SegmentTail tail, long lastZxid) {}
 
-    /** The valid frames of a segment, which end at {@code end}, and the data after them. */
-    private record Frames(long end, long lastZxid, TailScan rest) {}
+    /** The valid frames of a segment, which end at {@code end}, and the data after them. No record after {@code syncedEnd} is known to be synced. */
+    private record Frames(long syncedEnd, long end, long lastZxid, TailScan rest) {}
 
     private final DiskCalls disk;
     private final Path directory;
@@ -88,7 +94,10 @@ final class LogRecovery {
             }
             End end = openAfter(last, frames);
             if (hasRecords) {
-                return new Found(List.copyOf(segments), end.tail(), end.lastZxid());
+                UnsyncedTail unsynced = frames.syncedEnd() < frames.end()
+                        ? new UnsyncedTail(last.path(), frames.syncedEnd(), frames.end())
+                        : null;
+                return new Found(List.copyOf(segments), end.tail(), end.lastZxid(), unsynced);
             }
             // The server crashed after creating the segment and before syncing its first frame.
             end.tail().close();
@@ -97,7 +106,20 @@ final class LogRecovery {
             segments.remove(segments.size() - 1);
             removed = last;
         }
-        return new Found(List.of(), null, 0);
+        return new Found(List.of(), null, 0, null);
+    }
+
+    /** Makes the {@linkplain Found#unsynced last frames} of a segment durable. */
+    void rewrite(LogSegment segment, UnsyncedTail frames) {
+        frames.rewrite(disk, () -> {
+            try (DiskVolume volume = DiskVolume.open(disk, segment.path(), DiskCalls.Access.READ)) {
+                FrameCursor cursor = new FrameCursor(volume, segment.header(), frames.start());
+                while (cursor.next(frames.end()) == FrameCursor.Step.FRAME) {
+                    // Reading verifies the checksums.
+                }
+                return cursor.offset() == frames.end();
+            }
+        });
     }
 
     /** If the last segment was {@linkplain LogTruncation split} from its predecessor, removes the frames that it replaces. */
@@ -147,8 +169,7 @@ final class LogRecovery {
     }
 
     /**
-     * Scans a segment to its end, truncates a torn write and syncs the file. The sync is needed because data that
-     * survived only in the page cache is treated as durable from now on.
+     * Scans a segment to its end, truncates a torn write and syncs the file.
      *
      * @param successor a later segment that exists or existed, which proves that this one was synced completely;
      *     {@code null} if there is none
@@ -181,6 +202,7 @@ final class LogRecovery {
         FrameCursor cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
         long lastZxid = header.previousZxid();
         long syncedOffset = 0;
+        long syncedEnd = SegmentHeader.BYTES;
         while (true) {
             if (cursor.next(length) != FrameCursor.Step.FRAME) {
                 long end = cursor.offset();
@@ -188,7 +210,7 @@ final class LogRecovery {
                 // A read-only view may find that a running server has completed the frame since it was read.
                 if (disk instanceof ReadOnlyDisk
                         && new FrameCursor(volume, header, end).next(volume.length()) == FrameCursor.Step.FRAME) {
-                    return new Frames(end, lastZxid, new TailScan(end, -1));
+                    return new Frames(syncedEnd, end, lastZxid, new TailScan(end, -1));
                 }
                 if (scan.witnessOffset() >= 0) {
                     // A later frame, the witness, proves that this offset was synced. This is not a torn write.
@@ -196,12 +218,15 @@ final class LogRecovery {
                 } else if (TailScan.isTruncated(volume, header, length, end, syncedOffset)) {
                     throw damaged(segment, end, "the file was truncated to " + length + " bytes");
                 } else {
-                    return new Frames(end, lastZxid, scan);
+                    return new Frames(syncedEnd, end, lastZxid, scan);
                 }
             }
             acceptFrame(segment, cursor, lastZxid);
             lastZxid = cursor.lastZxid();
             syncedOffset = cursor.syncedOffset();
+            // The loss of the frame that seals the log is harmless, because a reader skips it like any damage without
+            // records.
+            syncedEnd = cursor.hasRecords() ? syncedOffset & ~FrameLayout.PREALLOCATED : cursor.end();
         }
     }
 

@@ -6,6 +6,7 @@ import io.zookit.disk.PurgedFiles;
 import io.zookit.disk.RetiredLog;
 import io.zookit.disk.internal.LogFailure;
 import io.zookit.disk.internal.LogFiles;
+import io.zookit.disk.internal.UnsyncedTail;
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.ServerClock;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *       synced, and the directory is synced before its first frame is written.
  *   <li>A failed write or fsync is fatal. The contents of the disk are then unknown, so every later append, sync or
  *       truncation fails. Only a failed write of preallocated zeros is not fatal.
+ *   <li>After a crash, the first sync writes the {@linkplain UnsyncedTail last frames} again, before any frame follows them.
  * </ul>
  *
  * <p>Unless noted otherwise, fields are used only by one writing thread at a time, which must not be interrupted.
@@ -61,6 +63,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private volatile long lastZxid;
 
     private @Nullable SegmentTail tail;
+    // The frames of the tail that recovery has found, until they are known to be durable.
+    private @Nullable UnsyncedTail unsynced;
     // The zxid that precedes the next frame. Differs from lastZxid only after a truncation has emptied the log.
     private long chainZxid;
     private boolean rollRequested;
@@ -105,6 +109,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.segments = new LogFiles<>(disk, retired, found.segments());
         this.failure = new LogFailure(directory);
         this.tail = found.tail();
+        this.unsynced = found.unsynced();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
         if (tail == null) {
@@ -165,10 +170,14 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     @Override
     public void sync() {
         failure.requireNone();
-        if (frame.isEmpty()) {
-            return;
-        }
         try {
+            if (tail != null && unsynced != null) {
+                recovery.rewrite(tail.segment(), unsynced);
+                unsynced = null;
+            }
+            if (frame.isEmpty()) {
+                return;
+            }
             int frameBytes = frame.paddedLength();
             SegmentTail target = tailFor(frameBytes);
             target.write(frame, chainZxid);
@@ -312,6 +321,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     public void truncateAfter(long zxid) {
         failure.requireNone();
         Check.state(frame.isEmpty(), "the log must be synced before truncation");
+        sync();
         if (zxid == lastZxid) {
             chainZxid = zxid;
         } else {
@@ -455,6 +465,7 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
     private void closeTail() {
         SegmentTail current = tail;
         tail = null;
+        unsynced = null;
         preallocator.tailReplaced();
         if (current != null) {
             current.close();

@@ -77,6 +77,10 @@ public interface TransactionLog {
      * Makes all appended records durable as one group. If the storage is configured not to force its writes, this only
      * passes them to the operating system.
      *
+     * <p>The first call also writes the records again whose sync an earlier process may not have completed. After a failed
+     * fsync, Linux keeps the data readable, but no later fsync stores it. A server therefore calls this method at startup,
+     * without appending a record, before it votes or acknowledges anything.
+     *
      * @throws StorageException if the sync fails; it is not retried
      */
     void sync();

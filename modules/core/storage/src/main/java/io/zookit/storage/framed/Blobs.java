@@ -72,6 +72,21 @@ record Blobs(BlobStore store, PluginCalls calls, Tombstones tombstones, AtomicBo
         return offset + frame.length;
     }
 
+    /** Appends and syncs one frame. After a failure it removes the frame, which a restart could otherwise mistake for durable. */
+    void appendOrUndo(String name, long offset, ByteBuffer payload) {
+        try {
+            append(name, offset, payload);
+            sync(name);
+        } catch (StorageException failure) {
+            try {
+                truncate(name, offset);
+            } catch (StorageException alsoFailed) {
+                failure.addSuppressed(alsoFailed);
+            }
+            throw failure;
+        }
+    }
+
     void sync(String name) {
         calls.write("sync " + name, () -> store.sync(name));
     }

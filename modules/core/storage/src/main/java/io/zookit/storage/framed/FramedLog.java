@@ -33,6 +33,9 @@ final class FramedLog implements TransactionLog {
     /** The size of the newest segment, or {@link LogEnd#LEFT} if {@link #leaveFile} has closed it for writes. */
     private long segmentBytes;
 
+    /** See {@link LogEnd#unsyncedOffset}. The first sync writes that frame again, before any other follows it. */
+    private long unsyncedOffset;
+
     private boolean isSealed;
     private boolean rollRequested;
     private boolean failed;
@@ -60,6 +63,7 @@ final class FramedLog implements TransactionLog {
         writtenZxid = endAtOpen.zxid();
         segmentBytes = endAtOpen.offset();
         isSealed = endAtOpen.isSealed();
+        unsyncedOffset = endAtOpen.unsyncedOffset();
         index.lastZxid(endAtOpen.zxid());
     }
 
@@ -133,6 +137,14 @@ final class FramedLog implements TransactionLog {
     }
 
     private void writeBatch() {
+        if (unsyncedOffset != LogEnd.SYNCED) {
+            index.exclusively(() -> {
+                index.removing();
+                SegmentTruncation.rewriteLastFrame(blobs, newestSegment(), unsyncedOffset);
+                index.removing();
+            });
+            unsyncedOffset = LogEnd.SYNCED;
+        }
         if (batch.position() == 0) {
             return;
         }
@@ -147,23 +159,24 @@ final class FramedLog implements TransactionLog {
             segmentBytes = 0;
             rollRequested = false;
         }
-        writeFrame(batch.flip());
+        String name = newestSegment().name();
+        segmentBytes = blobs.append(name, segmentBytes, batch.flip());
+        blobs.sync(name);
+        isSealed = false;
         deleteLeftMark();
         writtenZxid = appendedZxid;
         batch = batch.capacity() > BATCH_BYTES_MAX ? ByteBuffer.allocate(BUFFER_BYTES) : batch.clear();
     }
 
-    private void writeFrame(ByteBuffer payload) {
-        String name = index.all().lastEntry().getValue().name();
-        segmentBytes = blobs.append(name, segmentBytes, payload);
-        blobs.sync(name);
-        isSealed = !payload.hasRemaining();
+    private LogSegment newestSegment() {
+        return index.all().lastEntry().getValue();
     }
 
     /** Marks a clean shutdown, after which corruption of the last batch cannot be mistaken for an incomplete write. */
     synchronized void seal() {
-        if (!failed && !isSealed && writtenZxid != 0) {
-            guardedWrite(() -> writeFrame(ByteBuffer.allocate(0)));
+        if (!failed && !isSealed && writtenZxid != 0 && unsyncedOffset == LogEnd.SYNCED) {
+            guardedWrite(() -> blobs.appendOrUndo(newestSegment().name(), segmentBytes, ByteBuffer.allocate(0)));
+            isSealed = true;
         }
     }
 
@@ -178,10 +191,11 @@ final class FramedLog implements TransactionLog {
         if (writtenZxid != snapshotZxid) {
             retire(snapshotZxid, snapshotZxid);
         } else if (writtenZxid != 0 && segmentBytes != LogEnd.LEFT) {
-            LeftSegment mark = new LeftSegment(index.all().lastEntry().getValue(), writtenZxid);
+            LeftSegment mark = new LeftSegment(newestSegment(), writtenZxid);
             guardedWrite(() -> mark.write(blobs));
             leftMark = mark;
             segmentBytes = LogEnd.LEFT;
+            unsyncedOffset = LogEnd.SYNCED;
             isSealed = true;
         }
     }
@@ -236,6 +250,7 @@ final class FramedLog implements TransactionLog {
         index.removing();
         appendedZxid = zxid;
         writtenZxid = zxid;
+        unsyncedOffset = LogEnd.SYNCED;
         for (LogSegment segment :
                 index.all().tailMap(zxid, false).descendingMap().values()) {
             index.remove(segment);

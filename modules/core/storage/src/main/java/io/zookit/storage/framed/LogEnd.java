@@ -14,14 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param zxid the last record, or 0 if there is none
  * @param offset the end of the last valid frame, or {@link #LEFT}
  * @param isSealed whether that frame marks a clean shutdown
- * @param repair removes an incomplete write, and makes the rest durable
+ * @param unsyncedOffset the start of that frame if its sync may have failed, or else {@link #SYNCED}
+ * @param repair removes an incomplete write, and syncs the rest
  */
-record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
+record LogEnd(long zxid, long offset, boolean isSealed, long unsyncedOffset, Runnable repair) {
     /** The offset in a segment that must not receive further records. */
     static final long LEFT = -1;
 
+    /** The unsynced offset of a log whose records are all durable. */
+    static final long SYNCED = -1;
+
     private LogEnd(long zxid, long offset, boolean isSealed) {
-        this(zxid, offset, isSealed, () -> {});
+        this(zxid, offset, isSealed, SYNCED, () -> {});
     }
 
     /**
@@ -47,9 +51,10 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
         }
         if (end.zxid == 0) {
             segments.remove(newest.firstZxid());
-            return new LogEnd(result.zxid, result.offset, result.isSealed, () -> blobs.delete(newest.name()));
+            return new LogEnd(result.zxid, result.offset, result.isSealed, SYNCED, () -> blobs.delete(newest.name()));
         }
-        return new LogEnd(end.zxid, end.offset, end.isSealed, () -> {
+        // An append begins only after the previous frame is synced.
+        return new LogEnd(end.zxid, end.offset, end.isSealed, tornBytes > 0 ? SYNCED : end.unsyncedOffset, () -> {
             if (tornBytes > 0) {
                 blobs.truncate(newest.name(), end.offset);
             }
@@ -88,9 +93,11 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
     private static LogEnd scan(Blobs blobs, LogSegment segment, boolean mayBeIncomplete) {
         SegmentCursor cursor = new SegmentCursor(blobs, segment, 0);
         FrameReader frames = cursor.frames();
+        long lastBatchOffset = 0;
         try {
+            // Reading verifies the checksums.
             while (cursor.next()) {
-                // Reading verifies the checksums.
+                lastBatchOffset = frames.frameOffset();
             }
         } catch (CorruptStorageException invalid) {
             if (!mayBeIncomplete || frames.findsLaterFrame()) {
@@ -100,6 +107,7 @@ record LogEnd(long zxid, long offset, boolean isSealed, Runnable repair) {
         if (frames.offset() < blobs.length(segment.name())) {
             throw blobs.corrupt(segment.name(), frames.offset(), "bytes are missing");
         }
-        return new LogEnd(cursor.zxid(), frames.frameOffset(), cursor.batch().limit() == 0);
+        boolean isSealed = cursor.batch().limit() == 0;
+        return new LogEnd(cursor.zxid(), frames.frameOffset(), isSealed, isSealed ? SYNCED : lastBatchOffset, () -> {});
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.storage.framed;
 
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.StorageException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Truncates a segment within a frame. The records to keep are first saved in a blob {@code tail.FIRST.PREVIOUS.OFFSET}, so
+ * Replaces a frame of a segment, and removes the later ones. The records to keep are first saved in a blob {@code tail.FIRST.PREVIOUS.OFFSET}, so
  * that the next startup can complete a truncation that a crash has interrupted.
  */
 final class SegmentTruncation {
@@ -24,11 +25,30 @@ final class SegmentTruncation {
             blobs.truncate(segment.name(), cursor.frames().offset());
             return cursor.frames().offset();
         }
-        long offset = cursor.frames().frameOffset();
+        return replaceFrame(blobs, segment, cursor.frames().frameOffset(), batch.flip());
+    }
+
+    /** Writes the last frame again, because a file system keeps the data of a failed sync readable, but never stores it. */
+    static void rewriteLastFrame(Blobs blobs, LogSegment segment, long offset) {
+        ByteBuffer records;
+        try {
+            records = new FrameReader(blobs, segment.name(), offset).next();
+        } catch (CorruptStorageException droppedFromCache) {
+            records = null;
+        }
+        if (records == null) {
+            throw new StorageException(
+                    blobs.describe(segment.name())
+                            + " has lost an unacknowledged write during the startup. Start the server again",
+                    null);
+        }
+        var unused = replaceFrame(blobs, segment, offset, records);
+    }
+
+    private static long replaceFrame(Blobs blobs, LogSegment segment, long offset, ByteBuffer records) {
         String tail = segment.name(PREFIX) + "." + offset;
-        blobs.append(tail, 0, batch.flip());
-        blobs.sync(tail);
-        long length = replaceEnd(blobs, segment, offset, batch);
+        blobs.appendOrUndo(tail, 0, records);
+        long length = replaceEnd(blobs, segment, offset, records);
         blobs.delete(tail);
         return length;
     }

@@ -120,8 +120,10 @@ class FramedLogTest {
     void startupCompletesAnInterruptedTruncationWithinABatch() {
         writeBatch(1, 3);
         bytes.failSyncs(new IOException("killed"));
+        bytes.failPurges(new IOException("killed"));
         assertThrows(StorageException.class, () -> log.truncateAfter(2));
         bytes.failSyncs(null);
+        bytes.failPurges(null);
 
         Storage restarted = bytes.openFramed();
         assertEquals(2, restarted.log().lastZxid());
