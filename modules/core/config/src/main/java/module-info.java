@@ -8,6 +8,9 @@ module io.zookit.config {
     requires static org.jspecify;
 
     exports io.zookit.config;
+    exports io.zookit.config.internal to
+            io.zookit.kernel,
+            io.zookit.storage;
     exports io.zookit.config.keys to
             io.zookit.cli,
             io.zookit.gateway,

@@ -18,6 +18,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
+import io.zookit.storage.LostLog;
 import io.zookit.storage.StorageComparison;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver.Resolved;
@@ -54,7 +55,7 @@ final class DirectoryInspection {
                 resolved.inventory().filter(earlier -> earlier.recordedOwner().equals(owner));
         this.inventory = current.isPresent() ? current.get() : DirectoryInventory.scan(config, plugins);
         this.comparison = new StorageComparison(config, this::load, plugins);
-        this.refusals = new DirectoryRefusals(config, inventory, comparison);
+        this.refusals = new DirectoryRefusals(config, source, inventory, comparison);
     }
 
     /**
@@ -94,6 +95,10 @@ final class DirectoryInspection {
         }
         if (state instanceof DirectoryState.Refused refused) {
             throw refusals.of(refused);
+        }
+        Optional<String> lostLog = new LostLog(config).ofApache();
+        if (lostLog.isPresent()) {
+            throw refusals.ofLostApacheLog(lostLog.get());
         }
         if (inventory.marker().isPresent()) {
             ConvertedSource.check(config, this::load);
@@ -188,8 +193,8 @@ final class DirectoryInspection {
         Path apacheFolder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         List<FolderContent> folders = inventory.foldersOf(StoredData.FILES);
         // The log is missing if Apache ZooKeeper's folder has data, and all folders are readable but hold neither a log
-        // nor stored values. Apache ZooKeeper does not record where its log is, so dataLogDir may be wrong. This is no
-        // error, because a restored snapshot has no log either.
+        // nor stored values. Apache ZooKeeper does not record where its log is, so dataLogDir may be wrong. The
+        // startup refuses such data unless it may be a restored snapshot, which has no log either.
         boolean lacksLog = folders.stream().anyMatch(folder -> folder.path().equals(apacheFolder) && folder.hasData())
                 && folders.stream().noneMatch(folder -> !folder.isReadable() || folder.hasLog() || folder.hasValues());
         if (selected.equals(StoredData.FILES) && lacksLog) {

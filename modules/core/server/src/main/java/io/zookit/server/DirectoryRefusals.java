@@ -1,10 +1,14 @@
 package io.zookit.server;
 
 import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.kernel.PluginSource;
+import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.SetAsideDirectories;
+import io.zookit.spi.PluginKind;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.MapdbLayout;
@@ -13,13 +17,15 @@ import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives the cause and the remedy for each reason to refuse a server's directories. */
-record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageComparison comparison) {
+record DirectoryRefusals(
+        Config config, PluginSource source, DirectoryInventory inventory, StorageComparison comparison) {
     DataDirectoryException of(DirectoryState.Refused refused) throws IOException {
         String storage = refused.storage();
         return new DataDirectoryException(
@@ -35,9 +41,7 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
                                         : "another storage engine")
                                 + ", and the selected storage engine " + StorageSelection.name(config)
                                 + " has none. Starting would serve an empty tree, so this server does not start."
-                                + " Set plugin.storage=" + storage
-                                + ", or convert the data (zkTool.sh convert " + storage
-                                + ":PATH/zoo.cfg PATH/zoo.cfg), or move it out of the data directories to start empty.";
+                                + " " + howToUse(storage) + ", or move it out of the data directories to start empty.";
                     case SOURCE_IN_PLACE ->
                         describe(storage)
                                 + " has been converted to another storage engine, whose data is missing. If the server has run on that copy, restore it."
@@ -48,6 +52,32 @@ record DirectoryRefusals(Config config, DirectoryInventory inventory, StorageCom
                         inventory.marker().orElseThrow()
                                 + " was copied without the data of its server. Restore the whole dataDir and dataLogDir. To start without data, delete it.";
                 });
+    }
+
+    /** Returns the ways to use the data of another storage that this installation offers. */
+    private String howToUse(String storage) {
+        List<String> missing = new ArrayList<>(List.of(storage.split("\\+", -1)));
+        Plugins.list(config, source).stream()
+                .filter(plugin -> plugin.kind() == PluginKind.STORAGE)
+                .forEach(plugin -> missing.remove(plugin.id()));
+        if (!missing.isEmpty()) {
+            return "The plugin " + String.join(" and the plugin ", missing) + " must be installed to read that data."
+                    + " Then set plugin.storage=" + storage;
+        }
+        return "Set plugin.storage=" + storage
+                + (comparison.canConvert()
+                        ? ", or convert the data (zkTool.sh convert " + storage + ":PATH/zoo.cfg PATH/zoo.cfg)"
+                        : "");
+    }
+
+    /** @param finding see {@link io.zookit.storage.LostLog#ofApache} */
+    DataDirectoryException ofLostApacheLog(String finding) {
+        boolean hasState = inventory.foldersOf(StoredData.FILES).stream().anyMatch(folder -> folder.newestName() > 0);
+        return new DataDirectoryException(finding + ". Mount the volume of the log, or correct dataLogDir. "
+                + (hasState
+                        ? "If you have restored only the snapshots, accept them with: zkTool.sh salvage "
+                                + BasicKey.CONFIG_FILE.text(config).orElse("PATH/zoo.cfg") + " --restored"
+                        : "To start without data, delete snapshot.0."));
     }
 
     private String severalStorages(String selected) {

@@ -1,6 +1,7 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
+import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
@@ -94,6 +95,42 @@ public final class LostLog {
         } catch (InvalidPathException damaged) {
             return false;
         }
+    }
+
+    /**
+     * Describes the snapshots of Apache ZooKeeper if they show that it had a log, which is not in {@code dataLogDir}. ZooKeeper does not
+     * record that directory. The result is empty for a single restored snapshot, and once Zookit has used the data.
+     */
+    public Optional<String> ofApache() throws IOException {
+        if (!StorageSelection.name(config).equals(StoredData.FILES)) {
+            return Optional.empty();
+        }
+        FolderContent data = FolderContent.of(config.dataDir().resolve(StoredData.APACHE_FOLDER));
+        if (!data.hasData() || data.hasLog() || data.hasValues()) {
+            return Optional.empty();
+        }
+        FolderContent log = FolderContent.of(config.dataLogDir().resolve(StoredData.APACHE_FOLDER));
+        if (log.hasLog()
+                || !log.isReadable()
+                || StorageOwnership.read(config).recordedOwner().isPresent()) {
+            return Optional.empty();
+        }
+        // ZooKeeper creates its log folder at startup. One that a tool has created holds a lock file.
+        boolean isZooKeepersFolder = Directories.of(config).size() == 1
+                || (Files.isDirectory(log.path()) && Files.notExists(log.path().resolve("lock")));
+        // A member takes snapshots at elections, also if it has never logged a transaction.
+        boolean mayBeIdleMember = isZooKeepersFolder && data.hasEpoch();
+        long snapshots = data.data().files().stream()
+                .mapToLong(StoredData::zxidOf)
+                .filter(zxid -> !mayBeIdleMember || Zxid.counter(zxid) != 0)
+                .distinct()
+                .count();
+        // The first snapshot of a new server has no data, so nobody restores it.
+        boolean hadLog = snapshots > 1 || (data.newestName() == 0 && !isZooKeepersFolder);
+        return hadLog
+                ? Optional.of(data.path() + " has the snapshots of a ZooKeeper server, but " + config.dataLogDir()
+                        + " has no transaction log, so any writes after the newest snapshot are missing")
+                : Optional.empty();
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
+import io.zookit.config.internal.Installation;
 import io.zookit.spi.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +89,7 @@ public final class StorageComparison {
         List<String> findings = new ArrayList<>();
         others.forEach((storage, folders) -> {
             StoredExtent other;
+            boolean isConvertible = canConvert();
             try {
                 other = extentOf(storage);
             } catch (RuntimeException unreadable) {
@@ -95,9 +98,10 @@ public final class StorageComparison {
                     return;
                 }
                 other = extentByFileNames(folders, unreadable);
+                isConvertible = false;
             }
             if (own.isOlderThan(other)) {
-                findings.add(newerDataMessage(location, own, storage, folders, other));
+                findings.add(newerDataMessage(location, own, storage, folders, other, isConvertible));
             }
         });
         return findings;
@@ -114,16 +118,32 @@ public final class StorageComparison {
     }
 
     private String newerDataMessage(
-            String location, StoredExtent own, String storage, List<StoredData> folders, StoredExtent other) {
+            String location,
+            StoredExtent own,
+            String storage,
+            List<StoredData> folders,
+            StoredExtent other,
+            boolean isConvertible) {
         String paths = folders.isEmpty()
                 ? "the data of the storage engine " + storage
                 : folders.stream().map(each -> each.folder().toString()).collect(Collectors.joining(" and "));
         return paths + " (" + other + ") contains a newer version of the data in "
                 + location + " (" + own
-                + "). To use the newer data: plugin.storage=" + storage + ", or bin/zkTool.sh convert --set-aside "
-                + convertArgument(storage) + " " + convertArgument(StorageSelection.name(config))
+                + "). To use the newer data: plugin.storage=" + storage
+                + (isConvertible
+                        ? ", or bin/zkTool.sh convert --set-aside " + convertArgument(storage) + " "
+                                + convertArgument(StorageSelection.name(config))
+                        : "")
                 + ". To use the older data and lose the newer data, move " + paths
                 + " to another directory";
+    }
+
+    /** Returns whether the selected storage keeps converted data, and the running distribution does not omit the tools. */
+    public boolean canConvert() {
+        return !StorageOwnership.isVolatile(StorageSelection.name(config))
+                && Installation.running()
+                        .map(home -> Files.exists(home.resolve("bin/zkTool.sh")))
+                        .orElse(true);
     }
 
     /** Returns how {@code zkTool.sh convert} names the data of a storage. */

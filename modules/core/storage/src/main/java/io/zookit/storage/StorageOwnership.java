@@ -73,7 +73,7 @@ public final class StorageOwnership {
         return storage.equals("mapdb") || storage.equals("files") || isVolatile(storage);
     }
 
-    private static boolean isVolatile(String storage) {
+    static boolean isVolatile(String storage) {
         return storage.equals("memory") || storage.endsWith("+memory");
     }
 

@@ -54,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DirectoriesTest {
     private static final String STORAGE_KEY = "plugin.storage";
+    private static final String NO_LOG = "has no transaction log";
 
     @TempDir
     Path directory;
@@ -369,20 +370,66 @@ class DirectoriesTest {
         verifyAndWrite(server);
     }
 
-    @Test
-    void snapshotsOfZooKeeperWithoutALogStartWithAWarning() throws IOException {
-        String warning = "has no transaction log";
+    /** Returns a server with an initial and a current snapshot and a log, but none of the files that only Zookit writes. */
+    private Server serverWithDataOfZooKeeper() throws IOException {
         Server server = new Server(directory, Layout.FILES);
         try (server) {
             znodes.write(server.start(), 3);
             server.takeSnapshot();
         }
         deleteFilesExcept(server, "(snapshot|log)\\..*");
-        assertFalse(server.tool("check-config").output().contains(warning));
-        deleteFilesExcept(server, "snapshot\\..*");
-        server.tool("check-config").expect(0, warning);
+        Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
+        assertFalse(server.tool("check-config").output().contains(NO_LOG));
+        return server;
+    }
+
+    @Test
+    void aSingleRestoredSnapshotStartsWithAWarning() throws IOException {
+        Server server = serverWithDataOfZooKeeper();
+        deleteFilesExcept(server, "snapshot\\.[^0].*");
+        server.tool("check-config").expect(0, NO_LOG);
         verifyAndWrite(server);
-        assertFalse(server.tool("check-config").output().contains(warning));
+        assertFalse(server.tool("check-config").output().contains(NO_LOG));
+    }
+
+    @Test
+    void snapshotsOfZooKeeperWithoutItsLogStartOnlyAfterTheyAreAccepted() throws IOException {
+        Server server = serverWithDataOfZooKeeper();
+        Directories.delete(server.config().dataLogDir().resolve("version-2"));
+        assertStartupRefused(server, "--restored");
+        server.tool("verify").expect(1, NO_LOG);
+        server.tool("convert", "mapdb:" + server.configFile()).expect(3, NO_LOG);
+        server.tool("salvage", "--restored", "--dry-run").expect(0, NO_LOG);
+        assertStartupRefused(server, NO_LOG);
+        server.tool("salvage", "--restored", "--yes").expect(0, "Start the server");
+        verifyAndWrite(server);
+    }
+
+    @Test
+    void theInitialSnapshotOfZooKeeperNeedsTheFolderOfItsLog() throws IOException {
+        Server server = serverWithDataOfZooKeeper();
+        deleteFilesExcept(server, "snapshot\\.0");
+        server.tool("check-config").expect(0, "would start");
+        Directories.delete(server.config().dataLogDir().resolve("version-2"));
+        assertStartupRefused(server, "delete snapshot.0");
+        Files.delete(server.dataDir.resolve("version-2/snapshot.0"));
+        server.tool("check-config").expect(0, "would start");
+    }
+
+    @Test
+    void onlyAConversionThatCanRunIsRecommended() throws IOException {
+        Server server = serverWithData(Layout.RECORDS).set(STORAGE_KEY, "files");
+        assertStartupRefused(server, "zkTool.sh convert mapdb:");
+        server.set("storage.mapdb.snapshotFormat", null).set("storage.mapdb.txnLogSizeLimitInKb", null);
+        assertStartupRefused(server.without("mapdb"), "The plugin mapdb must be installed");
+        assertFalse(server.tool("check-config").output().contains("convert"));
+    }
+
+    @Test
+    void aCommandRejectsALocationThatDoesNotExist() {
+        for (String command : List.of("verify", "summary")) {
+            ToolRun.of(command, directory.resolve("nightly.zkb")).expect(2, "nightly.zkb does not exist");
+        }
     }
 
     private static void deleteFilesExcept(Server server, String names) throws IOException {

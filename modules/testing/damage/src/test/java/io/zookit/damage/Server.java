@@ -65,6 +65,12 @@ final class Server extends LocalServer {
         return this;
     }
 
+    /** Uninstalls a storage plugin from the next start on. */
+    Server without(String storage) {
+        usePlugins(StoragePlugins.on(disk, storage));
+        return this;
+    }
+
     @Override
     public Server set(String key, @Nullable Object value) {
         super.set(key, value);

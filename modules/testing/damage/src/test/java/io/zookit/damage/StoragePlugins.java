@@ -34,12 +34,14 @@ final class StoragePlugins {
 
     private StoragePlugins() {}
 
-    static PluginSource on(DiskCalls disk) {
+    /** @param omitted the ids of storages that are not installed */
+    static PluginSource on(DiskCalls disk, String... omitted) {
         List<PluginProvider<?>> storages = new ArrayList<>(List.of(new Engine(disk), new Wrapper()));
         for (StorageProvider provider :
                 ServiceLoader.load(StorageProvider.class, StoragePlugins.class.getClassLoader())) {
             storages.add(provider instanceof DiskStorageProvider onDisk ? new OnDisk(onDisk, disk) : provider);
         }
+        storages.removeIf(storage -> List.of(omitted).contains(storage.id()));
         return PluginSource.several(PluginSource.services(WITHOUT_STORAGES), new PluginSource.Instances(storages));
     }
 

@@ -1,14 +1,12 @@
 package io.zookit.kernel.settings;
 
 import io.zookit.config.Config;
+import io.zookit.config.internal.Installation;
 import io.zookit.config.keys.BasicKey;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,28 +59,7 @@ final class ConfPaths {
     private Optional<Path> installation() {
         return BasicKey.CONFIG_FILE
                 .text(config)
-                .flatMap(file -> installationOf(Path.of(file)))
-                .or(() -> ownJar().flatMap(ConfPaths::installationOf));
-    }
-
-    private static Optional<Path> installationOf(Path file) {
-        return Optional.of(file.resolveSibling("..").normalize())
-                .filter(home -> Files.isRegularFile(home.resolve("bin/zkServer.sh")));
-    }
-
-    /** Returns empty if an application loads this class from something other than a file. */
-    private static Optional<Path> ownJar() {
-        return Optional.ofNullable(ConfPaths.class.getProtectionDomain().getCodeSource())
-                .map(CodeSource::getLocation)
-                .filter(url -> url.getProtocol().equals("file"))
-                .flatMap(ConfPaths::path);
-    }
-
-    private static Optional<Path> path(URL url) {
-        try {
-            return Optional.of(Path.of(url.toURI()));
-        } catch (URISyntaxException unescaped) {
-            return Optional.empty();
-        }
+                .flatMap(file -> Installation.containing(Path.of(file)))
+                .or(Installation::running);
     }
 }

@@ -78,6 +78,10 @@ public record DataLocation(String text, Config config, Config server) {
     public static DataLocation parseTarget(String text, ToolContext context) {
         Matcher form = STORAGE_AND_PATHS.matcher(withDetectedStorage(text, context));
         if (!form.matches() || startsWithDriveLetter(form.group())) {
+            if (isMissing(text)) {
+                // Otherwise the defaults of an empty configuration would select some other data.
+                throw new ToolException(text + " does not exist", ExitCodes.INVALID);
+            }
             return new DataLocation(text, Config.read(List.of(text), context.serverProperties()));
         }
         String storage = form.group(1);
@@ -118,6 +122,14 @@ public record DataLocation(String text, Config config, Config server) {
     /** Returns whether a text that looks like {@code STORAGE:DATADIR} starts with a Windows drive letter instead. */
     private static boolean startsWithDriveLetter(String text) {
         return text.charAt(1) == ':' && Path.of(text.substring(0, 2)).getRoot() != null;
+    }
+
+    private static boolean isMissing(String text) {
+        try {
+            return Files.notExists(Path.of(text));
+        } catch (InvalidPathException noPath) {
+            return true;
+        }
     }
 
     private static boolean isDirectory(String text) {
@@ -428,6 +440,15 @@ public record DataLocation(String text, Config config, Config server) {
                         + ":PATH/zoo.cfg, or " + storage() + ":" + config.dataDir() + ",DATALOGDIR");
             }
             throw e;
+        }
+    }
+
+    /** See {@link LostLog#ofApache}. */
+    public Optional<String> lostApacheLog() {
+        try {
+            return new LostLog(config).ofApache();
+        } catch (IOException e) {
+            throw new ToolException(text + " cannot be read: " + e);
         }
     }
 

@@ -213,6 +213,11 @@ final class Conversion {
                     + " Specify files:PATH/zoo.cfg, or files:" + origin.config().dataDir()
                     + ",DATALOGDIR. If there is no log, repeat the data directory as DATALOGDIR");
         }
+        Optional<String> lostLog = origin.directories().size() > 1 ? origin.lostApacheLog() : Optional.empty();
+        if (lostLog.isPresent()) {
+            throw new ToolException(lostLog.get() + ". Nothing was changed. Mount the volume of the log, or accept the"
+                    + " snapshots with: zkTool.sh salvage PATH/zoo.cfg --restored");
+        }
     }
 
     /**

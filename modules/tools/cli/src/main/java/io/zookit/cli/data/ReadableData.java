@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -43,6 +44,7 @@ record ReadableData(
     /** Reads the data under the storage's lock. */
     static ReadableData read(DataLocation place, ToolContext context, PrintWriter out) {
         RunningServerGuard.requireClosedLog(place.config());
+        Optional<String> lostLog = place.lostApacheLog();
         return with(place, context, (storage, inspected) -> {
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
@@ -52,6 +54,7 @@ record ReadableData(
             kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, inspected.snapshotFormat());
             List<String> lost = new ArrayList<>();
             inspected.lostState().forEach(damage -> lost.add(damage.description()));
+            lostLog.ifPresent(lost::add);
             int lostBefore = lost.size();
             RecoveredState state =
                     RecoveredState.upToDamage(storage, failure -> lost.add(String.valueOf(failure.getMessage())));
@@ -86,6 +89,8 @@ record ReadableData(
     /** Opens the storage for writing, although it may lack what was durable, and stores values. */
     static void putValues(DataLocation place, ToolContext context, Map<String, String> values) {
         try (DataLocation.Opened files = place.openForWriting(context)) {
+            // The values may state that the whole log is durable.
+            files.storage().log().sync();
             values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
         }
     }

@@ -76,7 +76,9 @@ public final class VerifyCommand extends ToolCommand {
             UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
-            boolean valid = !check.hasLostState() && report(state.orElseThrow());
+            Optional<String> lostLog = data.lostApacheLog();
+            lostLog.ifPresent(finding -> out().println("state: INVALID: " + finding + "."));
+            boolean valid = lostLog.isEmpty() && !check.hasLostState() && report(state.orElseThrow());
             return valid && check.findings().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;
         }
     }
