@@ -31,6 +31,7 @@
         <module>modules/lib/snapshot</module>
         <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
+        <module>modules/lib/export</module>
         <module>modules/lib/tls</module>
         <module>modules/lib/sasl</module>
         <module>modules/lib/http</module>
@@ -95,6 +96,7 @@
         <slf4j.version>2.0.20</slf4j.version>
         <logback.version>1.6.10</logback.version>
         <picocli.version>4.7.7</picocli.version>
+        <jackson.version>2.23.1</jackson.version>
         <jline.version>4.7.0</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
         <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
@@ -184,6 +186,11 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-core</artifactId>
+                <version>${jackson.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.jline</groupId>
@@ -403,6 +410,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-subtree</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-export</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

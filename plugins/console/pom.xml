@@ -34,6 +34,11 @@
             <artifactId>zookit-subtree</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- Bundled with Jackson, because the server needs neither. -->
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-export</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

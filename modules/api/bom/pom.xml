@@ -194,6 +194,11 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
+                <artifactId>zookit-export</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
                 <artifactId>zookit-jobs</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -139,6 +139,13 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-export</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-jobs</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

@@ -36,6 +36,10 @@
             <artifactId>zookit-subtree</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-export</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

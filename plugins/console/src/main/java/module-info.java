@@ -4,6 +4,7 @@
  * content is inserted as text, never as markup.
  */
 module io.zookit.console {
+    requires io.zookit.export;
     requires io.zookit.model;
     requires io.zookit.spi;
     requires io.zookit.status;

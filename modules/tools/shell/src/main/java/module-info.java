@@ -6,6 +6,7 @@
 module io.zookit.shell {
     requires io.zookit.client;
     requires io.zookit.config;
+    requires io.zookit.export;
     requires io.zookit.tree;
     requires io.zookit.subtree;
     requires io.zookit.wire;

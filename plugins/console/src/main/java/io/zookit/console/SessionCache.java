@@ -15,6 +15,7 @@ final class SessionCache {
     private final ChildPages children = new ChildPages();
     private final Traversals searches = new Traversals("search");
     private final Traversals exports = new Traversals("export");
+    private final Traversals imports = new Traversals("import");
     private final Traversals deletionPreviews = new Traversals("preview");
     private final Supplier<Optional<StateAccess>> account;
 
@@ -42,6 +43,11 @@ final class SessionCache {
         return exports;
     }
 
+    /** Returns the imports in progress, with their files. */
+    Traversals imports() {
+        return imports;
+    }
+
     /** Returns the previews of recursive deletes that are in progress. */
     Traversals deletionPreviews() {
         return deletionPreviews;
@@ -57,6 +63,7 @@ final class SessionCache {
     void leaves(WebSession visitor) {
         searches.forget(visitor);
         exports.forget(visitor);
+        imports.forget(visitor);
         deletionPreviews.forget(visitor);
         rests(visitor);
     }
@@ -115,6 +122,10 @@ final class SessionCache {
     }
 
     private long cachedBytes() {
-        return children.heldBytes() + searches.heldBytes() + exports.heldBytes() + deletionPreviews.heldBytes();
+        return children.heldBytes()
+                + searches.heldBytes()
+                + exports.heldBytes()
+                + imports.heldBytes()
+                + deletionPreviews.heldBytes();
     }
 }

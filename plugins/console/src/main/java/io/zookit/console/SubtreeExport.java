@@ -1,22 +1,24 @@
 package io.zookit.console;
 
+import io.zookit.export.ExportWriter;
+import io.zookit.export.SubtreeEntry;
 import io.zookit.model.Acl;
 import io.zookit.model.EphemeralOwner;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
-import io.zookit.model.SubtreeFormat;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.PendingNames;
 import io.zookit.subtree.Response;
+import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.ZnodeRequest;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Exports a subtree in {@link SubtreeFormat}, returning one batch of znodes per HTTP request. Like {@code zkCli.sh cp},
+ * Exports a subtree, returning one batch of znodes per HTTP request. Like {@code zkCli.sh cp},
  * it omits ephemeral znodes and {@code /zookeeper}, and fails if an ACL hides a znode. Thread-safe.
  */
 final class SubtreeExport implements Traversal {
@@ -27,10 +29,11 @@ final class SubtreeExport implements Traversal {
     private final String top;
     // All guarded by this.
     private final PendingNames pending = new PendingNames(ResponseLimits.NAMES_BYTES);
+    private final ExportWriter writer = new ExportWriter();
     private int batchSize = 1;
     private long exported;
     private long ephemerals;
-    private boolean started;
+    private long masked;
 
     private volatile long heldBytes;
 
@@ -45,18 +48,29 @@ final class SubtreeExport implements Traversal {
         return heldBytes;
     }
 
-    /** Returns the next lines, the numbers of exported and omitted znodes so far, and whether the export is complete. */
+    /** Returns the next lines, the counts of znodes so far, and whether the export is complete. */
     @Override
     public synchronized Map<String, Object> next() {
-        StringBuilder text = new StringBuilder(started ? "" : SubtreeFormat.HEADER + "\n");
-        started = true;
+        StringBuilder text = new StringBuilder();
         for (int visited = 0;
                 !pending.isEmpty() && visited < PAGE_ZNODES && text.length() < ResponseLimits.PAGE_CHARS; ) {
             visited += exportBatch(text);
         }
+        if (pending.isEmpty()) {
+            text.append(writer.closingLine());
+        }
         heldBytes = pending.bytes();
         return Map.of(
-                "text", text.toString(), "exported", exported, "ephemerals", ephemerals, "done", pending.isEmpty());
+                "text",
+                text.toString(),
+                "exported",
+                exported,
+                "ephemerals",
+                ephemerals,
+                "masked",
+                masked,
+                "done",
+                pending.isEmpty());
     }
 
     /**
@@ -104,9 +118,10 @@ final class SubtreeExport implements Traversal {
         }
         List<Acl> entries =
                 znodes.check(acl, ZnodeRequest.read(OpCode.GET_ACL, path)).readAcls();
-        text.append(SubtreeFormat.format(
-                new SubtreeFormat.Entry(relativePath(path), data, entries, SequenceNumbers.counter(stat))));
+        text.append(writer.line(
+                new SubtreeEntry(SubtreeEntry.relativize(top, path), data, entries, SequenceNumbers.counter(stat))));
         exported++;
+        masked += entries.stream().anyMatch(SavedZnode::isMasked) ? 1 : 0;
         return stat.numChildren() > 0;
     }
 
@@ -115,12 +130,5 @@ final class SubtreeExport implements Traversal {
         if (children.error() != ErrorCode.NO_NODE.code()) {
             pending.pushChildren(path, znodes.childNames(children, path));
         }
-    }
-
-    private String relativePath(String path) {
-        if (path.equals(top)) {
-            return "";
-        }
-        return top.equals(ZnodePath.ROOT) ? path : path.substring(top.length());
     }
 }

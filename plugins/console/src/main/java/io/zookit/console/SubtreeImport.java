@@ -2,8 +2,6 @@ package io.zookit.console;
 
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Permissions;
-import io.zookit.model.SubtreeFormat;
-import io.zookit.model.SubtreeFormat.Entry;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.Action;
 import io.zookit.subtree.Baseline;
@@ -12,165 +10,221 @@ import io.zookit.subtree.Report;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.SubtreeWriter;
 import io.zookit.subtree.WriteOptions;
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.zookit.subtree.WriteOptions.Mode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Imports one part of a file in {@link SubtreeFormat}. The browser splits the file into parts, each consisting of the
- * header line and some complete lines. The browser sends all parts three times: the first pass compares the parts with
- * the tree, the second writes the znodes, and the third raises the counters for sequential znodes. The server keeps no
- * state between requests, and never deletes a znode.
- */
-final class SubtreeImport {
-    static final int PART_BYTES_MAX = 2 << 20;
-    static final int PART_LINES_MAX = 2_000;
+/** Previews and writes an {@link ImportFile}, one batch of znodes per HTTP request. It never deletes a znode. Thread-safe. */
+final class SubtreeImport implements Traversal {
+    private static final int BATCH_ZNODES_MAX = 2_000;
+    private static final int BATCH_BYTES_MAX = 1 << 20;
 
     /** The number of temporary children with which one request may raise sequence counters. */
     private static final int COUNTER_BUDGET = 10_000;
 
-    /** The action that a request performs on its part of the import. */
-    enum Step {
-        /** Changes nothing. */
+    /** The job of one pass over the file. */
+    private enum Job {
+        /** Fails if a missing znode cannot be created. */
+        CHECK,
+        /** Counts the differences, and finds the first znode that cannot be overwritten. */
         COMPARE,
-        /** Creates the missing znodes. */
         CREATE,
-        /** Also overwrites the znodes that are different. */
-        REPLACE,
-        /** Raises the sequence counters. */
-        COUNTERS;
+        RAISE_COUNTERS,
+        OVERWRITE;
 
-        static Step named(String name) {
-            return Arrays.stream(values())
-                    .filter(step -> step.name().equalsIgnoreCase(name))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new RefusedException(RefusedException.BAD_REQUEST, "unknown import step: " + name));
+        boolean isDryRun() {
+            return this == CHECK || this == COMPARE;
         }
+    }
+
+    /** What the user has requested. */
+    enum Phase {
+        PREVIEW,
+        CREATE,
+        REPLACE
     }
 
     private final Znodes znodes;
-    private final String top;
-    private final boolean withAcl;
-    private final List<SavedZnode> entries = new ArrayList<>();
-    private long pathChars;
+    private final ImportFile file;
 
-    /**
-     * Parses and validates a part.
-     *
-     * @param top the destination path for the root of the exported subtree
-     * @param withAcl whether to apply the ACLs of the file; otherwise new znodes get the open ACL and existing ones
-     *     keep their ACL
-     * @param firstLine the line number, within the whole file, of this part's first line after the header
-     */
-    SubtreeImport(Znodes znodes, String top, boolean withAcl, String part, int firstLine) {
+    // All guarded by this.
+    private final Deque<Job> jobs = new ArrayDeque<>();
+    private final Map<String, Object> results = new HashMap<>();
+    private @Nullable Phase phase;
+    private @Nullable Pass pass;
+    private int jobCount;
+    private long visited;
+
+    SubtreeImport(Znodes znodes, ImportFile file) {
         this.znodes = znodes;
-        this.top = top;
-        this.withAcl = withAcl;
-        Iterator<String> lines = part.lines().iterator();
-        int version = SubtreeFormat.version(lines.hasNext() ? lines.next() : null);
-        if (version == 0) {
-            throw new RefusedException(
-                    RefusedException.BAD_REQUEST,
-                    "the file is not an export: its first line is not \"" + SubtreeFormat.HEADER + "\"");
+        this.file = file;
+    }
+
+    ImportFile file() {
+        return file;
+    }
+
+    @Override
+    public long heldBytes() {
+        return file.heldBytes();
+    }
+
+    /** Starts a phase, unless it is the current one. */
+    synchronized void enter(Phase requested) {
+        if (requested == phase) {
+            return;
         }
-        for (long number = firstLine; lines.hasNext(); number++) {
-            String line = lines.next();
-            if (line.isBlank()) {
-                continue;
+        phase = requested;
+        pass = null;
+        visited = 0;
+        results.clear();
+        jobs.clear();
+        jobs.addAll(
+                switch (requested) {
+                    case PREVIEW -> List.of(Job.CHECK, Job.COMPARE);
+                    case CREATE -> List.of(Job.CREATE, Job.RAISE_COUNTERS);
+                    // Overwriting comes last, because a new ACL may deny the other writes.
+                    case REPLACE -> List.of(Job.CREATE, Job.RAISE_COUNTERS, Job.OVERWRITE);
+                });
+        jobCount = jobs.size();
+    }
+
+    /** Returns the progress of the current phase, and its counts once it is done. */
+    @Override
+    public synchronized Map<String, Object> next() {
+        if (!jobs.isEmpty()) {
+            Pass current = pass == null ? new Pass(jobs.element()) : pass;
+            pass = current;
+            visited += current.advance();
+            if (!current.pending.hasNext()) {
+                current.finish();
+                jobs.remove();
+                pass = null;
             }
-            if (entries.size() == PART_LINES_MAX) {
-                throw new RefusedException(
-                        RefusedException.TOO_LARGE, "a request may contain at most " + PART_LINES_MAX + " znodes");
-            }
-            entries.add(parse(line, version, number));
         }
+        Map<String, Object> fields = new HashMap<>(results);
+        fields.put("done", jobs.isEmpty());
+        fields.put("percent", jobs.isEmpty() ? 100 : 100 * visited / (jobCount * file.znodeCount()));
+        return fields;
     }
 
-    private SavedZnode parse(String line, int version, long number) {
-        Entry entry;
-        try {
-            entry = SubtreeFormat.parse(line, version);
-        } catch (IllegalArgumentException invalid) {
-            throw invalidLine(number, String.valueOf(invalid.getMessage()));
-        }
-        // Limit the total length of the resulting paths, because each starts with the destination path, which can be
-        // long.
-        pathChars += top.length() + entry.place().length();
-        if (pathChars > PART_BYTES_MAX) {
-            throw new RefusedException(
-                    RefusedException.TOO_LARGE, "the paths are too long for the console; use zkCli.sh");
-        }
-        if (Znodes.isSystem(path(entry.place()))) {
-            throw invalidLine(number, "would write to " + ZnodePath.ZOOKEEPER + ", which belongs to the server");
-        }
-        if (withAcl && entry.acl().isEmpty()) {
-            throw invalidLine(number, "has no ACL");
-        }
-        if (withAcl && entry.acl().stream().anyMatch(SavedZnode::isMasked)) {
-            throw invalidLine(
-                    number,
-                    "has an ACL with a hidden password hash; export as a user with the ADMIN permission, or import without ACLs");
-        }
-        return SavedZnode.persistent(path(entry.place()), entry.data(), entry.acl(), entry.counter());
-    }
-
-    private static RefusedException invalidLine(long number, String problem) {
-        return new RefusedException(RefusedException.BAD_REQUEST, "line " + number + " " + problem);
-    }
-
-    private String path(String relativePath) {
-        if (relativePath.isEmpty()) {
-            return top;
-        }
-        return top.equals(ZnodePath.ROOT) ? relativePath : top + relativePath;
-    }
-
-    /** Runs a step, and returns its counts. */
-    Map<String, Object> run(Step step) {
-        if (step == Step.COUNTERS) {
-            CounterAdvance counters = CounterAdvance.afterRestore(znodes.session(), COUNTER_BUDGET);
-            entries.forEach(counters::add);
-            counters.finish();
-            return Map.of("refused", counters.failures());
-        }
-        Report report = new Report();
-        WriteOptions.Mode mode = step == Step.CREATE ? WriteOptions.Mode.CREATE_MISSING : WriteOptions.Mode.OVERWRITE;
-        SubtreeWriter writer = new SubtreeWriter(
-                znodes.session(),
-                new WriteOptions(mode, withAcl, 0, step == Step.COMPARE),
-                Baseline.whenRead(),
-                report);
-        entries.forEach(writer::write);
-        writer.flush();
-        if (step != Step.COMPARE && report.firstFailure().isPresent()) {
-            throw refusal(report.firstFailure().get(), report);
-        }
-        long identical = report.count(Action.KEEP);
-        return Map.of(
-                "missing",
-                report.missing(),
-                "different",
-                report.total() - report.missing() - identical,
-                "identical",
-                identical,
-                "overwritten",
-                report.count(Action.UPDATE),
-                "unwritable",
-                report.count(Action.DENIED) + report.count(Action.REJECTED) + report.count(Action.SKIP));
-    }
-
-    private RefusedException refusal(Report.Failure failure, Report report) {
+    /** Returns the refusal for a znode that cannot be written. */
+    private RefusedException refusal(Report.Failure failure, Report report, String consequence) {
         boolean lacksParent = failure.code() == ErrorCode.NO_NODE && report.count(Action.SKIP) > 0;
-        String path = ResponseLimits.abbreviate(lacksParent ? ZnodePath.parent(failure.path()) : failure.path());
-        RefusedException cause = RefusedException.of(failure.code(), path);
+        RefusedException cause = lacksParent
+                ? new RefusedException(
+                        RefusedException.NOT_FOUND,
+                        "the parent " + ResponseLimits.abbreviate(ZnodePath.parent(failure.path()))
+                                + " is missing or ephemeral")
+                : RefusedException.of(failure.code(), ResponseLimits.abbreviate(failure.path()));
         if (failure.code() == ErrorCode.NO_AUTH) {
             cause = znodes.policyDenial(failure.path(), Permissions.CREATE | Permissions.WRITE)
                     .orElse(cause);
         }
         return new RefusedException(
-                cause.status(), cause.getMessage() + "; the import is incomplete, and can be repeated");
+                cause.status(), "line " + file.lineOf(failure.path()) + ": " + cause.getMessage() + consequence);
+    }
+
+    /** One pass over the file. */
+    private final class Pass {
+        private final Job job;
+        private final Iterator<SavedZnode> pending = file.znodes();
+        private final Map<String, SavedZnode> batch = new LinkedHashMap<>();
+        private final ImportRehearsal rehearsal = new ImportRehearsal(znodes.session(), file);
+        private final Report report = new Report(this::rehearse);
+        private final SubtreeWriter writer;
+        private long refusedCounters;
+
+        Pass(Job job) {
+            this.job = job;
+            Mode mode = job == Job.COMPARE || job == Job.OVERWRITE ? Mode.OVERWRITE : Mode.CREATE_MISSING;
+            WriteOptions options = new WriteOptions(mode, file.withAcl(), 0, job.isDryRun());
+            this.writer = new SubtreeWriter(znodes.session(), options, Baseline.whenRead(), report);
+            if (job == Job.CHECK) {
+                rehearsal.checkParent();
+            }
+        }
+
+        private void rehearse(Action action, String path) {
+            if (job.isDryRun() && action.isChange()) {
+                rehearsal.add(action, Objects.requireNonNull(batch.get(path)));
+            }
+        }
+
+        /** Processes one batch, and returns its number of znodes. */
+        int advance() {
+            for (long bytes = 0; pending.hasNext() && batch.size() < BATCH_ZNODES_MAX && bytes < BATCH_BYTES_MAX; ) {
+                SavedZnode znode = pending.next();
+                batch.put(znode.path(), znode);
+                bytes += znode.size();
+            }
+            if (job == Job.RAISE_COUNTERS) {
+                CounterAdvance counters = CounterAdvance.afterRestore(znodes.session(), COUNTER_BUDGET);
+                batch.values().forEach(counters::add);
+                counters.finish();
+                refusedCounters += counters.failures();
+            } else {
+                write();
+            }
+            int count = batch.size();
+            batch.clear();
+            return count;
+        }
+
+        private void write() {
+            if (job == Job.CHECK) {
+                batch.values().forEach(rehearsal::checkSize);
+            }
+            batch.values().forEach(writer::write);
+            writer.flush();
+            if (job != Job.COMPARE && report.firstFailure().isPresent()) {
+                throw refusal(
+                        report.firstFailure().get(),
+                        report,
+                        job == Job.CHECK ? "" : "; the import is incomplete, and can be repeated");
+            }
+        }
+
+        private Optional<RefusedException> overwriteObstacle() {
+            try {
+                if (report.count(Action.UPDATE) > 0) {
+                    rehearsal.finish();
+                }
+            } catch (RefusedException refused) {
+                return Optional.of(refused);
+            }
+            return report.firstFailure().map(failure -> refusal(failure, report, ""));
+        }
+
+        void finish() {
+            switch (job) {
+                case CHECK -> results.put("rehearsed", rehearsal.finish());
+                case COMPARE -> {
+                    results.put("missing", report.missing());
+                    results.put("identical", report.count(Action.KEEP));
+                    results.put("different", report.total() - report.missing() - report.count(Action.KEEP));
+                    results.put("replaceable", report.count(Action.UPDATE));
+                    overwriteObstacle()
+                            .ifPresent(obstacle -> results.put("obstacle", String.valueOf(obstacle.getMessage())));
+                }
+                case CREATE -> {
+                    results.put("created", report.count(Action.CREATE));
+                    results.put("kept", report.count(Action.DIFFERENT));
+                }
+                case RAISE_COUNTERS -> results.put("refusedCounters", refusedCounters);
+                case OVERWRITE -> {
+                    results.put("overwritten", report.count(Action.UPDATE));
+                    results.put("kept", report.count(Action.DIFFERENT));
+                }
+            }
+        }
     }
 }

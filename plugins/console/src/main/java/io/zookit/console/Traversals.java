@@ -54,6 +54,11 @@ final class Traversals {
         return fields;
     }
 
+    /** Returns a traversal without advancing it. */
+    Traversal get(WebSession visitor, int id) {
+        return find(visitor, id).traversal();
+    }
+
     private synchronized Running find(WebSession visitor, int id) {
         Running running = last.get(visitor);
         if (running == null || running.id() != id) {

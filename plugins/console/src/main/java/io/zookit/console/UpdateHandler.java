@@ -166,7 +166,7 @@ final class UpdateHandler {
         return text(request, LIST_BYTES_MAX).lines().toList();
     }
 
-    static String text(PageRequest request, int bytesMax) {
+    private static String text(PageRequest request, int bytesMax) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

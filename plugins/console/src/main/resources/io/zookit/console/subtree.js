@@ -1,15 +1,13 @@
 // Dialogs for operations on a whole subtree: delete, export and import. Each runs in steps, so it can show progress and be canceled.
 
 import {ask, element, visible} from './dom.js';
-import {bytes, count, plural} from './format.js';
-import {get, post, postChange} from './server.js';
+import {count, plural} from './format.js';
+import {get, post, postChange, postOnce} from './server.js';
 
-const PART_BYTES = 1 << 20;
-const PART_LINES = 2000;
-/** A line holds up to 1 MB of data in Base64. */
-const LINE_BYTES_MAX = 3 << 19;
-const HEADER_BYTES_MAX = 64;
-const LINE_FEED = 10;
+/** The limit of ImportHandler. */
+const PART_BYTES = 512 << 10;
+/** The server parses a size as an int, and refuses far smaller files. */
+const SIZE_MAX = 2 ** 31 - 1;
 const COUNT_UNLIMITED = 2 ** 31 - 1;
 
 const choice = (name, label, checked = false) =>
@@ -61,11 +59,11 @@ function download(name, parts) {
 /** Resolves to a message if the subtree was exported. */
 export async function exportSubtree(path) {
   const total = (await get('count', {path})).count;
-  const name = `${path.slice(1).replace(/[^\w.-]+/g, '-').slice(-100) || 'root'}.znodes`;
+  const name = `${path.slice(1).replace(/[^\w.-]+/g, '-').slice(-100) || 'root'}.jsonl`;
   const progress = element('p', {role: 'status'});
   return ask(`Export ${path}`, [
     element('p', {}, `Saves the data, ACLs and sequence counters of up to ${plural(total, 'znode')} as `, element('strong', {}, name), '.'),
-    element('p', {class: 'kind'}, 'Ephemeral znodes are omitted, and concurrent changes may be included in part. The file can be imported here or with zkCli.sh cp file:NAME PATH.'),
+    element('p', {class: 'kind'}, 'Ephemeral znodes are omitted, and concurrent changes may be included in part. You can edit the file, and import it here or with zkCli.sh cp file:NAME PATH.'),
     progress,
   ], 'Export', async (_, signal) => {
     let page = await get('export', {path});
@@ -81,92 +79,82 @@ export async function exportSubtree(path) {
     if (!signal.aborted) {
       download(name, parts);
     }
-    return `Exported ${plural(page.exported, 'znode')} to ${name}${page.ephemerals ? `; omitted ${plural(page.ephemerals, 'ephemeral znode')}` : ''}.`;
+    return `Exported ${plural(page.exported, 'znode')} to ${name}${page.ephemerals ? `; omitted ${plural(page.ephemerals, 'ephemeral znode')}` : ''}.`
+      + (page.masked ? ` The password hashes of ${plural(page.masked, 'znode')} are hidden, so the file cannot restore those ACLs; that requires the Admin permission.` : '');
   });
 }
 
-const read = async (file, from, length) => new Uint8Array(await file.slice(from, from + length).arrayBuffer());
-
-/** Yields the parts of a file: each has the header line and some complete lines, and the number of the first of those. */
-async function* parts(file) {
-  const headerLength = (await read(file, 0, HEADER_BYTES_MAX)).indexOf(LINE_FEED) + 1;
-  if (headerLength === 0 || headerLength === file.size) {
-    throw new Error('The file is not an export, or it contains no znodes.');
-  }
-  for (let at = headerLength, line = 2; at < file.size;) {
-    const buffer = await read(file, at, LINE_BYTES_MAX);
-    let end = 0;
-    let lines = 0;
-    for (let next = buffer.indexOf(LINE_FEED); next >= 0 && lines < PART_LINES && (lines === 0 || next < PART_BYTES);
-      next = buffer.indexOf(LINE_FEED, end)) {
-      end = next + 1;
-      lines++;
-    }
-    if (lines === 0) {
-      if (at + buffer.length < file.size) {
-        throw new Error(`Line ${line} is longer than ${bytes(LINE_BYTES_MAX)}; use zkCli.sh.`);
-      }
-      end = buffer.length;
-    }
-    yield {body: new Blob([file.slice(0, headerLength), buffer.subarray(0, end)]), line, share: at / file.size};
-    at += end;
-    line += lines;
-  }
-}
-
-/** Sends all parts of a file for one step of the import, and returns the sums of the responses. */
-async function importStep(file, parameters, label, progress, signal) {
-  const sums = {};
+/** Repeats a step of an import until it is done, and returns its counts. */
+async function importStep(id, step, label, progress, signal) {
   try {
-    for await (const {body, line, share} of parts(file)) {
+    let page = {percent: 0};
+    while (!page.done) {
       signal.throwIfAborted();
-      progress.textContent = `${label}: ${Math.round(100 * share)}%`;
-      for (const [name, value] of Object.entries(await post('import', {...parameters, line}, body))) {
-        sums[name] = (sums[name] ?? 0) + value;
-      }
+      progress.textContent = `${label}: ${page.percent}%`;
+      page = await post('import', {id, step});
     }
+    return page;
   } finally {
     progress.textContent = '';
   }
-  return sums;
+}
+
+/** Frees the server's copy of the file. The request fails only if that is gone already, or the server is. */
+const endImport = id => postOnce('import', {id, step: 'end'}).catch(() => {});
+
+/** Uploads a file, and returns the id of the import and its counts. Fails if the new znodes cannot be created. */
+async function previewImport(file, parameters, progress, signal) {
+  const {id} = await post('import', {...parameters, step: 'start', size: Math.min(file.size, SIZE_MAX)});
+  try {
+    for (let at = 0; at < file.size; at += PART_BYTES) {
+      signal.throwIfAborted();
+      progress.textContent = `Uploading: ${Math.floor(100 * at / file.size)}%`;
+      await post('import', {id, step: 'upload'}, await file.slice(at, at + PART_BYTES).arrayBuffer());
+    }
+    const counts = await importStep(id, 'preview', 'Comparing', progress, signal);
+    signal.throwIfAborted();
+    return {id, counts};
+  } catch (failure) {
+    progress.textContent = '';
+    void endImport(id);
+    throw failure;
+  }
 }
 
 /** Resolves to the target path and a message if a file was imported. */
 export async function importSubtree(path) {
-  const comparing = element('p', {role: 'status'});
+  const progress = element('p', {role: 'status'});
   const plan = await ask('Import a subtree', [
     element('label', {}, 'File from Export or zkCli.sh cp', element('input', {type: 'file', name: 'file', required: true})),
     element('label', {}, 'Target path, which becomes the top of the exported subtree',
       element('input', {name: 'path', value: path, required: true, autocomplete: 'off', spellcheck: 'false'})),
     choice('acl', 'Apply the ACLs in the file; otherwise new znodes are open to everyone', true),
-    comparing,
+    progress,
   ], 'Preview', async (form, signal) => {
     const parameters = {path: form.get('path'), ...form.has('acl') ? {} : {noAcl: true}};
     const file = form.get('file');
-    return {file, parameters, counts: await importStep(file, {...parameters, step: 'compare'}, 'Comparing', comparing, signal)};
+    return {name: file.name, path: parameters.path, ...await previewImport(file, parameters, progress, signal)};
   });
-  return plan && confirmImport(plan);
+  return plan && confirmImport(plan).finally(() => void endImport(plan.id));
 }
 
-function confirmImport({file, parameters, counts}) {
+function confirmImport({name, path, id, counts}) {
   const progress = element('p', {role: 'status'});
-  return ask(`Import ${file.name} into ${parameters.path}?`, [
+  return ask(`Import ${name} into ${path}?`, [
     element('dl', {}, [['New znodes', counts.missing], ['Existing, with different content', counts.different], ['Existing and identical', counts.identical]]
       .map(([label, number]) => [element('dt', {}, label), element('dd', {}, count(number))])),
-    counts.unwritable > 0 && element('p', {class: 'callout warn'},
-      `${plural(counts.unwritable, 'znode')} cannot be created or overwritten: a permission is missing, an ACL is invalid, or the parent is ephemeral.`),
-    counts.different > 0 && choice('replace', `Overwrite the ${plural(counts.different, 'znode')} with different content`),
-    element('p', {class: 'kind'}, 'Nothing is deleted. The import is not atomic; if it is interrupted, run it again.'),
+    counts.obstacle
+      ? element('p', {class: 'callout warn'}, `Existing znodes will be kept, because not all can be overwritten (${counts.obstacle}).`)
+      : counts.replaceable > 0 && choice('replace', `Overwrite the ${plural(counts.replaceable, 'znode')} with different content`),
+    element('p', {class: 'kind'}, 'Nothing is deleted. The import is not atomic; if it is interrupted, run it again.',
+      counts.rehearsed < counts.missing && ` Quotas were checked for ${count(counts.rehearsed)} of the new znodes.`),
     progress,
   ], 'Import', async (form, signal) => {
-    const replace = form.has('replace');
-    const written = await importStep(file, {...parameters, step: replace ? 'replace' : 'create'}, 'Writing', progress, signal);
-    const {refused} = await importStep(file, {...parameters, step: 'counters'}, 'Setting sequence counters', progress, signal);
-    const kept = written.different - written.overwritten;
-    const message = `Created ${plural(written.missing, 'znode')}`
-      + (written.overwritten ? `, and overwrote ${count(written.overwritten)} with different content` : '')
+    const {created, overwritten, kept, refusedCounters} = await importStep(id, form.has('replace') ? 'replace' : 'create', 'Writing', progress, signal);
+    const message = `Created ${plural(created, 'znode')}`
+      + (overwritten ? `, and overwrote ${count(overwritten)} with different content` : '')
       + (kept ? `, and kept ${count(kept)} with different content.` : '.')
-      + (refused ? ` Could not raise ${plural(refused, 'sequence counter')}, which requires the Create, Delete and Admin permissions; sequential creates there may fail.` : '');
-    return {path: parameters.path, message};
+      + (refusedCounters ? ` Could not raise ${plural(refusedCounters, 'sequence counter')}, which requires the Create, Delete and Admin permissions; sequential creates there may fail.` : '');
+    return {path, message};
   });
 }

@@ -65,6 +65,8 @@ final class ConsoleServer extends LocalServer {
                         Boolean.toString(!enforcedScheme.isEmpty()),
                         "enforce.auth.schemes",
                         enforcedScheme,
+                        "enforceQuota",
+                        "true",
                         "plugin.management",
                         "port,console",
                         "management.console.users",

@@ -1,12 +1,18 @@
 package io.zookit.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.console.Browser.Page;
+import io.zookit.wire.JsonReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -19,10 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SubtreeOperationsTest {
     private static final String API = "/console/api/";
-    /** Starts an export. Each further line has a relative path, Base64 data, a sequence counter and ACL entries. */
-    private static final String HEADER = "# znodes 2\n";
-
-    private static final String OPEN_ACL = "\tworld:anyone:cdrwa\n";
+    private static final String OPEN = "world:anyone:cdrwa";
+    private static final String END = "{\"zookit\":\"end of export\"}\n";
 
     private ConsoleServer server;
     private Browser guest;
@@ -67,39 +71,42 @@ class SubtreeOperationsTest {
         return ann.post(API + "delete", "", "path", path, "version", "0", "count", Integer.toString(confirmed));
     }
 
-    private Page importPart(String path, String step, String lines) {
-        return ann.post(API + "import", HEADER + lines, "path", path, "step", step);
+    /** Returns a line of an export. */
+    private static String line(String path, String data, String acl) {
+        return "{\"path\":\"" + path + "\",\"data\":\"" + data + "\",\"acl\":[\"" + acl + "\"]}\n";
+    }
+
+    /** Uploads a file in ASCII, or a short one, and repeats a step until it is done or fails. */
+    private Page importFile(String path, String step, String file, String... options) {
+        List<String> query = new ArrayList<>(List.of(options));
+        query.addAll(List.of("step", "start", "path", path, "size", Integer.toString(file.getBytes(UTF_8).length)));
+        String id = field("id", ann.post(API + "import", "", query.toArray(String[]::new)));
+        for (int at = 0; at < file.length(); at += ImportHandler.PART_BYTES_MAX) {
+            String part = file.substring(at, Math.min(file.length(), at + ImportHandler.PART_BYTES_MAX));
+            assertPage(200, "", ann.post(API + "import", part, "id", id, "step", "upload"));
+        }
+        Page page;
+        do {
+            page = ann.post(API + "import", "", "id", id, "step", step);
+        } while (page.status() == 200 && field("done", page).equals("false"));
+        return page;
     }
 
     private void importAll(String path, String lines) {
-        List<String> all = lines.lines().toList();
-        for (String step : List.of("create", "counters")) {
-            for (int from = 0; from < all.size(); from += SubtreeImport.PART_LINES_MAX) {
-                List<String> part = all.subList(from, Math.min(all.size(), from + SubtreeImport.PART_LINES_MAX));
-                assertPage(
-                        200,
-                        step.equals("counters") ? "\"refused\":0" : "",
-                        importPart(path, step, String.join("\n", part)));
-            }
-        }
+        assertPage(200, "\"refusedCounters\":0", importFile(path, "create", lines + END));
     }
 
+    /** Returns an export without its closing record. */
     private String export(String path) {
-        Page page = assertPage(200, "", ann.get(API + "export", "path", path));
-        StringBuilder text = new StringBuilder(field("text", page));
-        while (field("done", page).equals("false")) {
-            page = assertPage(200, "", ann.get(API + "export", "id", field("id", page)));
-            text.append(field("text", page));
+        StringBuilder text = new StringBuilder();
+        Page page = ann.get(API + "export", "path", path);
+        while (true) {
+            text.append(((Map<?, ?>) JsonReader.read(assertPage(200, "", page).text())).get("text"));
+            if (field("done", page).equals("true")) {
+                return text.substring(0, text.lastIndexOf("{\"zookit\":\"end of export\""));
+            }
+            page = ann.get(API + "export", "id", field("id", page));
         }
-        // Decodes the JSON escapes.
-        return Pattern.compile("\\\\(u....|.)")
-                .matcher(text)
-                .replaceAll(escape -> Matcher.quoteReplacement(
-                        switch (escape.group(1)) {
-                            case "t", "u0009" -> "\t";
-                            case "n", "u000a" -> "\n";
-                            default -> escape.group(1);
-                        }));
     }
 
     @Test
@@ -121,9 +128,9 @@ class SubtreeOperationsTest {
 
     @Test
     void aRecursiveDeleteIsOneTransaction() {
-        StringBuilder lines = new StringBuilder("\t\t0" + OPEN_ACL);
+        StringBuilder lines = new StringBuilder(line("/", "", OPEN));
         for (int i = 0; i < 6_000; i++) {
-            lines.append(String.format("/n-%04d\t\t0", i)).append(OPEN_ACL);
+            lines.append(line("/n-" + i, "", OPEN));
         }
         importAll("/app", lines.toString());
         create("/before");
@@ -154,18 +161,23 @@ class SubtreeOperationsTest {
         server = new ConsoleServer(directory, true, false);
         guest = server.guest();
         ann = server.ann();
-        StringBuilder lines = new StringBuilder("\tdG9w\t77" + OPEN_ACL);
-        for (String parent : List.of("/a", "/a b", "/b\\u005c")) {
-            lines.append(parent).append("\t-\t9000\tworld:anyone:cdra\tip:10.0.0.0/8:r\n");
+        List<String> lines = new ArrayList<>(List.of(line("/", "top", OPEN).replace("]}", "],\"counter\":77}")));
+        for (String parent : List.of("/a", "/a b", "/b\\\\")) {
+            lines.add(line(parent, "", "world:anyone:cdra\",\"ip:10.0.0.0/8:r").replace("]}", "],\"counter\":9000}"));
             for (int i = 0; i < 2_000; i++) {
                 String child = String.format("%s/n-%010d", parent, i);
-                lines.append(child).append("\t\t").append(i % 500 == 7 ? 1 : 0).append(OPEN_ACL);
-                lines.append(i % 500 == 7 ? child + "/below\tAP8=\t0" + OPEN_ACL : "");
+                lines.add(
+                        line(child, "value".repeat(10), OPEN).replace("]}", i % 500 == 7 ? "],\"counter\":1}" : "]}"));
+                if (i % 500 == 7) {
+                    lines.add(line(child + "/below", "AP8=", OPEN).replace("data", "dataBase64"));
+                }
             }
         }
-        importAll("/app", lines.toString());
+        String inTreeOrder = String.join("", lines);
+        Collections.shuffle(lines, new Random(1));
+        importAll("/app", String.join("", lines));
         create("/app2");
-        assertEquals(HEADER + lines, export("/app"));
+        assertEquals(inTreeOrder, export("/app"));
         assertEquals("6016", field("count", guest.get(API + "count", "path", "/app")));
 
         assertPage(409, "now contains 6016 znodes", deleteAll("/app", 6_015));
@@ -177,8 +189,8 @@ class SubtreeOperationsTest {
         }
         assertEquals(6_016, deleted);
         assertEquals(
-                List.of("# znodes 2", "", "/app2"),
-                export("/").lines().map(line -> line.split("\t")[0]).toList());
+                List.of("/", "/app2"),
+                export("/").lines().map(line -> line.split("\"", -1)[3]).toList());
     }
 
     private Page previewDelete(String path) {
@@ -230,40 +242,47 @@ class SubtreeOperationsTest {
     @Test
     void importOverwritesOnlyOnRequest() {
         create("/app", "/app/old", "/app/other");
-        String lines = "\t\t0" + OPEN_ACL + "/new\t\t0" + OPEN_ACL + "/old\tbmV3\t0\tworld:anyone:rwa\n";
-        Page compared = importPart("/app", "compare", lines);
-        for (String count : List.of("missing", "different", "identical")) {
+        String file = line("/", "", OPEN) + line("/new", "", OPEN) + line("/old", "new", "world:anyone:rwa") + END;
+        Page compared = importFile("/app", "preview", file);
+        for (String count : List.of("missing", "different", "replaceable", "identical")) {
             assertEquals("1", field(count, compared));
         }
         assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app/new"));
-        assertPage(200, "\"missing\":1", importPart("/app", "create", lines));
+        assertEquals("1", field("kept", assertPage(200, "\"created\":1", importFile("/app", "create", file))));
         assertPage(200, "\"data\":\"\"", ann.get(API + "znode", "path", "/app/old"));
-        assertPage(200, "\"different\":1", importPart("/app", "replace", lines));
-        assertPage(200, "\"identical\":3", importPart("/app", "compare", lines));
+        assertPage(200, "\"overwritten\":1", importFile("/app", "replace", file));
+        assertPage(200, "\"identical\":3", importFile("/app", "preview", file));
         assertPage(200, "", ann.get(API + "znode", "path", "/app/other"));
     }
 
     @Test
     void format1GetsCountersAboveItsChildren() {
-        String file = "# znodes 1\r\n\t-\tworld:anyone:r\r\n/job-0000000041\t-\tworld:anyone:r\r\n";
-        for (String step : List.of("create", "counters")) {
-            assertPage(200, "", ann.post(API + "import", file, "path", "/q", "step", step, "noAcl", "true"));
-        }
-        assertEquals(HEADER + "\t-\t42" + OPEN_ACL + "/job-0000000041\t-\t0" + OPEN_ACL, export("/q"));
+        String file = "# znodes 1\r\n\t\tworld:anyone:r\r\n/job-0000000041\t\tworld:anyone:r\r\n";
+        assertPage(200, "", importFile("/q", "create", file, "noAcl", "true"));
+        assertEquals(
+                line("/", "", OPEN).replace("]}", "],\"counter\":42}") + line("/job-0000000041", "", OPEN),
+                export("/q"));
     }
 
     @Test
-    void anInvalidPartIsRejectedBeforeAnythingIsWritten() {
-        String top = "\t-\t0" + OPEN_ACL;
-        assertPage(400, "not an export", ann.post(API + "import", "{}\n", "path", "/app", "step", "create"));
-        assertPage(400, "line 3 cannot be parsed", importPart("/app", "create", top + "/a\t!\t0" + OPEN_ACL));
-        assertPage(400, "line 3 has an invalid path", importPart("/app", "create", top + "/../a\t-\t0" + OPEN_ACL));
+    void anInvalidFileIsRejectedBeforeAnythingIsWritten() {
+        String top = line("/", "", OPEN);
+        assertPage(400, "line 1 is the last record, but not the closing", importFile("/app", "create", top));
         assertPage(
-                400, "line 3 has an ACL with a hidden", importPart("/app", "create", top + "/a\t-\t0\tdigest:bob:x:r"));
+                400, "line 2 has an invalid path", importFile("/app", "create", top + line("/../a", "", OPEN) + END));
         assertPage(
-                400, "line 2 would write to /zookeeper", importPart("/", "create", "/zookeeper/.ext\t-\t0" + OPEN_ACL));
-        assertPage(413, "at most", importPart("/app", "create", top.repeat(SubtreeImport.PART_LINES_MAX + 1)));
-        assertPage(404, "/app does not exist", importPart("/app/below", "create", top));
+                400,
+                "line 2 has an ACL with a hidden",
+                importFile("/app", "create", top + line("/a", "", "digest:bob:x:r") + END));
+        assertPage(
+                400,
+                "line 2 would write to /zookeeper",
+                importFile("/", "create", top + line("/zookeeper", "", OPEN) + END));
+        assertPage(
+                413,
+                "use zkCli.sh",
+                ann.post(API + "import", "", "path", "/app", "step", "start", "size", "2147483647"));
+        assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app"));
     }
 
     @Test
@@ -302,20 +321,56 @@ class SubtreeOperationsTest {
 
     @Test
     void anExportThatAnEditorHasSavedIsImported() {
-        String file = HEADER + "\t-\t1" + OPEN_ACL + "/space \t\t0" + OPEN_ACL;
-        String edited = (char) 0xfeff + file.replace("\n", "  \r\n") + "\r\n";
+        String lines = line("/", "ä", OPEN).replace("]}", "],\"counter\":1}") + line("/space ", "", OPEN);
+        String edited = (char) 0xfeff + ("# note\n" + lines + END).replace("\n", "  \r\n") + "\r\n";
 
-        assertPage(200, "\"missing\":2", ann.post(API + "import", edited, "path", "/app", "step", "create"));
-        assertEquals(file, export("/app"));
+        assertPage(200, "\"created\":2", importFile("/app", "create", edited));
+        assertEquals(lines, export("/app"));
     }
 
     @Test
-    void thePreviewOfAnImportCountsMissingPermissions() {
-        String lines = "\t-\t0\tworld:anyone:r\n/child\t-\t0" + OPEN_ACL;
-
-        assertEquals("1", field("unwritable", assertPage(200, "\"missing\":2", importPart("/app", "compare", lines))));
+    void thePreviewRefusesAnImportThatCannotWork() {
+        String top = line("/", "", OPEN);
+        assertPage(404, "the parent /missing does not exist", importFile("/missing/app", "preview", top + END));
+        assertPage(
+                400,
+                "line 2: the ACL for /app/a is invalid",
+                importFile("/app", "preview", top + line("/a", "", "ip:nowhere:r") + END));
+        assertPage(
+                413,
+                "line 2 has 1100000 bytes",
+                importFile("/app", "preview", top + line("/a", "x".repeat(1_100_000), OPEN) + END));
+        // The read-only znode ends one batch, and its child starts the next.
+        StringBuilder large = new StringBuilder(top);
+        for (int i = 2; i < 2_000; i++) {
+            large.append(line("/a" + i, "", OPEN));
+        }
+        large.append(line("/b", "", "world:anyone:r")).append(line("/b/child", "", OPEN));
+        assertPage(403, "line 2001: an ACL", importFile("/app", "preview", large + END));
         assertPage(404, "does not exist", ann.get(API + "znode", "path", "/app"));
-        assertPage(403, "the import is incomplete", importPart("/app", "create", lines));
+    }
+
+    @Test
+    void thePreviewChecksHardQuotas() {
+        importAll("/app", line("/", "", OPEN));
+        create("/zookeeper/quota/app");
+        String quota = "/zookeeper/quota/app/zookeeper_";
+        ann.post(API + "create", "count=-1,bytes=-1=;byteHardLimit=5;countHardLimit=2", "path", quota + "limits");
+        ann.post(API + "create", "count=0,bytes=0", "path", quota + "stats");
+        String file = line("/", "too long", OPEN) + line("/a", "", OPEN);
+
+        assertPage(200, "\"obstacle\":\"a quota prevents", importFile("/app", "preview", file + END));
+        assertPage(409, "a quota prevents", importFile("/app", "preview", file + line("/b", "", OPEN) + END));
+        assertEquals("1", field("count", ann.get(API + "count", "path", "/app")));
+    }
+
+    @Test
+    void thePreviewReportsAZnodeThatCannotBeOverwritten() {
+        importAll("/app", line("/", "old", "world:anyone:cra"));
+        String file = line("/", "new", "world:anyone:cra") + line("/a", "", OPEN) + END;
+
+        assertPage(200, "\"obstacle\":\"line 1: an ACL", importFile("/app", "preview", file));
+        assertPage(403, "the import is incomplete", importFile("/app", "replace", file));
     }
 
     @Test

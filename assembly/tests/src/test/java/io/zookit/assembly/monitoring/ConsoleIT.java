@@ -657,7 +657,7 @@ class ConsoleIT {
         browser.click("#znode button", "Export");
         browser.click("dialog button", "Export");
         browser.awaitText("#notice", "omitted 1 ephemeral znode");
-        Path exported = files.resolve("moved.znodes");
+        Path exported = files.resolve("moved.jsonl");
         Waiting.until(() -> Files.exists(exported), () -> "the download is complete");
 
         browser.click("#znode button", "Delete");

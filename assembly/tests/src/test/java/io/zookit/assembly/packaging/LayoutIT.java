@@ -59,6 +59,7 @@ class LayoutIT {
                 new TreeSet<>(Set.of(
                         "ch.qos.logback.classic",
                         "ch.qos.logback.core",
+                        "com.fasterxml.jackson.core",
                         "com.lmax.disruptor",
                         "info.picocli",
                         "io.zookit.backup",
@@ -66,6 +67,7 @@ class LayoutIT {
                         "io.zookit.client",
                         "io.zookit.config",
                         "io.zookit.diagnostics",
+                        "io.zookit.export",
                         "io.zookit.gateway",
                         "io.zookit.history",
                         "io.zookit.jobs",

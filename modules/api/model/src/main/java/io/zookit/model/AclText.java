@@ -1,17 +1,27 @@
 package io.zookit.model;
 
+import java.util.regex.Pattern;
+
 /** The text form of an ACL entry. */
 public final class AclText {
     private static final String PERMISSION_LETTERS = "cdrwa";
     /** The letter at index n stands for bit n of {@link Permissions}. */
     private static final String PERMISSION_BITS = "rwcda";
 
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,10}");
+
     private AclText() {}
 
-    /** Formats an ACL entry as {@code scheme:id:permissions}, such as {@code world:anyone:cdrwa}. */
+    /**
+     * Formats an ACL entry as {@code scheme:id:permissions}, such as {@code world:anyone:cdrwa}. Servers also store bits that have no letter;
+     * such permissions become a decimal number.
+     */
     public static String format(Acl entry) {
         StringBuilder text =
                 new StringBuilder(entry.id().scheme() + ":" + entry.id().id() + ":");
+        if ((entry.permissions() & ~Permissions.ALL) != 0) {
+            return text.append(entry.permissions()).toString();
+        }
         for (int i = 0; i < PERMISSION_LETTERS.length(); i++) {
             char letter = PERMISSION_LETTERS.charAt(i);
             if ((entry.permissions() & 1 << PERMISSION_BITS.indexOf(letter)) != 0) {
@@ -32,14 +42,23 @@ public final class AclText {
         if (first == last) {
             throw new IllegalArgumentException("expected scheme:id:permissions");
         }
+        return new Acl(
+                permissions(text.substring(last + 1)),
+                new Id(text.substring(0, first), text.substring(first + 1, last)));
+    }
+
+    private static int permissions(String text) {
+        if (NUMBER.matcher(text).matches()) {
+            return Integer.parseInt(text);
+        }
         int permissions = 0;
-        for (int i = last + 1; i < text.length(); i++) {
+        for (int i = 0; i < text.length(); i++) {
             int bit = PERMISSION_BITS.indexOf(text.charAt(i));
             if (bit < 0) {
                 throw new IllegalArgumentException("permissions must be letters of " + PERMISSION_LETTERS);
             }
             permissions |= 1 << bit;
         }
-        return new Acl(permissions, new Id(text.substring(0, first), text.substring(first + 1, last)));
+        return permissions;
     }
 }

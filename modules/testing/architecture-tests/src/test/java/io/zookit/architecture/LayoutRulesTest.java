@@ -33,6 +33,7 @@ class LayoutRulesTest {
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("jobs", Set.of()),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
+            Map.entry("export", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
             Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.operator", "org.slf4j")),
             Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(
@@ -206,6 +207,7 @@ class LayoutRulesTest {
                     "shell",
                     Set.of(
                             "io.zookit.config",
+                            "io.zookit.export",
                             "io.zookit.subtree",
                             "io.zookit.client",
                             "io.zookit.tree",
@@ -308,7 +310,7 @@ class LayoutRulesTest {
                 "metrics-prometheus", Set.of("io.zookit.http"),
                 "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),
                 // The console is an in-process client of its server.
-                "console", Set.of("io.zookit.status", "io.zookit.subtree", "io.zookit.wire"));
+                "console", Set.of("io.zookit.export", "io.zookit.status", "io.zookit.subtree", "io.zookit.wire"));
         // The server's own libraries. A plugin must not depend on the versions that the server ships.
         Set<String> serverOnly = Set.of("com.lmax.disruptor", "info.picocli", "ch.qos.logback.classic");
         List<String> violations = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.zookit.client.Client;
 import io.zookit.client.ClientException;
 import io.zookit.client.ClientOptions;
 import io.zookit.client.subtree.ClientZnodeSession;
+import io.zookit.export.SubtreeEntry;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.SequenceNumbers;
 import io.zookit.model.Stat;
@@ -94,7 +95,7 @@ final class ClusterSubtree implements Subtree {
     }
 
     @Override
-    public Iterator<Entry> entries() {
+    public Iterator<SubtreeEntry> entries() {
         try {
             return new Entries(SubtreeWalk.over(client, top, SubtreeWalk.Content.DATA_AND_ACL));
         } catch (ClientException failure) {
@@ -103,6 +104,11 @@ final class ClusterSubtree implements Subtree {
             }
             throw failure;
         }
+    }
+
+    @Override
+    public String origin(String relativePath) {
+        return SubtreeEntry.resolve(top, relativePath);
     }
 
     ZnodeSession session() {
@@ -115,10 +121,9 @@ final class ClusterSubtree implements Subtree {
     }
 
     /** Returns an entry of another subtree at its path in this one. */
-    SavedZnode placed(Entry entry) {
-        String relativePath = entry.relativePath();
-        String path = top.equals(ZnodePath.ROOT) && !relativePath.isEmpty() ? relativePath : top + relativePath;
-        return SavedZnode.persistent(path, entry.data(), entry.acl(), entry.counter());
+    SavedZnode placed(SubtreeEntry entry) {
+        return SavedZnode.persistent(
+                SubtreeEntry.resolve(top, entry.relativePath()), entry.data(), entry.acl(), entry.counter());
     }
 
     /** Waits for a stat, and returns {@code null} if the znode does not exist. */
@@ -144,10 +149,10 @@ final class ClusterSubtree implements Subtree {
     }
 
     /** Skips ephemeral znodes and the server's own subtree. */
-    private final class Entries implements Iterator<Entry> {
+    private final class Entries implements Iterator<SubtreeEntry> {
         private final SubtreeWalk walk;
         private @Nullable Stat nextStat;
-        private @Nullable Entry next;
+        private @Nullable SubtreeEntry next;
 
         Entries(SubtreeWalk walk) {
             this.walk = walk;
@@ -157,16 +162,13 @@ final class ClusterSubtree implements Subtree {
         public boolean hasNext() {
             while (next == null && walk.hasNext()) {
                 SubtreeWalk.Node node = walk.next().readable();
-                boolean isSystemZnode = !top.startsWith(ZnodePath.ZOOKEEPER)
+                boolean isSystemZnode = top.equals(ZnodePath.ROOT)
                         && (node.path().equals(ZnodePath.ZOOKEEPER)
                                 || node.path().startsWith(ZnodePath.ZOOKEEPER + "/"));
                 if (!isSystemZnode && node.stat() != null && !TextFormats.isEphemeral(node.stat())) {
-                    String relativePath = top.equals(ZnodePath.ROOT)
-                            ? node.path()
-                            : node.path().substring(top.length());
                     nextStat = node.stat();
-                    next = new Entry(
-                            relativePath.equals(ZnodePath.ROOT) ? "" : relativePath,
+                    next = new SubtreeEntry(
+                            SubtreeEntry.relativize(top, node.path()),
                             node.data(),
                             node.acl(),
                             SequenceNumbers.counter(node.stat()));
@@ -176,11 +178,11 @@ final class ClusterSubtree implements Subtree {
         }
 
         @Override
-        public Entry next() {
+        public SubtreeEntry next() {
             if (!hasNext() || next == null) {
                 throw new NoSuchElementException();
             }
-            Entry entry = next;
+            SubtreeEntry entry = next;
             lastStat = nextStat;
             next = null;
             return entry;

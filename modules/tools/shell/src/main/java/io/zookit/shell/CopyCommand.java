@@ -18,7 +18,7 @@ final class CopyCommand extends TransferCommand {
     @Override
     void run(Shell shell, Subtree from, Subtree to) {
         if (to instanceof FileSubtree file) {
-            shell.err().println(Plural.znodes(file.write(from.entries(), !withoutAcl)) + " written");
+            shell.err().println(Plural.znodes(file.write(from.entries(), !withoutAcl, shell.err())) + " written");
             return;
         }
         ClusterSubtree cluster = (ClusterSubtree) to;
@@ -30,8 +30,8 @@ final class CopyCommand extends TransferCommand {
                     Plural.of(counts.getOrDefault(Kind.CHANGE, 0), "znode already exists", "znodes already exist")
                             + " with different data or ACLs. Use -f to overwrite.");
         }
-        Transfer transfer = new Transfer(cluster, replaces, !withoutAcl);
-        transfer.copy(from, false);
+        Transfer transfer = new Transfer(from, cluster, replaces, !withoutAcl);
+        transfer.copy(false);
         shell.err().println(transfer.finish());
     }
 }

@@ -21,11 +21,10 @@ final class DiffCommand extends TransferCommand {
         AtomicBoolean differs = new AtomicBoolean();
         compare(from, to, (kind, entry) -> {
             differs.set(true);
-            String relativePath = entry.relativePath().isEmpty() ? "/" : entry.relativePath();
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("difference", kind.toString().toLowerCase(Locale.ROOT));
-            fields.put("path", relativePath);
-            shell.out().println(json ? Json.text(fields) : kind.sign + " " + relativePath);
+            fields.put("path", entry.relativePath());
+            shell.out().println(json ? Json.text(fields) : kind.sign + " " + entry.relativePath());
         });
         if (differs.get()) {
             throw CommandException.failed("");

@@ -18,6 +18,9 @@ final class MirrorCommand extends TransferCommand {
 
     @Override
     void run(Shell shell, Subtree from, Subtree to) {
+        if (to instanceof FileSubtree file && file.isStream()) {
+            throw CommandException.failed("Cannot compare with " + target + ", which is not a regular file. Use cp.");
+        }
         checkSource(from);
         Map<Kind, Integer> counts = count(from, to);
         if (dry) {
@@ -25,7 +28,7 @@ final class MirrorCommand extends TransferCommand {
             return;
         }
         if (to instanceof FileSubtree file) {
-            file.write(from.entries(), !withoutAcl);
+            file.write(from.entries(), !withoutAcl, shell.err());
             shell.err().println(text(counts));
         } else {
             ClusterSubtree cluster = (ClusterSubtree) to;
@@ -40,8 +43,8 @@ final class MirrorCommand extends TransferCommand {
 
     /** Makes the target equal to the source, and returns a summary. If more deletions are needed than allowed, nothing is deleted. */
     private String mirror(Subtree from, ClusterSubtree to, long deletionsMax) {
-        Transfer transfer = new Transfer(to, true, !withoutAcl);
-        transfer.copy(from, true);
+        Transfer transfer = new Transfer(from, to, true, !withoutAcl);
+        transfer.copy(true);
         if (transfer.surplusCount() > 0) {
             // The source may have been deleted during the comparison or the confirmation.
             checkSource(from);

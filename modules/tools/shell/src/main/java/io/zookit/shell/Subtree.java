@@ -1,29 +1,15 @@
 package io.zookit.shell;
 
-import io.zookit.model.Acl;
-import java.util.Arrays;
+import io.zookit.export.SubtreeEntry;
 import java.util.Iterator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A subtree to read: in the connected ensemble, in another one, or in a file. */
 interface Subtree extends AutoCloseable {
-    /**
-     * One znode of a subtree.
-     *
-     * @param relativePath its path below the top; empty for the top itself
-     * @param counter its sequence counter; 0 if unknown
-     */
-    @SuppressWarnings("ArrayRecordComponent")
-    record Entry(String relativePath, byte @Nullable [] data, List<Acl> acl, int counter) {
-
-        boolean hasSameContent(Entry other, boolean withAcl) {
-            return Arrays.equals(data, other.data) && (!withAcl || acl.equals(other.acl));
-        }
-    }
-
     /** Returns the znodes depth-first, with siblings in name order and without ephemeral znodes; none if the top does not exist. */
-    Iterator<Entry> entries();
+    Iterator<SubtreeEntry> entries();
+
+    /** Returns where a znode of this subtree is defined, as the subject of a message. */
+    String origin(String relativePath);
 
     @Override
     void close();

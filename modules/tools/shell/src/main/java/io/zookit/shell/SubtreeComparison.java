@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.shell.Subtree.Entry;
+import io.zookit.export.SubtreeEntry;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +21,14 @@ final class SubtreeComparison {
 
     /** Receives each difference, in tree order. */
     interface Listener {
-        void differs(Kind kind, Entry entry);
+        void differs(Kind kind, SubtreeEntry entry);
     }
 
     private SubtreeComparison() {}
 
-    static void of(Iterator<Entry> wanted, Iterator<Entry> present, boolean withAcl, Listener listener) {
-        Entry one = next(wanted);
-        Entry other = next(present);
+    static void of(Iterator<SubtreeEntry> wanted, Iterator<SubtreeEntry> present, boolean withAcl, Listener listener) {
+        SubtreeEntry one = next(wanted);
+        SubtreeEntry other = next(present);
         while (one != null || other != null) {
             int order = order(one, other);
             if (order < 0 && one != null) {
@@ -47,17 +47,14 @@ final class SubtreeComparison {
         }
     }
 
-    private static @Nullable Entry next(Iterator<Entry> entries) {
+    private static @Nullable SubtreeEntry next(Iterator<SubtreeEntry> entries) {
         return entries.hasNext() ? entries.next() : null;
     }
 
-    private static int order(@Nullable Entry one, @Nullable Entry other) {
+    private static int order(@Nullable SubtreeEntry one, @Nullable SubtreeEntry other) {
         if (one == null || other == null) {
             return one == null ? 1 : -1;
         }
-        // Sort the slash before every other character, so that children directly follow their parent.
-        return one.relativePath()
-                .replace('/', '\0')
-                .compareTo(other.relativePath().replace('/', '\0'));
+        return SubtreeEntry.compareInTreeOrder(one.relativePath(), other.relativePath());
     }
 }

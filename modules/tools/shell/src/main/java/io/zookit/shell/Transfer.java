@@ -1,6 +1,6 @@
 package io.zookit.shell;
 
-import io.zookit.model.ErrorCode;
+import io.zookit.export.SubtreeEntry;
 import io.zookit.model.Stat;
 import io.zookit.subtree.Action;
 import io.zookit.subtree.Baseline;
@@ -17,7 +17,9 @@ import java.util.List;
 
 /** Passes the differences between two subtrees to a {@link SubtreeWriter}, for {@code cp} and {@code mirror}. */
 final class Transfer {
+    private final Subtree source;
     private final ClusterSubtree target;
+    private final AclCheck acls;
     private final boolean withAcl;
     private final Report report = new Report();
     private final SubtreeWriter writer;
@@ -28,7 +30,9 @@ final class Transfer {
 
     private final Deque<Stat> surplusStats = new ArrayDeque<>();
 
-    Transfer(ClusterSubtree target, boolean overwrites, boolean withAcl) {
+    Transfer(Subtree source, ClusterSubtree target, boolean overwrites, boolean withAcl) {
+        this.source = source;
+        this.acls = new AclCheck(source, target);
         this.target = target;
         this.withAcl = withAcl;
         WriteOptions.Mode mode = overwrites ? WriteOptions.Mode.OVERWRITE : WriteOptions.Mode.CREATE_MISSING;
@@ -42,18 +46,18 @@ final class Transfer {
      *
      * @throws CommandException if a znode was not written
      */
-    void copy(Subtree source, boolean collectsSurplus) {
-        Iterator<Subtree.Entry> entries = source.entries();
+    void copy(boolean collectsSurplus) {
+        Iterator<SubtreeEntry> entries = source.entries();
         // Sequence counters may differ even where the content is equal.
-        Iterator<Subtree.Entry> counted = new Iterator<>() {
+        Iterator<SubtreeEntry> counted = new Iterator<>() {
             @Override
             public boolean hasNext() {
                 return entries.hasNext();
             }
 
             @Override
-            public Subtree.Entry next() {
-                Subtree.Entry entry = entries.next();
+            public SubtreeEntry next() {
+                SubtreeEntry entry = entries.next();
                 counters.add(target.placed(entry));
                 return entry;
             }
@@ -75,14 +79,10 @@ final class Transfer {
         requireNone(writeNotes());
     }
 
-    private SavedZnode writable(Subtree.Entry entry) {
-        if (withAcl && entry.acl().isEmpty()) {
-            throw CommandException.failed(
-                    ErrorMessages.of(ErrorCode.INVALID_ACL, target.placed(entry).path()));
-        }
-        if (withAcl && entry.acl().stream().anyMatch(SavedZnode::isMasked)) {
-            throw CommandException.failed("The server hides passwords in the ACL of " + entry.relativePath()
-                    + ": use addauth with a user who has the permission ADMIN, or --no-acl.");
+    private SavedZnode writable(SubtreeEntry entry) {
+        // A live source may have changed since the command checked it.
+        if (withAcl) {
+            acls.requireCopyable(entry);
         }
         return target.placed(entry);
     }

@@ -4,6 +4,7 @@ import io.zookit.shell.SubtreeComparison.Kind;
 import io.zookit.subtree.SubtreeException;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -17,8 +18,8 @@ abstract class TransferCommand extends ExtendedCommand {
                     + " and deleting at most a million temporary children. Source and target must not overlap; the check"
                     + " may create a temporary ephemeral znode at the target. If a znode cannot be written, the others"
                     + " are copied, nothing is deleted, and the command fails. An exported file is readable only by its"
-                    + " owner. An import ignores a byte order mark, blank lines, carriage returns and trailing white"
-                    + " space.";
+                    + " owner. It has one line of JSON for each znode, which you may edit, and a closing record. An invalid"
+                    + " or incomplete file is refused before the first write.";
 
     @Parameters(index = "0", paramLabel = "source", description = NAMES)
     String source = "";
@@ -45,12 +46,26 @@ abstract class TransferCommand extends ExtendedCommand {
         SubtreeComparison.of(from.entries(), to.entries(), !withoutAcl, listener);
     }
 
+    /**
+     * Counts the differences.
+     *
+     * @throws CommandException if an ACL cannot be written to the target
+     */
     Map<Kind, Integer> count(Subtree from, Subtree to) {
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
         for (Kind kind : Kind.values()) {
             counts.put(kind, 0);
         }
-        compare(from, to, (kind, entry) -> counts.merge(kind, 1, Integer::sum));
+        Optional<AclCheck> acls = !withoutAcl && to instanceof ClusterSubtree cluster
+                ? Optional.of(new AclCheck(from, cluster))
+                : Optional.empty();
+        compare(from, to, (kind, entry) -> {
+            counts.merge(kind, 1, Integer::sum);
+            if (kind != Kind.DELETE) {
+                acls.ifPresent(check -> check.add(entry));
+            }
+        });
+        acls.ifPresent(AclCheck::flush);
         return counts;
     }
 

@@ -2,23 +2,23 @@ package io.zookit.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.zookit.export.SubtreeEntry;
 import io.zookit.model.Acl;
-import io.zookit.shell.Subtree.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SubtreeComparisonTest {
-    private static Entry entry(String relativePath, String data) {
-        return new Entry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE, 0);
+    private static SubtreeEntry entry(String relativePath, String data) {
+        return new SubtreeEntry(relativePath, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN_UNSAFE, 0);
     }
 
     /** Names with characters that sort before the slash must not separate a znode from its children. */
     @Test
     void everyDifferenceIsFoundInOnePass() {
-        List<Entry> wanted = List.of(entry("", ""), entry("/a", "1"), entry("/a/b", "2"), entry("/a!", "3"));
-        List<Entry> present = List.of(entry("", ""), entry("/a", "0"), entry("/a!", "3"), entry("/c", ""));
+        List<SubtreeEntry> wanted = List.of(entry("/", ""), entry("/a", "1"), entry("/a/b", "2"), entry("/a!", "3"));
+        List<SubtreeEntry> present = List.of(entry("/", ""), entry("/a", "0"), entry("/a!", "3"), entry("/c", ""));
         List<String> found = new ArrayList<>();
         SubtreeComparison.of(
                 wanted.iterator(),
@@ -30,8 +30,8 @@ class SubtreeComparisonTest {
 
     @Test
     void aDifferentAclIsReportedIfAclsAreCompared() {
-        List<Entry> wanted = List.of(entry("", ""));
-        List<Entry> present = List.of(new Entry("", new byte[0], List.of(), 0));
+        List<SubtreeEntry> wanted = List.of(entry("/", ""));
+        List<SubtreeEntry> present = List.of(new SubtreeEntry("/", new byte[0], List.of(), 0));
         List<String> found = new ArrayList<>();
         SubtreeComparison.of(wanted.iterator(), present.iterator(), false, (kind, entry) -> found.add(kind.toString()));
         assertEquals(List.of(), found);

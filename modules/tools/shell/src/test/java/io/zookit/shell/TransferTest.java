@@ -208,8 +208,8 @@ class TransferTest {
 
         run("cp file:" + file + " /to", "diff /from /to");
 
-        Files.writeString(file, edited + "/z\t!\r\n");
-        assertFails("cp file:" + file + " /other", "line 7 cannot be parsed");
+        Files.writeString(file, edited + "/z\r\n");
+        assertFails("cp file:" + file + " /other", "line 7 is not a record");
     }
 
     @Test

@@ -1,0 +1,89 @@
+package io.zookit.export;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.zookit.model.Acl;
+import io.zookit.model.AclText;
+import io.zookit.model.Escapes;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+
+/** Formats the lines of one export: one for each znode, and then the closing record. The caller encodes them in UTF-8. Not thread-safe. */
+public final class ExportWriter {
+    private interface Fields {
+        void writeTo(JsonGenerator json) throws IOException;
+    }
+
+    private long checksum;
+
+    /** Starts an export. */
+    public ExportWriter() {}
+
+    /** Returns the line of a znode, including the line feed. */
+    public String line(SubtreeEntry entry) {
+        checksum += JsonFormat.checksum(entry.relativePath());
+        byte[] data = entry.data();
+        return object(json -> {
+            json.writeStringField(JsonFormat.PATH, entry.relativePath());
+            if (data == null) {
+                json.writeNullField(JsonFormat.DATA);
+            } else {
+                Optional<String> text = asText(data);
+                json.writeStringField(
+                        text.isPresent() ? JsonFormat.DATA : JsonFormat.DATA_BASE64,
+                        text.orElseGet(() -> Base64.getEncoder().encodeToString(data)));
+            }
+            json.writeArrayFieldStart(JsonFormat.ACL);
+            for (Acl each : entry.acl()) {
+                json.writeString(AclText.format(each));
+            }
+            json.writeEndArray();
+            if (entry.counter() != 0) {
+                json.writeNumberField(JsonFormat.COUNTER, entry.counter());
+            }
+        });
+    }
+
+    /** Returns the last line, including the line feed. */
+    public String closingLine() {
+        return object(json -> {
+            json.writeStringField(JsonFormat.CLOSING, JsonFormat.CLOSING_VALUE);
+            json.writeNumberField(JsonFormat.FORMAT, JsonFormat.VERSION);
+            // A string, because jq rounds large numbers.
+            json.writeStringField(JsonFormat.CHECKSUM, Long.toString(checksum));
+        });
+    }
+
+    /** Decodes data that is valid UTF-8, and has no control characters other than tabs and line breaks. */
+    private static Optional<String> asText(byte[] data) {
+        try {
+            return Optional.of(StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(data))
+                            .toString())
+                    .filter(text ->
+                            text.chars().noneMatch(each -> Character.isISOControl(each) && "\t\n\r".indexOf(each) < 0));
+        } catch (CharacterCodingException binary) {
+            return Optional.empty();
+        }
+    }
+
+    private static String object(Fields fields) {
+        StringWriter line = new StringWriter();
+        try (JsonGenerator json = JsonFormat.JSON.createGenerator(line)) {
+            json.writeStartObject();
+            fields.writeTo(json);
+            json.writeEndObject();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        // JSON allows these characters in strings, but they would be invisible in an editor, or break or reorder the
+        // line.
+        return Escapes.unprintable(line.toString()) + "\n";
+    }
+}

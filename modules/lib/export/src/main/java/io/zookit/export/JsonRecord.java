@@ -1,0 +1,163 @@
+package io.zookit.export;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.zookit.export.LineReader.Line;
+import io.zookit.model.Acl;
+import io.zookit.model.AclText;
+import io.zookit.model.Escapes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One parsed line of JSON: a znode or the closing record. It rejects unknown fields, because a misspelled one would lose its value. */
+final class JsonRecord {
+    private static final int QUOTED_CHARS_MAX = 100;
+    private static final String ONE_OBJECT = "each line must be one complete JSON object, as jq -c prints it";
+
+    private final Line line;
+    private final List<Acl> acl = new ArrayList<>();
+    private @Nullable String path;
+    private byte @Nullable [] data;
+    private int dataFields;
+    private int counter;
+    private boolean closing;
+    private String checksum = "";
+
+    /** @throws ExportException if the line is malformed */
+    JsonRecord(Line line) {
+        this.line = line;
+        if (!line.text().stripLeading().startsWith("{")) {
+            throw invalid("is not a record of an export: " + ONE_OBJECT);
+        }
+        try (JsonParser json = JsonFormat.JSON.createParser(line.text())) {
+            json.nextToken();
+            while (json.nextToken() == JsonToken.FIELD_NAME) {
+                json.nextToken();
+                readField(json);
+            }
+            if (json.nextToken() != null) {
+                throw invalid("continues after its record: " + ONE_OBJECT);
+            }
+        } catch (JsonProcessingException malformed) {
+            throw invalid(describe(malformed));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        if (closing && path != null) {
+            throw invalid("has both \"path\" and the closing record's field \"zookit\"");
+        }
+    }
+
+    private String describe(JsonProcessingException malformed) {
+        if (line.text().indexOf('}') < 0) {
+            return "is cut short: " + ONE_OBJECT;
+        }
+        JsonLocation location = malformed.getLocation();
+        return "is not valid JSON" + (location == null ? "" : " near column " + location.getColumnNr()) + ": "
+                + Escapes.mask(malformed.getOriginalMessage(), QUOTED_CHARS_MAX);
+    }
+
+    private void readField(JsonParser json) throws IOException {
+        switch (json.currentName()) {
+            case JsonFormat.PATH -> path = string(json, "\"path\"");
+            case JsonFormat.DATA -> {
+                dataFields++;
+                data = json.hasToken(JsonToken.VALUE_NULL)
+                        ? null
+                        : string(json, "\"data\"").getBytes(StandardCharsets.UTF_8);
+            }
+            case JsonFormat.DATA_BASE64 -> {
+                dataFields++;
+                data = decodeBase64(string(json, "\"dataBase64\""));
+            }
+            case JsonFormat.ACL -> readAcl(json);
+            case JsonFormat.COUNTER -> counter = json.hasToken(JsonToken.VALUE_NULL) ? 0 : naturalNumber(json);
+            case JsonFormat.CLOSING -> {
+                // The value is only for people, and a search and replace may have changed it.
+                closing = true;
+                json.skipChildren();
+            }
+            case JsonFormat.FORMAT -> {
+                if (naturalNumber(json) != JsonFormat.VERSION) {
+                    throw invalid("declares format " + json.getText() + ", which this release cannot read");
+                }
+            }
+            case JsonFormat.CHECKSUM -> checksum = string(json, "\"checksum\"");
+            default ->
+                throw invalid("has the unknown field \"" + Escapes.mask(json.currentName(), QUOTED_CHARS_MAX)
+                        + "\"; the fields of a znode are path, data, dataBase64, acl and counter");
+        }
+    }
+
+    private String string(JsonParser json, String subject) throws IOException {
+        if (!json.hasToken(JsonToken.VALUE_STRING)) {
+            throw invalid("needs a string in double quotes for " + subject);
+        }
+        String text = json.getText();
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw invalid("has half of a surrogate pair in " + subject);
+        }
+        return text;
+    }
+
+    private int naturalNumber(JsonParser json) throws IOException {
+        // Some tools write 2 as 2.0.
+        double number = json.currentToken().isNumeric() ? json.getDoubleValue() : -1;
+        if (number < 0 || number != (int) number) {
+            throw invalid("needs an integer from 0 to " + Integer.MAX_VALUE + " for \"" + json.currentName() + "\"");
+        }
+        return (int) number;
+    }
+
+    private byte[] decodeBase64(String text) {
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException malformed) {
+            throw invalid("has invalid Base64 in \"dataBase64\"; text belongs in \"data\"");
+        }
+    }
+
+    private void readAcl(JsonParser json) throws IOException {
+        if (!json.hasToken(JsonToken.START_ARRAY)) {
+            throw invalid("needs an array for \"acl\", such as [\"world:anyone:cdrwa\"]");
+        }
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            try {
+                acl.add(AclText.parse(string(json, "each entry of \"acl\"")));
+            } catch (IllegalArgumentException malformed) {
+                throw invalid("has an invalid ACL entry: " + malformed.getMessage());
+            }
+        }
+    }
+
+    boolean isClosing() {
+        return closing;
+    }
+
+    /** Returns the checksum of a closing record, which is empty if the record has none. */
+    String checksum() {
+        return checksum;
+    }
+
+    /** @throws ExportException if a required field is missing */
+    SubtreeEntry entry() {
+        if (path == null) {
+            throw invalid("has neither \"path\" nor the closing record's field \"zookit\"");
+        }
+        if (dataFields != 1) {
+            throw invalid("needs either \"data\" or \"dataBase64\"; a znode without data has \"data\":null");
+        }
+        return new SubtreeEntry(path, data, acl, counter);
+    }
+
+    private ExportException invalid(String problem) {
+        return new ExportException(line.number(), problem);
+    }
+}
