@@ -44,6 +44,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the console of a standalone server in a browser. Screenshots are saved in {@code assembly/tests/target/console}. */
 class ConsoleIT {
+    /** Both users have the password secret. */
+    private static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
+
     private static final int MANY = 100_000;
     private static final String MARKUP =
             "<img src=x onerror=\"document.title='run'\"><script>document.title='run'</script>";
@@ -69,7 +72,8 @@ class ConsoleIT {
                 directory.resolve("server"),
                 "admin.serverPort=" + port,
                 "admin.hostNames=remote.localhost",
-                "management.console.users=ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=",
+                "management.console.users=ann:7RJfAeIvrl4zdj6sS2fXrQHDvHM=," + SUPER_DIGEST,
+                "DigestAuthenticationProvider.superDigest=" + SUPER_DIGEST,
                 "management.console.writes=true");
         console = "http://localhost:" + port + "/console";
         client = Client.connect(server);
@@ -313,18 +317,22 @@ class ConsoleIT {
     }
 
     private static void logIn() {
+        logIn("ann");
+    }
+
+    private static void logIn(String user) {
         value("/config");
         browser.click("#login", "Log in");
-        enterPassword();
+        enterPassword(user);
         browser.until("[...document.querySelectorAll('#znode button')].some(button => button.textContent === 'Edit')");
     }
 
-    private static void enterPassword() {
-        browser.type("ann");
+    private static void enterPassword(String user) {
+        browser.type(user);
         browser.press("Tab");
         browser.type("secret");
         browser.press("Enter");
-        browser.until("document.getElementById('user').textContent === 'ann'");
+        browser.until("document.getElementById('user').textContent === '" + user + "'");
     }
 
     private static void edit(String text) {
@@ -451,14 +459,14 @@ class ConsoleIT {
         browser.open("about:blank");
         browser.open(console.replace("localhost", host) + "#/znodes/shop");
         browser.click("#login:not([hidden])", "Log in");
-        enterPassword();
+        enterPassword("ann");
         browser.click("#znode button", "New child");
         browser.type("draft");
         browser.value(endLogin);
         browser.click("dialog button", "Create");
         browser.awaitText("dialog:last-of-type", "Your login has ended");
         browser.screenshot("login-" + host);
-        enterPassword();
+        enterPassword("ann");
         browser.awaitText("#znode h2", "/shop/draft");
 
         edit("kept");
@@ -468,7 +476,7 @@ class ConsoleIT {
         browser.awaitText("#login", "Log in");
         browser.click("#znode button", "Save");
         browser.awaitText("dialog", "Your login has ended");
-        enterPassword();
+        enterPassword("ann");
         browser.awaitText("#znode dl", "data 1 ");
         assertEquals("kept", Client.text(client.zk().getData("/shop/draft", false, null)));
         logOut();
@@ -549,6 +557,11 @@ class ConsoleIT {
         zk.delete("/lost/limit", -1);
         zk.delete("/lost", -1);
         logIn();
+        open("history/lost");
+        browser.awaitText("#history", "add DigestAuthenticationProvider.superDigest");
+        value("/config");
+        logOut();
+        logIn("super");
         open("znodes/lost");
         browser.awaitText("#znode", "/lost does not exist");
         browser.click("#znode button", "History");
@@ -576,7 +589,7 @@ class ConsoleIT {
         ZKUtil.deleteRecursive(zk, "/locks/jobs/old");
         create(zk, "/locks/jobs/done", "");
         zk.delete("/locks/jobs/done", -1);
-        logIn();
+        logIn("super");
         open("history/locks/jobs");
         browser.awaitText("#deletions tbody tr:last-child", "/locks/jobs/old2");
         assertEquals(2, browser.value("document.querySelectorAll('#deletions tbody tr').length"));
@@ -592,7 +605,7 @@ class ConsoleIT {
         ZooKeeper zk = client.zk();
         create(zk, "/locks/limit", MARKUP);
         zk.setData("/locks/limit", Client.bytes("wrong"), -1);
-        logIn();
+        logIn("super");
         open("history/locks/limit");
         browser.click(".changes button", "Revert");
         browser.awaitText("dialog", MARKUP.substring(0, MARKUP.indexOf('>')));
