@@ -50,7 +50,7 @@ hand_over_configuration() {
 
 # The value of a key in the zoo.cfg that counts.
 configured() {
-  sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "$ZOOCFGDIR/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
+  sed -nE "s/^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]])[[:space:]]*//p" "$ZOOCFGDIR/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
 }
 
 # Prints a zoo.cfg whose trust store is its key store, for a client beside the server. The server's own trust store is for the certificates of
