@@ -24,9 +24,7 @@ public final class HistoryText {
 
     /** Returns each entry as {@code scheme:id:cdrwa}. */
     public static List<String> acl(List<Acl> acl) {
-        return acl.stream()
-                .map(entry -> printable(AclText.format(entry)))
-                .toList();
+        return acl.stream().map(entry -> printable(AclText.format(entry))).toList();
     }
 
     /** Returns the data as text, or {@code null} if it is not UTF-8 or contains a zero byte. */
