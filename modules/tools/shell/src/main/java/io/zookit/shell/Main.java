@@ -108,7 +108,6 @@ public final class Main {
         String home = environment.get(windows ? "USERPROFILE" : "HOME");
         return new Settings(
                 terminal,
-                terminal && !environment.containsKey("NO_COLOR"),
                 environment.getOrDefault("VISUAL", environment.getOrDefault("EDITOR", windows ? "notepad" : "vi")),
                 home == null ? null : Path.of(home, ".zkcli_history"),
                 environment.getOrDefault("ZK_AUTH", ""));

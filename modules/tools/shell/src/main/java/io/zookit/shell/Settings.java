@@ -7,14 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The settings that the shell takes from its environment.
  *
  * @param terminal whether the shell is interactive
- * @param colour whether to use colors
  * @param editor the command that edits a file
  * @param history the history file, or {@code null} for none
  * @param credentials the value of {@code ZK_AUTH}, {@code SCHEME:SECRET}, or an empty string for none
  */
-record Settings(
-        boolean terminal,
-        boolean colour,
-        String editor,
-        @Nullable Path history,
-        String credentials) {}
+record Settings(boolean terminal, String editor, @Nullable Path history, String credentials) {}

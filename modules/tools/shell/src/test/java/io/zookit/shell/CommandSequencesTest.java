@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Sequences of command lines, and their output. */
 class CommandSequencesTest {
-    private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null, "");
+    private static final Settings NO_TERMINAL = new Settings(false, "vi", null, "");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -130,7 +130,7 @@ class CommandSequencesTest {
     @Test
     void anEmptyNameInAScriptDoesNotSelectTheParent() throws IOException {
         run("create -p /app/a");
-        Settings terminal = new Settings(true, false, "vi", null, "");
+        Settings terminal = new Settings(true, "vi", null, "");
         for (String path : List.of("", "/app/", "/app//a")) {
             List<String> arguments = List.of("-server", server.connectString(), "deleteall", path);
             assertEquals(Main.EXIT_FAILED, runWithArguments(arguments, terminal), path);
@@ -261,7 +261,7 @@ class CommandSequencesTest {
     @Test
     void aMistypedCommandAtATerminalGetsOneLine() throws IOException {
         List<String> arguments = List.of("-server", server.connectString(), "lss");
-        Settings terminal = new Settings(true, false, "vi", null, "");
+        Settings terminal = new Settings(true, "vi", null, "");
         assertEquals(Main.EXIT_UNKNOWN_COMMAND, runWithArguments(arguments, terminal));
         assertStderr("Command not found: lss. Run help to list the commands.");
     }

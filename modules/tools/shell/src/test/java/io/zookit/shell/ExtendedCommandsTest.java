@@ -51,7 +51,7 @@ class ExtendedCommandsTest {
         };
         shell = new Shell(
                 options,
-                new Settings(false, false, "sh " + directory.resolve("editor.sh"), null, ""),
+                new Settings(false, "sh " + directory.resolve("editor.sh"), null, ""),
                 InputStream.nullInputStream(),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 err);

@@ -47,8 +47,7 @@ class TransferTest {
         server = new LocalServer(directory.resolve("data"));
         ClientOptions options = ClientOptions.of(server.connectString());
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        shell = new Shell(
-                options, new Settings(false, false, "true", null, ""), InputStream.nullInputStream(), out, out);
+        shell = new Shell(options, new Settings(false, "true", null, ""), InputStream.nullInputStream(), out, out);
         shell.connect(options.servers());
         client = Client.connect(options);
         znodes = client.blocking();

@@ -68,8 +68,7 @@ class TreeReadsTest {
             client = Client.connect(options);
             znodes = client.blocking();
             PrintStream out = new PrintStream(output, true, UTF_8);
-            shell = new Shell(
-                    options, new Settings(false, false, "true", null, ""), InputStream.nullInputStream(), out, out);
+            shell = new Shell(options, new Settings(false, "true", null, ""), InputStream.nullInputStream(), out, out);
             shell.connect(options.servers());
             populate();
         }

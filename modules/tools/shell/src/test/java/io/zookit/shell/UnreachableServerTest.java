@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The output of a shell that cannot reach a server. */
 class UnreachableServerTest {
-    private static final Settings NO_TERMINAL = new Settings(false, false, "vi", null, "");
+    private static final Settings NO_TERMINAL = new Settings(false, "vi", null, "");
 
     /** The wait is long, and retries cannot succeed if the port requires TLS. */
     @Test
