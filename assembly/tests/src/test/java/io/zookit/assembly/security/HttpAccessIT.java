@@ -86,7 +86,10 @@ class HttpAccessIT {
         classify(Access.PRIVILEGED, "/commands/", "restore snapshot");
         classify(Access.PUBLIC, "/console/api/", "charts login logout members metrics sessions status visitor");
         classify(Access.PATHS, "/console/api/", "watches");
-        classify(Access.ACL, "/console/api/", "acl children count create delete export import search set stats znode");
+        classify(
+                Access.ACL,
+                "/console/api/",
+                "acl children count create delete export import preview-delete search set stats znode");
         classify(
                 Access.PRIVILEGED,
                 "/console/api/",
