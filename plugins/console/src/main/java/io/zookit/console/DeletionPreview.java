@@ -7,6 +7,7 @@ import io.zookit.model.Permissions;
 import io.zookit.model.ZnodePath;
 import io.zookit.subtree.PendingNames;
 import io.zookit.subtree.Response;
+import io.zookit.subtree.ResponseBytes;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.Write;
 import java.util.ArrayList;
@@ -29,20 +30,29 @@ final class DeletionPreview implements Traversal {
 
     private final Znodes znodes;
     private final String top;
+    /** The size of the pending names from which long child lists are postponed. A batch of short lists adds at most as much. */
+    private final long postponeBytes;
     // All guarded by this.
-    private final PendingNames pending = new PendingNames(ResponseLimits.NAMES_BYTES);
+    private final PendingNames pending;
+    /** The znodes to visit again when no names are pending, because their child lists took too much memory. */
+    private final PendingNames postponed;
+
     private long checked;
     private boolean isAtomic;
 
     private volatile long heldBytes;
 
-    DeletionPreview(Znodes znodes, String top) {
+    /** @param namesBytesMax the memory limit for the names that have yet to be visited */
+    DeletionPreview(Znodes znodes, String top, long namesBytesMax) {
         // A plain delete may remove a leaf below /zookeeper, such as a quota.
         if (znodes.subtreeSize(top) > 1) {
             DeleteHandler.checkNotSystem(top);
         }
         this.znodes = znodes;
         this.top = top;
+        this.postponeBytes = namesBytesMax / 4;
+        this.pending = new PendingNames(namesBytesMax);
+        this.postponed = new PendingNames(postponeBytes);
         pending.push(top);
     }
 
@@ -55,18 +65,18 @@ final class DeletionPreview implements Traversal {
     @Override
     public synchronized Map<String, Object> next() {
         for (long until = checked + ZNODES_PER_STEP; !isDone() && checked < until; ) {
-            List<String> paths = pending.take(BATCH);
+            List<String> paths = (pending.isEmpty() ? postponed : pending).take(BATCH);
             paths.forEach(this::checkPolicy);
             checkParentAcls(paths);
             checkAreLeaves(pushChildren(paths));
             checked += paths.size();
         }
-        heldBytes = pending.bytes();
+        heldBytes = pending.bytes() + postponed.bytes();
         return Map.of("checked", checked, "done", isDone());
     }
 
     private boolean isDone() {
-        return isAtomic || pending.isEmpty();
+        return isAtomic || (pending.isEmpty() && postponed.isEmpty());
     }
 
     private void checkPolicy(String path) {
@@ -97,13 +107,23 @@ final class DeletionPreview implements Traversal {
         for (Response response : znodes.sendAll(OpCode.GET_CHILDREN, paths)) {
             String path = requested.next();
             switch (response.code()) {
-                case OK -> pending.pushChildren(path, response.bytes());
+                case OK -> pushOrPostpone(path, response.bytes());
                 case NO_AUTH -> unreadable.add(path);
                 case NO_NODE -> {}
                 default -> throw RefusedException.of(response.code(), ResponseLimits.abbreviate(path));
             }
         }
         return unreadable;
+    }
+
+    private void pushOrPostpone(String path, ResponseBytes children) {
+        if (pending.bytes() > postponeBytes && children.remaining() > postponeBytes / BATCH) {
+            postponed.push(path);
+            // The later visit counts this znode.
+            checked--;
+        } else {
+            pending.pushChildren(path, children);
+        }
     }
 
     /** A znode that cannot be read can still be deleted, unless it has children and the deletion is not atomic. */

@@ -140,7 +140,10 @@ final class UpdateHandler {
     private PageAnswer previewDelete(WebSession user, Map<String, String> parameters) {
         return json(bulk.run(() -> parameters.containsKey("id")
                 ? deletionPreviews.resume(user, QueryHandler.number(parameters, "id", 0))
-                : deletionPreviews.begin(user, new DeletionPreview(user.znodes(), QueryHandler.path(parameters)))));
+                : deletionPreviews.begin(
+                        user,
+                        new DeletionPreview(
+                                user.znodes(), QueryHandler.path(parameters), ResponseLimits.NAMES_BYTES))));
     }
 
     private PageAnswer delete(Znodes znodes, Map<String, String> parameters) {

@@ -8,10 +8,12 @@ import io.zookit.spi.management.ManagementProvider;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.WatchedServer;
+import io.zookit.spi.transport.PeerFacts;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /** A server with a console, and with a plugin that replaces the HTTP port and collects the pages of other plugins. */
 final class ConsoleServer extends LocalServer {
@@ -22,7 +24,7 @@ final class ConsoleServer extends LocalServer {
 
     private static final class Port implements ManagementProvider, ManagementPlugin {
         private List<PluginPages> pages = List.of();
-        private Supplier<List<Metric>> metrics = List::of;
+        private Optional<WatchedServer> server = Optional.empty();
 
         @Override
         public String id() {
@@ -42,7 +44,7 @@ final class ConsoleServer extends LocalServer {
         @Override
         public void start(WatchedServer watched) {
             pages = watched.pages();
-            metrics = watched::metrics;
+            server = Optional.of(watched);
         }
 
         @Override
@@ -84,7 +86,14 @@ final class ConsoleServer extends LocalServer {
     }
 
     List<Metric> metrics() {
-        return port.metrics.get();
+        return port.server.orElseThrow().metrics();
+    }
+
+    /** Returns an anonymous client like that of a guest. */
+    Znodes znodes() {
+        InetSocketAddress address = new InetSocketAddress(Browser.HERE, 0);
+        PeerFacts peer = new PeerFacts(address, address, List.of());
+        return new Znodes(port.server.orElseThrow(), peer, null, bytes -> true, () -> {});
     }
 
     PluginPages pages() {

@@ -3,6 +3,7 @@ package io.zookit.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.console.Browser.Page;
@@ -216,6 +217,22 @@ class SubtreeOperationsTest {
         setAcl("/app/b/c", "auth::rd", 2);
         assertPage(200, "\"done\":true", previewDelete("/app"));
         assertEquals("5", field("deleted", deleteAll("/app", 5)));
+    }
+
+    @Test
+    void thePreviewOfADeleteChecksMoreNamesThanItsMemoryHolds() {
+        create("/app");
+        for (int i = 0; i < 40; i++) {
+            create("/app/" + i, "/app/" + i + "/" + "n".repeat(1_000));
+        }
+        try (Znodes znodes = server.znodes()) {
+            assertEquals(Map.of("checked", 81L, "done", true), new DeletionPreview(znodes, "/app", 20_000).next());
+            for (int i = 0; i < 40; i++) {
+                setAcl("/app/" + i, "world:anyone:ra", 0);
+                assertThrows(RefusedException.class, new DeletionPreview(znodes, "/app", 20_000)::next);
+                setAcl("/app/" + i, OPEN, 1);
+            }
+        }
     }
 
     @Test
