@@ -51,7 +51,7 @@ class ConsoleOutageIT {
 
             ensemble.member(3).kill();
             awaitOverview(browser, "Serving,Serving,Down", "Degraded", "0 failures");
-            browser.awaitText("#summary", "start it with zkServer.sh start");
+            browser.awaitText("#summary", "start it again");
             assertEquals("auth,digest,VERSION,VERSION,?", firstPlugin(browser));
             String members = HttpPage.get(port, "/console/api/members").body();
             assertTrue(members.contains("\"state\":\"down\""), members);

@@ -86,7 +86,7 @@ final class Findings {
             return ". Check that its process is not frozen, and that its client port can be reached";
         }
         return (member.state() == MemberState.DOWN
-                        ? ". Find the cause in its log, and start it with zkServer.sh start"
+                        ? ". Find the cause in its log, and start it again"
                         : ". Check its host and the network, and restart it if its process is frozen")
                 + ". If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md";
     }

@@ -146,7 +146,7 @@ class PlannerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DOWN, start it with zkServer.sh start", "UNREACHABLE, Check its host and the network"})
+    @CsvSource({"DOWN, start it again", "UNREACHABLE, Check its host and the network"})
     void anAbsentMemberHasANextStepWhileTheOthersServe(MemberState state, String step) {
         serving(1, 0, 1, 2);
         absent(state, 3, 9);

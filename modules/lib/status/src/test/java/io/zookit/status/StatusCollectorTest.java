@@ -324,7 +324,7 @@ class StatusCollectorTest {
         assertEquals("1:serving 2:serving 3:down", states(status));
         assertProblems(
                 status,
-                "Server 3 is down (connection refused). Find the cause in its log, and start it with zkServer.sh start."
+                "Server 3 is down (connection refused). Find the cause in its log, and start it again."
                         + " If it is lost for good, see \"Replace a failed server\" in docs/operate/membership.md.");
         assertEquals(0, status.faultTolerance());
     }
