@@ -67,7 +67,7 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
   fi
 fi
 
-# lost_settings is set if a server would lack settings that the user has written, and invalid_environment if that is due to a faulty file.
+# lost_settings is set if a server would lack settings that the user has written, and invalid_environment if a file is not a shell script.
 lost_settings="" invalid_environment=""
 
 reject_environment_file() {
@@ -79,6 +79,7 @@ reject_environment_file() {
 # A Windows editor may have added a byte order mark, and CR to each line.
 read_environment_file() {
   local LC_ALL=C original text report
+  failed_commands=""
   [ -e "$environment_file" ] || [ -L "$environment_file" ] || return 1
   if [ -d "$environment_file" ] || [ ! -r "$environment_file" ]; then
     echo "WARNING: $environment_file is not a file that this user can read, so its settings have no effect." >&2
@@ -103,18 +104,46 @@ read_environment_file() {
   if [ "$text" = "$original" ]; then environment_commands='. "$environment_file"'; else environment_commands="$text"; fi
 }
 
-# Handles a failed command of an environment file, given with its last argument. A mistake such as "NAME = VALUE" or a missing pair of quotes makes
-# Bash run a word as a program, and continue without the setting. Other failures, such as that of ulimit, lose no setting.
+# Matches the start of a system property that configures a server, or the security of its JVM.
+server_property='-D(zookeeper|jute|readonlymode|znode|javax?\.security|javax\.net\.ssl|jdk\.tls|com\.sun\.net\.ssl|sun\.security)\.'
+# Matches those that zkServer.sh sets from variables.
+log_property='-Dzookeeper\.(log\.|root\.logger)'
+
+# Prints the names of the server's properties that appear in the input, and that neither a variable nor the argument sets. A service manager may
+# have read the same file.
+print_unset_properties() {
+  local name options="${1:-} ${SERVER_JVMFLAGS:-} ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+  for name in $(LC_ALL=C tr -d '\000' | LC_ALL=C grep -avE '^[[:space:]]*#|CLIENT_JVMFLAGS' | LC_ALL=C grep -aoE -- "${server_property}[[:alnum:]._-]*=" | sort -u); do
+    [[ "$options" == *"$name"* || "$name" =~ ^$log_property ]] || printf ' %s' "${name%=}"
+  done
+}
+
+# Adds a failed command of an environment file, given with its last argument, to failed_commands if it may have lost a setting. A mistake such as
+# "NAME = VALUE" or a missing pair of quotes makes Bash run a word as a program, and continue.
 on_environment_error() {
   local status=$? setting='^(export |declare -x |[A-Z_]*(JVMFLAGS|_OPTS|_OPTIONS)\+?=)'
-  [ -z "$invalid_environment" ] && [ "$1" != "$environment_commands" ] || return 0
-  case "$status:$1" in
-    12[67]:* | 2:.\ * | 2:source\ *) ;;
-    # A file that has been read also has this status if it ends with a false condition.
-    1:.\ * | 1:source\ *) [ ! -f "$2" ] || [ ! -r "$2" ] || return 0 ;;
-    *) [[ "$1" =~ $setting ]] || return 0 ;;
+  [ "$1" != "$environment_commands" ] || return 0
+  case "$1" in
+    # A file that has been read has the status of its last command.
+    .\ * | source\ *) [ "$status" = 2 ] || [ ! -f "$2" ] || [ ! -r "$2" ] || return 0 ;;
+    *) [[ "$status" == 12[67] || "$1" =~ $setting ]] || return 0 ;;
   esac
-  reject_environment_file 'has a command that failed, so a setting may be missing. Write each one as NAME="VALUE".'
+  failed_commands+="$1"$'\n'
+}
+
+# Sets lost_settings if a command of environment_file has failed, and a property of the server or the contents of another file are missing.
+# Files with other failures are common, and ZooKeeper starts with them. The argument has further options that are in effect.
+check_failed_commands() {
+  local missing unverifiable='^(\.|source) |(JVMFLAGS|_OPTS|_OPTIONS).*(cat |[= "]@|VMOptionsFile)|^(export )?JMX(AUTH|SSL)'
+  [ -n "$failed_commands" ] || return 0
+  missing="$(cat "$environment_file" - <<< $'\n'"$failed_commands" | print_unset_properties "$1")"
+  if [ -n "$missing" ]; then
+    echo "WARNING: $environment_file has a command that failed, and does not set$missing. Write each setting as NAME=\"VALUE\"." >&2
+    lost_settings=yes
+  elif LC_ALL=C grep -qaE "$unverifiable" <<< "$failed_commands"; then
+    echo "WARNING: $environment_file has a command that failed, so a setting may be missing." >&2
+    lost_settings=yes
+  fi
 }
 
 find_config_file() {
@@ -137,49 +166,39 @@ for environment_name in zookeeper-env.sh java.env; do
   trap 'on_environment_error "$BASH_COMMAND" "$_"' ERR
   eval "$environment_commands"$'\n\n:'
   eval "${callers_trap:-trap - ERR}"
+  check_failed_commands "${GATEWAY_JVMFLAGS:-}"
 done
 
-# Matches the start of a system property that configures a server, or the security of its JVM.
-server_property='-D(zookeeper|jute|readonlymode|znode|javax?\.security|javax\.net\.ssl|jdk\.tls|com\.sun\.net\.ssl|sun\.security)\.'
-# Matches those that zkServer.sh sets from variables.
-log_property='-Dzookeeper\.(log\.|root\.logger)'
-
-# Prints JAVA_OPTS as the given files set it. Their other variables describe the installation of ZooKeeper, so a subshell runs them.
-print_java_opts() (
-  JAVA_OPTS="" lost_settings=""
+# Prints the JVM options that the given files set. Their other variables describe the installation of ZooKeeper, so a subshell runs them.
+print_debian_options() (
+  inherited="$SERVER_JVMFLAGS ${JVMFLAGS:-}" JAVA_OPTS="" SERVER_JVMFLAGS="" JVMFLAGS="" lost_settings=""
   trap 'on_environment_error "$BASH_COMMAND" "$_"' ERR
   for environment_file; do
-    if read_environment_file; then eval "$environment_commands"$'\n\n:' >&2; fi
+    read_environment_file || continue
+    eval "$environment_commands"$'\n\n:' >&2
+    check_failed_commands "$JAVA_OPTS $inherited"
   done
-  [ -z "$lost_settings" ] && printf %s "$JAVA_OPTS"
+  [ -z "$lost_settings" ] && printf %s "$JAVA_OPTS $SERVER_JVMFLAGS $JVMFLAGS"
 )
 
 # Adds the server's properties from the files of Debian's and Ubuntu's ZooKeeper package to SERVER_JVMFLAGS, with the lowest precedence.
 add_debian_properties() {
-  local files=("$ZOOCFGDIR/environment") options words word properties=""
+  local files=("$ZOOCFGDIR/environment") options user_flags word properties=""
   [ -e "${files[0]}" ] || [ -L "${files[0]}" ] || return 0
   [ ! "$ZOOCFGDIR" -ef /etc/zookeeper/conf ] || files+=(/etc/default/zookeeper)
   # On the left of ||, the command would not run the ERR trap.
-  options="$(print_java_opts "${files[@]}")"
+  options="$(print_debian_options "${files[@]}")"
   [ $? -eq 0 ] || lost_settings=yes
-  read -r -d '' -a words <<< "$options"
-  for word in "${words[@]}"; do
-    [[ ! "$word" =~ ^$server_property || "$word" =~ ^$log_property ]] || properties+="$word "
+  read_flags "$options"
+  for word in "${user_flags[@]}"; do
+    [[ "$word" =~ ^$server_property && ! "$word" =~ ^$log_property ]] || continue
+    case "$word" in *[[:space:]]*) properties+="'$word' " ;; *) properties+="$word " ;; esac
   done
   SERVER_JVMFLAGS="$properties$SERVER_JVMFLAGS"
 }
 
 have_same_text() {
   [ -r "$1" ] && [ -r "$2" ] && [ "$(< "$1")" = "$(< "$2")" ]
-}
-
-# Prints the names of the server's properties that appear in a file, and that no variable sets. A service manager may have read the file.
-print_unset_properties() {
-  local name options="$SERVER_JVMFLAGS ${JVMFLAGS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
-  [ -r "$1" ] || return 0
-  for name in $(LC_ALL=C tr -d '\000' < "$1" | LC_ALL=C grep -avE '^[[:space:]]*#|CLIENT_JVMFLAGS' | LC_ALL=C grep -aoE -- "${server_property}[[:alnum:]._-]*="); do
-    [[ "$options" == *"$name"* || "$name" =~ ^$log_property ]] || printf ' %s' "${name%=}"
-  done
 }
 
 # Warns about the environment files beside the given configuration files that were not read. They are programs, so only those in the
@@ -193,7 +212,8 @@ name_unread_environment() {
     previous="$directory"
     for name in zookeeper-env.sh java.env environment; do
       [ -f "$directory/$name" ] && ! have_same_text "$directory/$name" "$ZOOCFGDIR/$name" || continue
-      missing="$(print_unset_properties "$directory/$name")"
+      missing=""
+      [ ! -r "$directory/$name" ] || missing="$(print_unset_properties < "$directory/$name")"
       [ -n "$missing" ] || [ "$name" != environment ] || continue
       echo "WARNING: $directory/$name is not read, so its settings have no effect${missing:+, including$missing}." \
         "To read it, pass --config $directory as the first option, as a user with access to the file." >&2

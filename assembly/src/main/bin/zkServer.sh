@@ -471,7 +471,7 @@ stop() {
       echo "this user has no permission to search $above for $ZOOPIDFILE"
       return 1
     fi
-    if [[ ! -r "$ZOOCFG" || -n "$invalid_environment" ]] && [ -z "${pid_file_given:-}" ]; then
+    if [[ ! -r "$ZOOCFG" || -n "$lost_settings" ]] && [ -z "${pid_file_given:-}" ]; then
       echo "FAILED TO STOP"
       return 1
     fi

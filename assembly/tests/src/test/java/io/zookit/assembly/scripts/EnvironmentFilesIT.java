@@ -35,13 +35,19 @@ class EnvironmentFilesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"zookeeper-env.sh, JVMFLAGS", "java.env, SERVER_JVMFLAGS", "environment, JAVA_OPTS"})
+    @CsvSource({
+        "zookeeper-env.sh, JVMFLAGS",
+        "java.env, SERVER_JVMFLAGS",
+        "environment, JAVA_OPTS",
+        "environment, SERVER_JVMFLAGS"
+    })
     void aFileAppliesOrIsRefused(String name, String variable) throws Exception {
         Path file = directory.resolve(name);
         for (String text : List.of(
                 "%s=%s",
                 "\ufeff# options\r\n%s=\"-Da=b \\\r\n %s\"\r\n",
                 "# options\r%s=%s\r",
+                "ZOO_LOG4J_PROP=INFO, CONSOLE\nHOST=$(no-such-program)\n%s=\"%s $(false)\"\n",
                 "echo false > nested; . ./nested\ndeclare -x %s=%s\n[ -n '' ] && export UNUSED=1\n")) {
             Files.writeString(file, text.formatted(variable, SETTING));
             run(PRINT_COMMAND).expect(0, SETTING + " ");
@@ -68,6 +74,19 @@ class EnvironmentFilesIT {
         Files.writeString(directory.resolve("java.env"), "JVMFLAGS='");
         run("zkServer.sh --config . status").expect(1, "not valid shell syntax", "Client port found");
         run("zkServer.sh --config . restart").expect(2, "not valid shell syntax");
+    }
+
+    @Test
+    void aServiceManagerMayHaveAppliedAValueWithoutQuotes() throws Exception {
+        Files.writeString(directory.resolve("java.env"), "JVMFLAGS=-Da=b " + SETTING);
+        run(PRINT_COMMAND).expect(2, "does not set -Dzookeeper.skipACL");
+        run("JVMFLAGS='-Da=b " + SETTING + "' " + PRINT_COMMAND).expect(0, SETTING);
+    }
+
+    @Test
+    void aClientDoesNotNeedTheFilesThatOnlyTheServerCanSource() throws Exception {
+        Files.writeString(directory.resolve("java.env"), ". ./secrets");
+        run("zkCli.sh --config . --help").expect(0);
     }
 
     @Test
