@@ -49,7 +49,13 @@ is_yes() {
   return 1
 }
 
-if is_yes "$starts_server" && ! is_yes "${ZOO_ENABLE_AUTH:-no}" && ! is_yes "${ALLOW_ANONYMOUS_LOGIN:-no}"; then
+# Without users, ZOO_ENABLE_AUTH protects nothing, unless a mounted file or an option configures the logins.
+has_authentication() {
+  is_yes "${ZOO_ENABLE_AUTH:-no}" &&
+    [[ -n "${ZOO_SERVER_USERS:-}" || -f "$conf/zoo.cfg" || -f "$conf/zoo_jaas.conf" || -f "$conf/java.env" || "$(env)" == *auth?login?config* ]]
+}
+
+if is_yes "$starts_server" && ! has_authentication && ! is_yes "${ALLOW_ANONYMOUS_LOGIN:-no}"; then
   echo "No authentication is configured. Set ZOO_ENABLE_AUTH=yes with ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS, or set ALLOW_ANONYMOUS_LOGIN=yes" >&2
   exit 1
 fi

@@ -329,6 +329,12 @@ class ImageEntryIT {
             assertEquals(1, refused.exitCode(), refused::text);
             assertTrue(refused.text().contains("2 users and 1 passwords"), refused.text());
         }
+        variables.remove("ZOO_SERVER_USERS");
+        variables.remove("ZOO_SERVER_PASSWORDS");
+        try (Running refused = enter("bitnami-entrypoint.sh", variables, BITNAMI_RUN)) {
+            assertEquals(1, refused.exitCode(), refused::text);
+            assertTrue(refused.text().contains("No authentication is configured"), refused.text());
+        }
     }
 
     @Test
