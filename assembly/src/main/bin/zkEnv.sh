@@ -134,9 +134,14 @@ on_environment_error() {
 # Sets lost_settings if a command of environment_file has failed, and a property of the server or the contents of another file are missing.
 # Files with other failures are common, and ZooKeeper starts with them. The argument has further options that are in effect.
 check_failed_commands() {
-  local missing unverifiable='^(\.|source) |(JVMFLAGS|_OPTS|_OPTIONS).*(cat |[= "]@|VMOptionsFile)|^(export )?JMX(AUTH|SSL)'
+  local name values="" missing unverifiable='^(\.|source) |(JVMFLAGS|_OPTS|_OPTIONS).*(cat |[= "]@|VMOptionsFile)|^(export )?JMX(AUTH|SSL)'
   [ -n "$failed_commands" ] || return 0
-  missing="$(cat "$environment_file" - <<< $'\n'"$failed_commands" | print_unset_properties "$1")"
+  # A command may have used a variable that was set elsewhere.
+  for name in $(LC_ALL=C grep -av CLIENT_JVMFLAGS <<< "$failed_commands" | LC_ALL=C grep -aoE '\$\{?[A-Za-z][A-Za-z0-9_]*'); do
+    name="${name##*[\$\{]}"
+    values+=" ${!name:-}"
+  done
+  missing="$(cat "$environment_file" - <<< $'\n'"$failed_commands$values" | print_unset_properties "$1")"
   if [ -n "$missing" ]; then
     echo "WARNING: $environment_file has a command that failed, and does not set$missing. Write each setting as NAME=\"VALUE\"." >&2
     lost_settings=yes

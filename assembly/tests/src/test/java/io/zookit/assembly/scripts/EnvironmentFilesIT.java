@@ -84,6 +84,12 @@ class EnvironmentFilesIT {
     }
 
     @Test
+    void aFailedCommandMayLoseThePropertyOfAVariable() throws Exception {
+        Files.writeString(directory.resolve("java.env"), "JVMFLAGS=-Da=b ${SECURITY}");
+        run("SECURITY=" + SETTING + " " + PRINT_COMMAND).expect(2, "does not set -Dzookeeper.skipACL");
+    }
+
+    @Test
     void aClientDoesNotNeedTheFilesThatOnlyTheServerCanSource() throws Exception {
         Files.writeString(directory.resolve("java.env"), ". ./secrets");
         run("zkCli.sh --config . --help").expect(0);
