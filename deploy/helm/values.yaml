@@ -55,8 +55,8 @@ superuser:
   secret: ""
   key: password
 
-# A Secret with 32 random bytes for session.secretFile. Gateways need it to move SASL sessions. To add it to a running ensemble, see
-# docs/operate/kubernetes.md.
+# A Secret with 32 random bytes for session.secretFile, in place of the secret that the ensemble generates. To change this value
+# in a running ensemble, see "Session passwords" in docs/operate/security.md.
 session:
   secret: ""
   key: secret

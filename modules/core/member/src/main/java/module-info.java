@@ -11,6 +11,7 @@ module io.zookit.member {
     exports io.zookit.member.largewrite;
     exports io.zookit.member.peer;
     exports io.zookit.member.role;
+    exports io.zookit.member.secret;
     exports io.zookit.member.session;
     exports io.zookit.member.state;
     exports io.zookit.member.write;

@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -96,12 +95,10 @@ class MovingClientIT {
     @Test
     void certificateAndSaslIdentitiesSurviveMovesOverTls() throws Exception {
         Keys keys = new Keys(directory.resolve("keys"));
-        Path secret =
-                Files.writeString(directory.resolve("secret"), UUID.randomUUID().toString());
         String clientKeys = keys.secret("bob", keys.issue("bob")).toString();
         try (Ensemble ensemble = ensembleWithSasl()
                 .with(Keys.linesFor(keys.secret("server", keys.issue("server"))))
-                .with("session.secretFile=" + secret, "secureClientPortAddress=127.0.0.1")) {
+                .with("secureClientPortAddress=127.0.0.1")) {
             StringJoiner servers = new StringJoiner(",");
             for (Member member : ensemble.members()) {
                 int port = Ports.free();
@@ -129,7 +126,8 @@ class MovingClientIT {
 
     @Test
     void withoutASessionSecretASaslClientReconnectsAndLogsInAgain() throws Exception {
-        try (Ensemble ensemble = ensembleWithSasl().startAll();
+        try (Ensemble ensemble =
+                        ensembleWithSasl().with("session.secretUse=accept").startAll();
                 Client client = connect(
                         ensemble.connectString(),
                         Map.of(JAAS_PROPERTY, jaasFile().toString()))) {

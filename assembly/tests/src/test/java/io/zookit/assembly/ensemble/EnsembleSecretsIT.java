@@ -1,7 +1,6 @@
 package io.zookit.assembly.ensemble;
 
 import static io.zookit.assembly.fixture.Client.bytes;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.assembly.fixture.Client;
 import io.zookit.assembly.fixture.Distribution;
 import io.zookit.assembly.fixture.Ensemble;
+import io.zookit.assembly.fixture.GatewayProcess;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Running;
 import io.zookit.assembly.fixture.Waiting;
@@ -28,10 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Session passwords in an ensemble, where a session can resume on any member. */
 class EnsembleSecretsIT {
-    private static final String WARNING = "Session passwords can be derived from session ids";
-
     /** Longer than any restart takes. */
     private static final int LONG_MILLIS = 60_000;
+
+    /** Longer than an election takes. The preparation of a rollback lasts as long. */
+    private static final int ROLLBACK_MILLIS = 20_000;
 
     @TempDir
     Path directory = Path.of("");
@@ -53,7 +54,6 @@ class EnsembleSecretsIT {
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3)
                 .with("session.secretFile=" + secret)
                 .startAll()) {
-            assertFalse(ensemble.text().contains(WARNING));
             Client first = Client.connect(ensemble.member(1).connectString());
             first.zk().create("/mine", bytes("x"), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             long session = first.zk().getSessionId();
@@ -72,13 +72,74 @@ class EnsembleSecretsIT {
     }
 
     @Test
+    void sessionsSurviveTheSwitchToAGeneratedSecretAndARollback() throws Exception {
+        try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with("plugin.storage=files")) {
+            ensemble.start(1);
+            ensemble.start(2);
+            ensemble.awaitServes(1);
+            ensemble.awaitServes(2);
+            try (Client early = Client.connect(ensemble.connectString(), ROLLBACK_MILLIS)) {
+                assertTrue(hasPublicPassword(early), "the third member may run ZooKeeper");
+                ensemble.start(3);
+                awaitPasswords(ensemble, "secret");
+                try (GatewayProcess gateway = new GatewayProcess(
+                                directory, ensemble.connectString(), List.of(), "--allow-plain-proxy");
+                        Client direct = Client.connect(ensemble.connectString(), ROLLBACK_MILLIS);
+                        Client relayed = Client.connect(gateway.connectString(), ROLLBACK_MILLIS)) {
+                    long session = direct.zk().getSessionId();
+                    try (Client thief = Client.attach(ensemble.member(3), session, compatible(session))) {
+                        thief.await(KeeperState.Expired);
+                    }
+                    assertFalse(hasPublicPassword(relayed));
+                    String report = ensemble.member(1)
+                            .runTool(
+                                    "check-config",
+                                    ensemble.member(1).configuration().toString())
+                            .text();
+                    assertTrue(report.contains("session.secretUse=accept"), report);
+                    rollBack(ensemble, List.of(early, direct, relayed));
+                }
+            }
+        }
+    }
+
+    /** Restarts each member with the setting for a rollback, and then as Apache ZooKeeper. */
+    private static void rollBack(Ensemble ensemble, List<Client> clients) throws Exception {
+        for (Member.Kind kind : List.of(Member.Kind.OURS, Member.Kind.APACHE)) {
+            for (Member member : ensemble.members()) {
+                member.end();
+                member.becomes(kind);
+                ensemble.start(member.id(), "session.secretUse=accept");
+                ensemble.awaitAll();
+                for (Client client : clients) {
+                    awaitAnswer(client.zk());
+                }
+            }
+            if (kind == Member.Kind.OURS) {
+                awaitPasswords(ensemble, "public");
+                assertTrue(clients.stream().allMatch(EnsembleSecretsIT::hasPublicPassword));
+            }
+        }
+    }
+
+    private static boolean hasPublicPassword(Client client) {
+        return Arrays.equals(compatible(client.zk().getSessionId()), client.zk().getSessionPasswd());
+    }
+
+    private static void awaitPasswords(Ensemble ensemble, String kind) throws Exception {
+        ensemble.awaitAll();
+        Waiting.until(
+                () -> ensemble.members().stream()
+                        .allMatch(member -> member.word("memb").contains("session_passwords=" + kind)),
+                () -> "all members report " + kind + " passwords");
+    }
+
+    @Test
     void noSessionIsLostWhileRollingOutASecret() throws Exception {
         Path secret = secret("another secret of more than sixteen bytes");
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).startAll()) {
-            assertTrue(ensemble.text().contains(WARNING));
             try (Client client = Client.connect(ensemble.connectString(), LONG_MILLIS)) {
                 long session = client.zk().getSessionId();
-                assertArrayEquals(compatible(session), client.zk().getSessionPasswd());
                 for (String use : List.of("accept", "issue", "require")) {
                     for (Member restarted : ensemble.members()) {
                         restarted.end();

@@ -83,7 +83,7 @@ public final class IdentityTickets {
         if (secret.sign(signed)
                 .filter(expected -> MessageDigest.isEqual(expected, signature))
                 .isEmpty()) {
-            return deny(sessionId, "its signature is invalid; all members need the same session.secretFile");
+            return deny(sessionId, "its signature is invalid; the members have different session secrets");
         }
         JuteReader fields = JuteReader.of(signed);
         fields.readByte();

@@ -34,8 +34,8 @@ public record ClientOptions(
      * The property that, if {@code true}, moves the session to another Zookit member when its member fails or leaves. Requests in flight then
      * execute exactly once, no watch event is lost, and the session stays connected. If a move is impossible, the client reconnects as usual.
      *
-     * <p>A move is impossible with Apache ZooKeeper, a standalone server or a local session, and with SASL unless the
-     * members share a session secret. The property changes behavior on which a program may rely:
+     * <p>A move is impossible with Apache ZooKeeper, a standalone server or a local session, and with SASL until the
+     * ensemble has a session secret. The property changes behavior on which a program may rely:
      *
      * <ul>
      *   <li>A write waits for the responses to earlier reads other than {@code getData} and {@code exists}.

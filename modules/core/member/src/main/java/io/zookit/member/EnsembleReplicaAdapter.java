@@ -133,6 +133,9 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
             tasks.addAndSchedule(() -> {
                 member.roles.begin(changed, epoch, committed, fencing);
                 member.configNode.roleStarted();
+                if (member.secret != null) {
+                    member.secret.roleStarted();
+                }
                 if (changed == Role.LEADING) {
                     StatusAttributes.publishLeadership(member.attributes, epoch);
                 }

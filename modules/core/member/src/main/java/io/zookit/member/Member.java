@@ -20,6 +20,9 @@ import io.zookit.member.role.ReadOnlyMode;
 import io.zookit.member.role.RoleTransitions;
 import io.zookit.member.role.StateReloader;
 import io.zookit.member.role.WaitReport;
+import io.zookit.member.secret.PasswordRollback;
+import io.zookit.member.secret.SecretDistribution;
+import io.zookit.member.secret.StoredSecret;
 import io.zookit.member.session.ConnectionRetention;
 import io.zookit.member.session.MemberSessions;
 import io.zookit.member.session.SessionLeases;
@@ -55,6 +58,7 @@ import io.zookit.pipeline.stage.prepare.WriteRoute;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Replica;
@@ -79,6 +83,9 @@ public final class Member implements Replication {
     public final RoleTransitions roles;
     public final ElectionHistory elections;
     public final WaitReport waitReport;
+
+    /** Absent on a shadow, whose sessions are its own. */
+    public final @Nullable SecretDistribution secret;
 
     final MemberChannel channel;
     final RequestForwarder forwarder;
@@ -139,6 +146,17 @@ public final class Member implements Replication {
                 new StoredVoterLimits(parts.storage().values(), bookkeeping::add));
         mailbox = new MemberMailbox(server, channel, attributes, serverId);
         largeWrites = new LargeWritePermit(server, channel, core.memory, serverId);
+        secret = parts.passwords() instanceof EnsemblePasswords passwords
+                ? new SecretDistribution(
+                        server,
+                        serverId,
+                        channel,
+                        attributes,
+                        configNode,
+                        passwords,
+                        new StoredSecret(parts.storage(), bookkeeping, core.tasks, server.clock()),
+                        new PasswordRollback(server, passwords, core.server.connections(), core.replies))
+                : null;
 
         SessionIds ids = parts.sessionIds();
         forwarder = new RequestForwarder(server, core.proposals, core.responses, ids);
@@ -147,8 +165,8 @@ public final class Member implements Replication {
         leases = new SessionLeases(server, channel, owners, core.runQueue);
         SessionTracker tracker = core.newTracker(leases);
         responder = core.newResponder(tracker);
-        sessions =
-                new MemberSessions(server, options, ids, responder, tracker, owners, forwarder, leases, core.replies);
+        sessions = new MemberSessions(
+                server, options, ids, parts.passwords(), responder, tracker, owners, forwarder, leases, core.replies);
         retention = new ConnectionRetention(
                 server,
                 options,
@@ -169,7 +187,8 @@ public final class Member implements Replication {
                 forwarder,
                 core.responses,
                 core.replies,
-                extensions::isLeaderCapable);
+                extensions::isLeaderCapable,
+                secret == null ? () -> false : secret::holdsConnects);
         leader = new LeaderRequestHandler(
                 server,
                 core.proposals,
@@ -311,7 +330,7 @@ public final class Member implements Replication {
 
     @Override
     public List<TimedTask> backlog() {
-        return List.of(leader, retention);
+        return secret == null ? List.of(leader, retention) : List.of(leader, retention, secret);
     }
 
     @Override

@@ -59,6 +59,7 @@ final class EnsembleMemberFacts {
         status.config(Objects.requireNonNullElse(membership(), "")).elections(member.elections.recent());
         StatusAttributes.describe(serverId, member.attributes.reports(), member.role, status);
         status.set(MemberStatus.Field.DIFFERING_SETTINGS, member.sharedSettings.differences());
+        status.set(MemberStatus.Field.SESSION_PASSWORDS, member.secret == null ? null : member.secret.status());
         member.voters.undersized().forEach(id -> status.peer(id, MemberStatus.PeerField.UNDERSIZED, true));
         DigestReports.majorityAgainstLeader(member.attributes.reports())
                 .forEach(id -> status.peer(id, MemberStatus.PeerField.DIGEST_MAJORITY, true));

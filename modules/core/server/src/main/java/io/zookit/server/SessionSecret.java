@@ -4,9 +4,17 @@ import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.SecurityKey;
+import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.StartException;
+import io.zookit.member.secret.StoredSecret;
+import io.zookit.session.EnsemblePasswords;
+import io.zookit.session.EnsembleSecret;
+import io.zookit.session.SecretCoordinator;
+import io.zookit.session.SecretUse;
 import io.zookit.session.SessionPasswords;
+import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.status.PasswordStatus;
 import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,14 +33,16 @@ import org.slf4j.LoggerFactory;
  * Provides the secret from which session passwords are derived.
  *
  * <p>A standalone server generates a secret and stores it with its data. Clients can then resume their sessions after a
- * restart, and a password cannot be computed from the session id. All members of an ensemble need the same secret, so
- * the operator supplies it in a file. Without that file they use ZooKeeper's publicly known derivation.
+ * restart, and a password cannot be computed from the session id. The members of an ensemble agree on one through the
+ * {@link SecretCoordinator}. A configured file takes precedence over both.
  */
 final class SessionSecret {
     private static final Logger LOG = LoggerFactory.getLogger(SessionSecret.class);
 
     private static final String NAME = StoredValue.SESSION_SECRET.key();
-    private static final int BYTES = 32;
+
+    /** The stable period of a migrated ensemble: ten minutes by default, and so twice the time that {@code takeover} allows for a step. */
+    private static final long STABLE_TICKS = 300;
 
     private final SessionPasswords passwords;
 
@@ -61,44 +71,64 @@ final class SessionSecret {
     }
 
     private SessionPasswords select(Config config, ValueStore values) {
-        Optional<SessionPasswords> configured = configured(config);
-        if (configured.isPresent()) {
-            return configured.get();
+        SessionPasswords file = configured(config).orElse(null);
+        SecretUse use = use(config);
+        if (isMember(config)) {
+            SecretCoordinator coordinator =
+                    new SecretCoordinator(STABLE_TICKS * config.tickTimeMillis(), SessionSecret::generate);
+            return new EnsemblePasswords(use, file, StoredSecret.read(values), coordinator);
+        } else if (file != null && use == SecretUse.REQUIRE) {
+            return file;
         }
-        return config.mode() == Mode.QUORUM && !EnsembleKey.SHADOW_ENABLED.flag(config)
-                ? compatible()
-                : SessionPasswords.keyed(loadOrGenerate(values));
+        SessionPasswords own = SessionPasswords.keyed(loadOrGenerate(values));
+        if (file == null) {
+            return own;
+        }
+        SessionPasswords compatible = SessionPasswords.compatible();
+        return use == SecretUse.ISSUE
+                ? SessionPasswords.mixed(file, SessionPasswords.mixed(compatible, own))
+                : SessionPasswords.mixed(compatible, SessionPasswords.mixed(file, own));
     }
 
-    /**
-     * Reads the secret file, if one is configured.
-     *
-     * @throws StartException if the file or {@code session.secretUse} is invalid
-     */
-    static Optional<SessionPasswords> configured(Config config) {
-        String file = SecurityKey.SESSION_SECRET_FILE.text(config).orElse("");
-        return file.isEmpty() ? Optional.empty() : Optional.of(fromFile(config, file));
+    private static boolean isMember(Config config) {
+        return config.mode() == Mode.QUORUM && !EnsembleKey.SHADOW_ENABLED.flag(config);
     }
 
-    private static SessionPasswords fromFile(Config config, String file) {
-        SessionPasswords keyed = SessionPasswords.keyed(readSecretFile(Path.of(file)));
+    /** Throws a {@link StartException} if the secret file or {@code session.secretUse} is invalid. */
+    static void check(Config config) {
+        var unusedUse = use(config);
+        var unusedFile = configured(config);
+    }
+
+    private static Optional<SessionPasswords> configured(Config config) {
+        return file(config).map(file -> SessionPasswords.keyed(readSecretFile(Path.of(file))));
+    }
+
+    private static Optional<String> file(Config config) {
+        return SecurityKey.SESSION_SECRET_FILE.text(config).filter(name -> !name.isEmpty());
+    }
+
+    private static SecretUse use(Config config) {
+        boolean hasFile = file(config).isPresent();
         String use = SecurityKey.SESSION_SECRET_USE.text(config).orElse("");
         return switch (use) {
-            case "require" -> keyed;
-            case "issue", "make" -> SessionPasswords.mixed(keyed, SessionPasswords.compatible());
-            case "accept", "take" -> SessionPasswords.mixed(SessionPasswords.compatible(), keyed);
+            case "require", "" -> hasFile ? SecretUse.REQUIRE : SecretUse.GENERATED;
+            case "issue", "make" -> hasFile ? SecretUse.ISSUE : SecretUse.GENERATED;
+            case "accept", "take" -> SecretUse.ACCEPT;
             default ->
                 throw new StartException(List.of(SecurityKey.SESSION_SECRET_USE.key() + ": \"" + use
                         + "\" is not accept, issue or require; omit it for require"));
         };
     }
 
-    private static SessionPasswords compatible() {
-        LOG.warn(
-                "Session passwords can be derived from session ids, for compatibility with Apache ZooKeeper"
-                        + " servers in the ensemble. Once all members run Zookit and you need no rollback, set the same {} on every member",
-                SecurityKey.SESSION_SECRET_FILE.key());
-        return SessionPasswords.compatible();
+    /** Names the step before a rollback, if a member's sessions depend on the generated secret. */
+    static Optional<String> rollbackNote(Config config, Storage unopened) {
+        if (!isMember(config) || use(config) != SecretUse.GENERATED) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(StoredSecret.read(StoredValues.withoutOpening(unopened)))
+                .filter(secret -> secret.stage() != EnsembleSecret.Stage.RETIRED)
+                .map(secret -> "the ensemble has generated a session secret. " + PasswordStatus.ROLLBACK_STEP);
     }
 
     /** Reads the stored secret, or generates one if there is none. */
@@ -107,10 +137,15 @@ final class SessionSecret {
         if (stored != null) {
             return stored;
         }
-        byte[] generated = new byte[BYTES];
-        new SecureRandom().nextBytes(generated);
+        byte[] generated = generate();
         unsaved = generated;
         return generated;
+    }
+
+    private static byte[] generate() {
+        byte[] key = new byte[EnsembleSecret.KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        return key;
     }
 
     /** Reads a secret file, ignoring trailing line breaks, which editors often add. */

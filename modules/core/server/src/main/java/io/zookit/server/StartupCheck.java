@@ -85,5 +85,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         var unused = plugins.storage().archive();
         Stream.concat(warnings.stream(), DataDirectories.purgeWarning(storage.config()).stream())
                 .forEach(text -> problems.add(Problem.warning(text + ".")));
+        SessionSecret.rollbackNote(storage.config(), plugins.storage())
+                .ifPresent(text -> problems.add(new Problem(Problem.Severity.NOTE, text)));
     }
 }

@@ -20,7 +20,7 @@ record ValidatedServer(
 
     /** Returns the validations that depend on this machine. */
     static List<Runnable> machineChecks(Config config) {
-        return List.of(() -> ServerIdentity.of(config), () -> SessionSecret.configured(config));
+        return List.of(() -> ServerIdentity.of(config), () -> SessionSecret.check(config));
     }
 
     /** Runs all validations, up to the first failure. */

@@ -4,10 +4,21 @@ package io.zookit.session;
  * Generates session ids in ZooKeeper's format: the server id in the high byte, then the startup time, then a counter.
  * This keeps ids unique across servers and across restarts of one server.
  *
+ * <p>A <em>tag</em> replaces the high byte of the time, and marks a session that an {@link EnsembleSecret} protects. ZooKeeper's own ids have such a
+ * byte only if their server started in the years 2007 to 2009 or 2041 to 2044.
+ *
  * <p>Not thread-safe.
  */
 public final class SessionIds {
+    /** The result of {@link #tagOf} for an id without a tag. */
+    public static final int NO_TAG = -1;
+
+    /** The number of tags, which start at 0. */
+    static final int TAGS = 16;
+
     private static final long SERVER_SHIFT = 56;
+    private static final int TAG_SHIFT = 48;
+    private static final int FIRST_TAG_BYTE = 0x10;
 
     private final long serverByte;
     private long next;
@@ -39,6 +50,20 @@ public final class SessionIds {
      */
     public long next() {
         long id = next++;
+        if (tagOf(id) != NO_TAG) {
+            return id | (0x80L << TAG_SHIFT);
+        }
         return id == 0 || id == Long.MIN_VALUE ? next() : id;
+    }
+
+    /** Returns the next session id, with a tag or {@link #NO_TAG}. */
+    public long next(int tag) {
+        return tag == NO_TAG ? next() : (next() & ~(0xFFL << TAG_SHIFT)) | ((long) (FIRST_TAG_BYTE + tag) << TAG_SHIFT);
+    }
+
+    /** Returns the tag of a session id, or {@link #NO_TAG}. */
+    public static int tagOf(long sessionId) {
+        int tag = (int) ((sessionId >>> TAG_SHIFT) & 0xFF) - FIRST_TAG_BYTE;
+        return tag >= 0 && tag < TAGS ? tag : NO_TAG;
     }
 }

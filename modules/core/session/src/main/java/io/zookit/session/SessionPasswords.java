@@ -9,9 +9,10 @@ import java.util.Optional;
  * to resume the session on another connection. A password is 16 bytes derived from the session id, so every server of
  * an ensemble can verify a password without storing it.
  *
- * <p>Implementations are thread-safe.
+ * <p>Implementations are thread-safe, except for {@link EnsemblePasswords}.
  */
-public sealed interface SessionPasswords permits CompatiblePasswords, KeyedPasswords, MixedPasswords {
+public sealed interface SessionPasswords
+        permits CompatiblePasswords, EnsemblePasswords, KeyedPasswords, MixedPasswords {
     /** The length of a password in bytes. */
     int LENGTH = 16;
 
@@ -25,6 +26,20 @@ public sealed interface SessionPasswords permits CompatiblePasswords, KeyedPassw
      * @param password the password that the client sent, of any length
      */
     boolean matches(long sessionId, byte[] password);
+
+    /**
+     * Returns whether this server may act on the result of {@link #matches}. Otherwise, it must leave the request to another member.
+     *
+     * @param exists whether the session is alive, as far as this server has applied the log
+     */
+    default boolean canDecide(long sessionId, boolean matches, boolean exists) {
+        return true;
+    }
+
+    /** Returns the {@linkplain SessionIds#tagOf tag} for the id of a new session. */
+    default int newTag() {
+        return SessionIds.NO_TAG;
+    }
 
     /**
      * Returns the HMAC-SHA-256 of a message under the secret, or empty if this scheme has no secret.

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 class SessionIdsTest {
     @Test
     void theIdHoldsServerTimeAndCounter() {
-        SessionIds ids = new SessionIds(1, 0x12_3456_789aL);
-        assertEquals(0x0112_3456_789a_0000L, ids.next());
-        assertEquals(0x0112_3456_789a_0001L, ids.next());
+        SessionIds ids = new SessionIds(1, 0xa2_3456_789aL);
+        assertEquals(0x01a2_3456_789a_0000L, ids.next());
+        assertEquals(0x01a2_3456_789a_0001L, ids.next());
     }
 
     @Test

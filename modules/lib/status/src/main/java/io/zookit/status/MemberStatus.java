@@ -129,6 +129,8 @@ public final class MemberStatus {
         TRANSFER,
         /** The keys that must be equal on all members and are not, with the members that differ from this one. */
         DIFFERING_SETTINGS,
+        /** The {@link PasswordStatus}. */
+        SESSION_PASSWORDS,
         /** Present if the member's edited server lines have not taken effect. */
         UNAPPLIED_LINES,
         /** Present if the membership is Apache ZooKeeper's znode, which may come from an old snapshot. Set by the collector. */
@@ -337,6 +339,7 @@ public final class MemberStatus {
         public Builder conditions(MemberStatus details) {
             set(Field.ALARMS, Alarm.format(details));
             set(Field.DIGEST, details.text(Field.DIGEST));
+            set(Field.SESSION_PASSWORDS, details.text(Field.SESSION_PASSWORDS));
             set(Field.UNCONFIRMED, details.text(Field.UNCONFIRMED));
             for (long id : details.config().map(EnsembleConfig::voters).orElse(List.of())) {
                 peer(id, PeerField.UNDERSIZED, details.peer(id, PeerField.UNDERSIZED));

@@ -3,7 +3,6 @@ package io.zookit.simulator;
 import io.zookit.model.Acl;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
-import io.zookit.session.SessionPasswords;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.Xid;
@@ -13,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes requests and decodes responses for one client connection, using the ZooKeeper client protocol. */
@@ -23,13 +25,23 @@ public final class ClientCodec {
     private static final int SEQUENTIAL = 2;
     private static final int ANY_VERSION = -1;
 
-    private final SessionPasswords passwords = SessionPasswords.compatible();
+    private final LongFunction<byte[]> passwords;
+    private final BiConsumer<Long, byte[]> onPassword;
     private final Deque<ClientOperation> pending = new ArrayDeque<>();
     private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
     private boolean connected;
 
-    /** Creates the codec for a new connection. */
-    public ClientCodec() {}
+    /** Creates the codec for a new connection, whose caller encodes any request that resumes a session. */
+    public ClientCodec() {
+        passwords = sessionId -> new byte[0];
+        onPassword = (sessionId, password) -> {};
+    }
+
+    /** Creates the codec for a new connection of a simulated client. */
+    ClientCodec(World world, int client) {
+        passwords = sessionId -> world.secrets.passwordOf(client, sessionId);
+        onPassword = world.secrets::passwordIssued;
+    }
 
     // ---- requests
 
@@ -45,7 +57,7 @@ public final class ClientCodec {
             writer.writeLong(connect.lastZxid());
             writer.writeInt(connect.timeoutMillis());
             writer.writeLong(connect.sessionId());
-            writer.writeBuffer(passwords.password(connect.sessionId()));
+            writer.writeBuffer(passwords.apply(connect.sessionId()));
             writer.writeBoolean(connect.allowsReadOnly());
         } else if (frame instanceof ClientFrame.Request request) {
             pending.addLast(request.operation());
@@ -148,7 +160,7 @@ public final class ClientCodec {
             reader.readInt();
             reader.readInt();
             long sessionId = reader.readLong();
-            reader.readBuffer();
+            onPassword.accept(sessionId, Objects.requireNonNull(reader.readBuffer()));
             return new ClientFrame.Connected(sessionId, reader.readBoolean());
         }
         int xid = reader.readInt();

@@ -26,7 +26,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private final ConnectionHandler handler;
     private final Consumer<ClientLink> ended;
     private final PeerFacts peer;
-    private final ClientCodec codec = new ClientCodec();
+    private final ClientCodec codec;
     private ByteBuffer received = ByteBuffer.allocate(0);
     private @Nullable ByteReceiver receiver;
     private boolean reads = true;
@@ -40,6 +40,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
     private long unreadBytes;
 
     ClientLink(
+            World world,
             ServerProcess process,
             int client,
             SimulatedConnection<ClientFrame> line,
@@ -48,6 +49,7 @@ final class ClientLink implements Endpoint<ClientFrame>, Connection {
         this.process = process;
         this.client = client;
         this.line = line;
+        this.codec = new ClientCodec(world, client);
         this.handler = handler;
         this.ended = ended;
         this.peer = new PeerFacts(SimulatedAuthScheme.address(client), SERVER, List.of());

@@ -70,8 +70,11 @@ final class Failovers {
     }
 
     private static boolean areAllSupervised(SimulationOptions options) {
-        return LongStream.rangeClosed(1, options.servers())
-                .allMatch(id -> heartbeatTimeoutMillis(options, id) != ZabSettings.NO_SUPERVISION);
+        return LongStream.rangeClosed(1, options.servers()).allMatch(id -> isSupervised(options, id));
+    }
+
+    static boolean isSupervised(SimulationOptions options, long serverId) {
+        return heartbeatTimeoutMillis(options, serverId) != ZabSettings.NO_SUPERVISION;
     }
 
     /** Returns whether an observer may lack session fencing and leases, because its master or the leader lacks the extension. */

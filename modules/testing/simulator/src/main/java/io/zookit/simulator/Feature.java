@@ -33,6 +33,8 @@ public enum Feature {
     READ_ONLY_MODE(30),
     /** Some members emulate Apache ZooKeeper ({@link ApacheEmulation}). */
     APACHE_MEMBERS(40),
+    /** The members generate a session secret ({@link SecretScenario}). */
+    SESSION_SECRET(60),
 
     // The clients.
 
@@ -130,7 +132,7 @@ public enum Feature {
     /** Returns the features that this one implies. They have no exclusions. */
     Set<Feature> prerequisites() {
         return switch (this) {
-            case SESSION_CLOSES, LEADER_LOSS -> Set.of(HEARTBEATS);
+            case SESSION_CLOSES, LEADER_LOSS, SESSION_SECRET -> Set.of(HEARTBEATS);
             case RESTARTS, FILE_DAMAGE, DIVERGENCE -> Set.of(DATA_CHECKS);
             case TWINS -> Set.of(GATEWAY);
             default -> Set.of();

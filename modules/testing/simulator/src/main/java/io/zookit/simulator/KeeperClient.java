@@ -183,6 +183,7 @@ final class KeeperClient {
                 message.readInt();
                 message.readInt();
                 sessionId = message.readLong();
+                world.secrets.passwordIssued(sessionId, Objects.requireNonNull(message.readBuffer()));
                 connected = true;
                 if (sessionId == 0) {
                     disconnect();

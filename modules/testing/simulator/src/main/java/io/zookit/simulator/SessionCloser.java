@@ -26,7 +26,7 @@ final class SessionCloser {
 
     /** Checks that a global session whose client has learned of its expiry is closed (invariant I39). */
     static void expiryReported(World world, long sessionId) {
-        if (world.options.has(Feature.SESSION_CLOSES)
+        if ((world.options.has(Feature.SESSION_CLOSES) || SecretScenario.isOnAllMembers(world))
                 && world.checkers.history().txns().stream()
                         .map(stored -> TxnCodec.read(JuteReader.of(stored.record())))
                         .noneMatch(logged ->

@@ -40,7 +40,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
     private final int machine;
     private final int number;
     private final SimulatedConnection<ClientFrame> client;
-    private final ClientCodec codec = new ClientCodec();
+    private final ClientCodec codec;
     private final SessionRelay<SimulatedServer> relay;
     private final long openedMicros;
     private final boolean hasTwin;
@@ -71,6 +71,7 @@ final class SimulatedGateway implements Endpoint<ClientFrame>, RelayEffects<Simu
         this.number = number;
         this.client = client;
         this.first = first;
+        codec = new ClientCodec(world, number);
         hasTwin = first != null;
         balanced = GatewayScenario.hasLoadBalancer(world.options) && injectsFaults();
         InetSocketAddress address = SimulatedAuthScheme.address(number);

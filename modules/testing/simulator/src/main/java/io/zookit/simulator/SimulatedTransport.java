@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts the client connections of one simulated server process over the simulated network. */
 final class SimulatedTransport implements Transport {
+    private final World world;
     private final ServerProcess process;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final Set<ClientLink> links = new LinkedHashSet<>();
     private @Nullable ConnectionHandler handler;
 
-    SimulatedTransport(ServerProcess process) {
+    SimulatedTransport(World world, ServerProcess process) {
+        this.world = world;
         this.process = process;
     }
 
@@ -64,7 +66,7 @@ final class SimulatedTransport implements Transport {
             line.close(false);
             return;
         }
-        ClientLink link = new ClientLink(process, client, line, clients, links::remove);
+        ClientLink link = new ClientLink(world, process, client, line, clients, links::remove);
         links.add(link);
         line.setAcceptorEndpoint(link);
         link.open();

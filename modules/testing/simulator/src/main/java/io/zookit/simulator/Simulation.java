@@ -109,6 +109,7 @@ public final class Simulation {
                 loseLeader();
                 flap();
                 rest();
+                world.secrets.check(this::runUntil, SERVING_MICROS_MAX);
                 checkAvailability();
                 forkHistory();
                 loseMajority();
@@ -166,6 +167,7 @@ public final class Simulation {
         keeper.start();
         repairs.start();
         new SessionCloser(world).start();
+        world.secrets.start();
         while (steps < options.steps()) {
             step();
         }

@@ -37,6 +37,7 @@ final class World {
     final Storages soundStorages;
 
     final Checkers checkers;
+    final SecretScenario secrets;
 
     World(SimulationOptions options, Trace trace) {
         this.options = options;
@@ -50,6 +51,7 @@ final class World {
                 deployment.hasLocalSessions(),
                 agenda::nowMicros);
         random = new RandomStream(options.seed());
+        secrets = new SecretScenario(this);
         // A mutation test recompiles the storage classes and supplies them through the context class loader.
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         ClassLoader usual = World.class.getClassLoader();

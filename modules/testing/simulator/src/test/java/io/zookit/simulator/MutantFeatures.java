@@ -15,6 +15,7 @@ import static io.zookit.simulator.Feature.MIXED_STORAGES;
 import static io.zookit.simulator.Feature.READ_ONLY_MODE;
 import static io.zookit.simulator.Feature.RECIPES;
 import static io.zookit.simulator.Feature.SESSION_CLOSES;
+import static io.zookit.simulator.Feature.SESSION_SECRET;
 import static io.zookit.simulator.Feature.SINGLE_FAULT;
 import static io.zookit.simulator.Feature.SMALL_HISTORY;
 import static io.zookit.simulator.Feature.STALLED_READERS;
@@ -154,6 +155,17 @@ public final class MutantFeatures {
                     STREAM_AHEAD_OF_ITS_SERVER_GOES_LIVE,
                     STREAM_TAKES_LAG_FOR_ANOTHER_HISTORY,
                     CHANGES_REPLAYED_AFTER_A_SKIPPED_ZXID -> on(CHANGE_STREAM);
+
+            // The session secret.
+            case PUBLIC_PASSWORD_OPENS_A_PROTECTED_SESSION, NEW_LEADER_GENERATES_ANOTHER_SECRET ->
+                on(SESSION_SECRET).when(draws(SecretScenario.Kind.NEW_ENSEMBLE));
+            case SECRET_IGNORES_LEGACY_MEMBERS -> on(SESSION_SECRET, APACHE_MEMBERS);
+            case MEMBER_WITHOUT_THE_SECRET_REPORTS_AN_EXPIRY ->
+                on(SESSION_SECRET)
+                        .faults(Fault.WIPE)
+                        .when(FAST_NETWORK.negate())
+                        .when(draws(SecretScenario.Kind.NEW_ENSEMBLE));
+            case ROLLBACK_KEEPS_CLIENTS_CONNECTED -> on(SESSION_SECRET).when(draws(SecretScenario.Kind.ROLLBACK));
 
             // Availability.
             case CLIENT_XID_FORWARDED_WITHOUT_FENCING -> on(APACHE_MEMBERS).singleFault(SingleFault.XID_REUSED);

@@ -100,6 +100,15 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
         add(events, with(Feature.LOCAL_SESSIONS), "refused EPHEMERAL_ON_LOCAL_SESSION");
         add(events, with(Feature.APACHE_MEMBERS), "revalidates early");
         add(events, with(Feature.SESSION_CLOSES), "session closed", "session closed by relay");
+        add(
+                events,
+                with(Feature.SESSION_SECRET),
+                "generates a secret",
+                "refuses a public password",
+                "public password restored");
+        for (SecretScenario.Kind kind : SecretScenario.Kind.values()) {
+            add(events, with(Feature.SESSION_SECRET).and(Seeds.draws(kind)), "secret password " + kind);
+        }
     }
 
     private static void addGateways(List<RequiredEvent> events) {

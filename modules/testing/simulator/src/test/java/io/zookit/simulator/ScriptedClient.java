@@ -195,7 +195,7 @@ final class ScriptedClient {
 
     /** One connection. */
     private final class Line implements Endpoint<ClientFrame> {
-        private final ClientCodec codec = new ClientCodec();
+        private final ClientCodec codec = new ClientCodec(world, number);
         private final Deque<Call> calls = new ArrayDeque<>();
         private final Deque<Long> pingsSentMicros = new ArrayDeque<>();
         private final SimulatedConnection<ClientFrame> connection;

@@ -63,6 +63,11 @@ final class Seeds {
         return options -> ForkScenario.kindOf(options) == kind;
     }
 
+    /** Returns a condition for runs whose {@link Feature#SESSION_SECRET} would be of the given kind. */
+    static Predicate<SimulationOptions> draws(SecretScenario.Kind kind) {
+        return options -> SecretScenario.kind(options) == kind;
+    }
+
     /** Returns a condition for runs whose {@link Feature#RECIPES} would have the given focus. */
     static Predicate<SimulationOptions> draws(RecipeClients.Focus focus) {
         return options -> RecipeClients.focusOf(options) == focus;

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.PasswordStatus;
 import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.List;
@@ -20,6 +21,9 @@ interface Environment {
 
     /** Queries the storage of a Zookit member. Returns empty if it does not report one. */
     Optional<String> storage(Endpoint address);
+
+    /** Queries the kind of session passwords at a member. Returns empty if it does not report one. */
+    Optional<PasswordStatus> passwords(Endpoint address);
 
     /** Runs a command that checks the configuration of the member at an address, and prints its output. */
     CheckResult check(Action check, Endpoint address);

@@ -6,6 +6,7 @@ import io.zookit.client.ClientOptions;
 import io.zookit.client.Data;
 import io.zookit.status.MemberStatus;
 import io.zookit.status.MemberStatus.Field;
+import io.zookit.status.PasswordStatus;
 import io.zookit.status.ProbeException;
 import io.zookit.status.SocketNetwork;
 import io.zookit.status.SrvrResponse;
@@ -103,9 +104,17 @@ final class LiveEnvironment implements Environment {
 
     @Override
     public Optional<String> storage(Endpoint address) {
+        return details(address).map(report -> report.text(Field.STORAGE));
+    }
+
+    @Override
+    public Optional<PasswordStatus> passwords(Endpoint address) {
+        return details(address).flatMap(PasswordStatus::of);
+    }
+
+    private Optional<MemberStatus> details(Endpoint address) {
         try {
-            return MemberStatus.parse(network.request(address, MemberStatus.COMMAND))
-                    .map(report -> report.text(Field.STORAGE));
+            return MemberStatus.parse(network.request(address, MemberStatus.COMMAND));
         } catch (ProbeException unknown) {
             return Optional.empty();
         }

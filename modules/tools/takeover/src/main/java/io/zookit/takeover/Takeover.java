@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.PasswordStatus;
 import io.zookit.status.SrvrResponse;
 import io.zookit.takeover.Environment.Action;
 import io.zookit.wire.Endpoint;
@@ -26,6 +27,8 @@ final class Takeover {
     private static final String ZOOKIT = "zookit";
     private static final String APACHE = "apache";
     private static final String STANDALONE = " has started as a standalone server. Check which zoo.cfg it reads";
+    private static final String SESSIONS_EXPIRE =
+            "Warning: sessions with secret passwords would expire. " + PasswordStatus.ROLLBACK_STEP;
     private static final String BY_GROUPS = ", according to the groups and weights in /zookeeper/config";
 
     private final List<Endpoint> addresses;
@@ -85,6 +88,11 @@ final class Takeover {
             environment.print("All members run " + target + ".");
             return true;
         }
+        if (target == ServerKind.APACHE && anyHas(PasswordStatus.SECRET)) {
+            environment.print(SESSIONS_EXPIRE);
+        } else if (target == ServerKind.APACHE && anyHas(PasswordStatus.REVERTING)) {
+            environment.print("Some clients still need a public session password. The migration waits for them.");
+        }
         environment.print("Members to migrate to " + target + ", in order: "
                 + String.join(", ", next.stream().map(Endpoint::toString).toList()) + ".\n"
                 + (memberships.values().stream().anyMatch(Takeover::hasGroups)
@@ -93,6 +101,14 @@ final class Takeover {
                                 + (state.voters() - 1) + " keep serving during each step.")
                 + " Migrating the leader causes a leader election.");
         return true;
+    }
+
+    private boolean anyHas(PasswordStatus passwords) {
+        Ensemble state = queryEnsemble();
+        return addresses.stream()
+                .filter(address ->
+                        state.report(address).filter(SrvrResponse::isZookit).isPresent())
+                .anyMatch(address -> environment.passwords(address).equals(Optional.of(passwords)));
     }
 
     /**
@@ -230,6 +246,7 @@ final class Takeover {
     boolean run(ServerKind target) {
         while (true) {
             Endpoint next = null;
+            boolean maySwitchPasswords = false;
             try {
                 Ensemble state = awaitAll();
                 List<Endpoint> remaining = state.toBecome(target);
@@ -237,7 +254,12 @@ final class Takeover {
                     environment.print("All members run " + target + ".");
                     return true;
                 }
+                if (target == ServerKind.APACHE && remaining.size() == addresses.size()) {
+                    await("all clients have public session passwords", each -> !anyHas(PasswordStatus.REVERTING));
+                }
                 next = remaining.get(0);
+                maySwitchPasswords =
+                        target == ServerKind.ZOOKIT && remaining.size() == 1 && !anyHas(PasswordStatus.SECRET);
                 replaceMember(next, target, state);
                 if (!awaitClients(state.connections())) {
                     String answer = environment.choose(
@@ -248,6 +270,12 @@ final class Takeover {
                 }
             } catch (StepException failure) {
                 environment.print("Failed: " + failure.getMessage() + ".");
+                if (maySwitchPasswords && anyHas(PasswordStatus.SECRET)) {
+                    environment.print(
+                            next + " is not rolled back: it has served for so long that the ensemble has switched"
+                                    + " to secret session passwords. " + PasswordStatus.ROLLBACK_STEP);
+                    return false;
+                }
                 if (next != null && !restore(next, target.other())) {
                     return false;
                 }
@@ -265,6 +293,14 @@ final class Takeover {
      * the target kind.
      */
     private boolean rollBack(ServerKind target) {
+        if (target == ServerKind.ZOOKIT && anyHas(PasswordStatus.SECRET)) {
+            environment.print(SESSIONS_EXPIRE);
+            if (!environment
+                    .choose("end: exit; back: migrate anyway", List.of(EXIT, BACK))
+                    .equals(BACK)) {
+                return false;
+            }
+        }
         if (run(target.other())) {
             return false;
         }

@@ -1,5 +1,6 @@
 package io.zookit.takeover;
 
+import io.zookit.status.PasswordStatus;
 import io.zookit.status.SrvrResponse;
 import io.zookit.wire.Endpoint;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /** A simulated ensemble. Members stop and start at once, the first running voter leads, and pauses advance time. */
 final class FakeEnvironment implements Environment {
@@ -51,6 +53,9 @@ final class FakeEnvironment implements Environment {
     int lostClients;
     /** The zxid that the leader reports. */
     long leaderZxid = ZXID;
+
+    /** The session passwords on Zookit members, by time. */
+    LongFunction<PasswordStatus> passwords = millis -> PasswordStatus.PUBLIC;
 
     private int clients = 20;
     private Endpoint leader = new Endpoint("none", 1);
@@ -182,6 +187,11 @@ final class FakeEnvironment implements Environment {
     @Override
     public void pause() {
         now += PAUSE_MILLIS;
+    }
+
+    @Override
+    public Optional<PasswordStatus> passwords(Endpoint address) {
+        return Optional.of(passwords.apply(now));
     }
 
     @Override

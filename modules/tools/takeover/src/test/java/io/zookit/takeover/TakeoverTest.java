@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.status.PasswordStatus;
 import io.zookit.wire.Endpoint;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,6 +84,32 @@ class TakeoverTest {
         assertFalse(takeover.run(ServerKind.APACHE));
         assertTrue(printed().contains("Put these lines into its configuration: server.1="), printed());
         assertTrue(environment.addresses().stream().allMatch(each -> kindOf(each) == ServerKind.ZOOKIT));
+    }
+
+    @Test
+    void aRollbackNamesTheStepThatKeepsSessionsAndWaitsForItsEnd() {
+        assertTrue(takeover.run(ServerKind.ZOOKIT));
+        environment.passwords = millis -> PasswordStatus.SECRET;
+        assertTrue(takeover.plan(ServerKind.APACHE));
+        assertTrue(printed().contains("session.secretUse=accept"), printed());
+
+        environment.actions.clear();
+        environment.passwords = millis -> PasswordStatus.REVERTING;
+        assertFalse(takeover.run(ServerKind.APACHE));
+        assertEquals(List.of(), environment.actions);
+        long end = environment.nowMillis() + TIMEOUT_MILLIS / 2;
+        environment.passwords = millis -> millis < end ? PasswordStatus.REVERTING : PasswordStatus.PUBLIC;
+        assertTrue(takeover.run(ServerKind.APACHE), this::printed);
+    }
+
+    @Test
+    void theLastMemberIsNotRolledBackAfterTheSwitchToSecretPasswords() {
+        environment.standalone.add(Endpoint.of("a"));
+        environment.passwords = millis ->
+                environment.actions.contains("START Zookit a") ? PasswordStatus.SECRET : PasswordStatus.PUBLIC;
+        assertFalse(takeover.run(ServerKind.ZOOKIT));
+        assertEquals("START Zookit a", environment.actions.get(environment.actions.size() - 1));
+        assertTrue(printed().contains("a:2181 is not rolled back"), printed());
     }
 
     @Test

@@ -91,13 +91,12 @@ public enum SecurityKey implements DeclaredKey {
     SESSION_SECRET_FILE(
             file("session.secretFile", PATH, "", OWN, SHARED),
             "The file with the secret for session passwords and identity tickets: at least 16 bytes, identical on all"
-                    + " members. Without it, an ensemble uses ZooKeeper's passwords, which can be computed from"
-                    + " session ids."),
+                    + " members. Without it, the server or the ensemble generates a secret."),
     SESSION_SECRET_USE(
             file("session.secretUse", TEXT, "require", OWN),
-            "The stage of a rolling migration to session.secretFile. accept (or take) issues old passwords and"
-                    + " accepts both kinds, issue (or make) issues new ones and accepts both, and require accepts"
-                    + " only new ones."),
+            "accept (or take) returns to ZooKeeper's public session passwords, before a rollback or a change of"
+                    + " session.secretFile. issue (or make) issues the passwords of that file and also accepts public"
+                    + " ones, and require refuses those."),
     GATEWAY_TRUSTED(
             file("gateway.trusted.N", textOf("ip:ADDRESS, ip:ADDRESS/BITS or x509:IDENTITY"), "", OWN, RELOADABLE),
             "A session gateway that may forward the addresses and certificates of its clients. It can claim any ip or"

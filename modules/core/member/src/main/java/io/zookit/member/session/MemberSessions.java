@@ -25,6 +25,7 @@ import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.session.Session;
 import io.zookit.session.SessionEvent;
 import io.zookit.session.SessionIds;
+import io.zookit.session.SessionPasswords;
 import io.zookit.session.SessionState;
 import io.zookit.wire.ConnectRequest;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ public final class MemberSessions implements SessionRoute {
     private final MemberRole role;
     private final MemberContext server;
     private final SessionIds ids;
+    private final SessionPasswords passwords;
     private final EnsembleOptions options;
     private final ConnectResponder responder;
     private final SessionLeases leases;
@@ -69,6 +71,7 @@ public final class MemberSessions implements SessionRoute {
             MemberContext server,
             EnsembleOptions options,
             SessionIds ids,
+            SessionPasswords passwords,
             ConnectResponder responder,
             SessionTracker tracker,
             SessionOwners owners,
@@ -80,6 +83,7 @@ public final class MemberSessions implements SessionRoute {
         this.server = server;
         this.options = options;
         this.ids = ids;
+        this.passwords = passwords;
         this.responder = responder;
         this.tracker = tracker;
         this.owners = owners;
@@ -115,7 +119,7 @@ public final class MemberSessions implements SessionRoute {
 
     @Override
     public void open(ClientConnection connection, int timeoutMillis) {
-        long sessionId = ids.next();
+        long sessionId = ids.next(passwords.newTag());
         if (opensLocal()) {
             attachNew(connection, state.localSessions().add(Session.local(sessionId, timeoutMillis)));
         } else if (role.forwards()) {
@@ -130,12 +134,18 @@ public final class MemberSessions implements SessionRoute {
     public void resume(ClientConnection connection, ConnectRequest request, int timeoutMillis) {
         long sessionId = request.sessionId();
         Session<ClientConnection> session = state.findSession(sessionId);
+        boolean validPassword = responder.hasValidPassword(request);
+        if (!passwords.canDecide(sessionId, validPassword, session != null)) {
+            // A member that has the session secret may still accept the client.
+            replies.close(connection);
+            return;
+        }
         Resumption resumption = new Resumption(
                 session == null ? null : session.state(),
                 session != null && session.isLocal(),
                 session == null ? owners.isOpening(sessionId) : session.isUpgrading(),
                 ids.isOurs(sessionId),
-                responder.hasValidPassword(request),
+                validPassword,
                 connection.protocol() instanceof ConditionalMove);
         boolean logsMoves = role.fencesSessions();
         Resumption.Action action = resumption.actionOn(

@@ -30,6 +30,7 @@ public final class MemberWriteRoute implements WriteRoute {
     private final ResponseSequencer responses;
     private final ReplyStage replies;
     private final BooleanSupplier leaderHasExtensions;
+    private final BooleanSupplier holdsConnects;
 
     public MemberWriteRoute(
             MemberRole role,
@@ -39,7 +40,8 @@ public final class MemberWriteRoute implements WriteRoute {
             RequestForwarder forwarder,
             ResponseSequencer responses,
             ReplyStage replies,
-            BooleanSupplier leaderHasExtensions) {
+            BooleanSupplier leaderHasExtensions,
+            BooleanSupplier holdsConnects) {
         this.role = role;
         this.sessions = sessions;
         this.retention = retention;
@@ -48,6 +50,7 @@ public final class MemberWriteRoute implements WriteRoute {
         this.responses = responses;
         this.replies = replies;
         this.leaderHasExtensions = leaderHasExtensions;
+        this.holdsConnects = holdsConnects;
     }
 
     @Override
@@ -89,7 +92,7 @@ public final class MemberWriteRoute implements WriteRoute {
 
     @Override
     public boolean holdsRequests(ClientConnection connection) {
-        return retention.waitsForLeader(connection);
+        return retention.waitsForLeader(connection) || (connection.session() == null && holdsConnects.getAsBoolean());
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class EditedServer extends ClassLoader {
     /** The modules of a server, each after those that it uses. */
     private static final List<String> SERVER = List.of(
+            "session",
             "tree",
             "integrity",
             "persistence",

@@ -323,6 +323,18 @@ public enum Mutant {
     /** A client learns that an operator has closed its session while its ephemeral znodes still exist. */
     EXPIRY_REPORTED_BEFORE_THE_CLOSE,
 
+    // The session secret.
+    /** A member accepts the public password of any session. */
+    PUBLIC_PASSWORD_OPENS_A_PROTECTED_SESSION,
+    /** The switch to the secret does not wait for ZooKeeper members. */
+    SECRET_IGNORES_LEGACY_MEMBERS,
+    /** A new leader ignores the secret that the members have. */
+    NEW_LEADER_GENERATES_ANOTHER_SECRET,
+    /** A wiped member refuses a password before it has fetched the secret. */
+    MEMBER_WITHOUT_THE_SECRET_REPORTS_AN_EXPIRY,
+    /** Connected clients keep their secret passwords although all members accept public ones. */
+    ROLLBACK_KEEPS_CLIENTS_CONNECTED,
+
     // Edited lines and forks.
     /** Edited lines need only their own quorum. */
     EDIT_WITHOUT_THE_OLD_QUORUM,
