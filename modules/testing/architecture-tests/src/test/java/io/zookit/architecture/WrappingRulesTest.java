@@ -63,9 +63,9 @@ class WrappingRulesTest {
                         .anyMatch(field -> field.getRawType().equals(contract));
     }
 
-    /** This sink inspects each znode, so the storage must decode blocks for it. */
+    /** These sinks inspect each znode, so the storage must decode blocks for them. */
     private static boolean declinesBlocks(JavaClass type, JavaMethod method) {
-        return type.getSimpleName().equals("AclRecordingSink")
+        return type.getName().matches(".*\\.(AclRecordingSink|CheckedSnapshot\\$1)")
                 && List.of("acceptsBlocks", "block").contains(method.getName());
     }
 
