@@ -228,7 +228,10 @@ class AssembleIT {
         Path production = Files.writeString(kit.directory().resolve("conf/zoo.cfg"), "production");
         Files.writeString(production.resolveSibling("server.keytab"), "secret");
         ZooCfg.write(directory.resolve("conf"), 2181, "plugin.storage=memory", "plugin.auth=world");
-        Files.write(directory.resolve("my.list"), SMALL);
+        Files.writeString(directory.resolve("my.list"), String.join("\n", SMALL) + "\n-tools\n");
+        // The user's log encoder needs this jar, with or without the tools.
+        String addedJar = "lib/jackson-core-2.15.2.jar";
+        new ZipOutputStream(Files.newOutputStream(kit.directory().resolve(addedJar))).close();
 
         ToolRun.of(
                         directory,
@@ -238,6 +241,11 @@ class AssembleIT {
 
         assertEquals("production", Files.readString(production));
         assertFalse(Files.exists(directory.resolve("made/conf/server.keytab")));
+        assertEquals(
+                List.of(directory.resolve("made").resolve(addedJar)),
+                Distribution.list(directory.resolve("made/lib")).stream()
+                        .filter(jar -> jar.toString().contains("/jackson-"))
+                        .toList());
         assertFalse(Files.isSymbolicLink(directory.resolve("made/plugins/storage-memory")));
         for (Path standard : Distribution.list(Distribution.built().directory().resolve("conf"))) {
             assertTrue(

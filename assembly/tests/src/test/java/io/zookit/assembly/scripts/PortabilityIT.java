@@ -151,10 +151,15 @@ class PortabilityIT {
                         .toURI()),
                 kit.lib().resolve("zookeeper.jar"));
 
-        // Older versions of bundled libraries, one of which sorts last as text, and names that are invalid for a
-        // module.
-        for (String name :
-                List.of("slf4j-api-1.7.36", "slf4j-api-2.0.9", "jline-3.25.1", "kafka_2.13-3.9.0", "native-1.0")) {
+        // Older versions of bundled libraries, one of which sorts last as text, an incompatible newer one, and names
+        // that are invalid for a module.
+        for (String name : List.of(
+                "slf4j-api-1.7.36",
+                "slf4j-api-2.0.9",
+                "jline-3.25.1",
+                "jackson-core-3.0.0",
+                "kafka_2.13-3.9.0",
+                "native-1.0")) {
             new JarOutputStream(Files.newOutputStream(kit.lib().resolve(name + ".jar")), new Manifest()).close();
         }
         for (String start : List.of(
@@ -162,7 +167,7 @@ class PortabilityIT {
                 ". kit/bin/zkEnv.sh; exec $JAVA -cp \"$CLASSPATH\" org.apache.zookeeper.server.quorum.QuorumPeerMain kit/conf/zoo.cfg")) {
             try (Running server = Running.start(directory, Map.of(), List.of("bash", "-c", start))) {
                 server.awaitLine(Member.READY);
-                run("kit/bin/zkCli.sh ls /").expect(0);
+                run("kit/bin/zkCli.sh cp / file:export.jsonl").expect(0);
             }
         }
         run("cd kit/bin; ./zkServer.sh version; ./zkTool.sh plugin list; ./zkGateway.sh --help; ./zkFolders.sh has-data a a")
