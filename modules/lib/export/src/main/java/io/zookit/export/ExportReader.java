@@ -43,7 +43,8 @@ public final class ExportReader {
     public ExportReader(ByteSource source, long lineBytesMax, long indexBytesMax) {
         this.source = source;
         this.lineBytesMax = lineBytesMax;
-        this.legacyFormat = lines().takeWhile(Line::isBlankOrComment)
+        // Sorting moves the header of an earlier format away from the first line.
+        this.legacyFormat = lines().takeWhile(line -> !JsonRecord.isObject(line))
                 .flatMap(line -> LegacyFormat.ofHeader(line).stream())
                 .findFirst();
         HierarchyCheck hierarchy = scan();

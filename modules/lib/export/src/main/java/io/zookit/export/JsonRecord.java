@@ -33,7 +33,7 @@ final class JsonRecord {
     /** @throws ExportException if the line is malformed */
     JsonRecord(Line line) {
         this.line = line;
-        if (!line.text().stripLeading().startsWith("{")) {
+        if (!isObject(line)) {
             throw invalid("is not a record of an export: " + ONE_OBJECT);
         }
         try (JsonParser json = JsonFormat.JSON.createParser(line.text())) {
@@ -53,6 +53,11 @@ final class JsonRecord {
         if (closing && path != null) {
             throw invalid("has both \"path\" and the closing record's field \"zookit\"");
         }
+    }
+
+    /** Returns whether a line starts like a JSON object. */
+    static boolean isObject(Line line) {
+        return line.text().stripLeading().startsWith("{");
     }
 
     private String describe(JsonProcessingException malformed) {
@@ -151,7 +156,10 @@ final class JsonRecord {
         if (path == null) {
             throw invalid("has neither \"path\" nor the closing record's field \"zookit\"");
         }
-        if (dataFields != 1) {
+        if (dataFields > 1) {
+            throw invalid("has both \"data\" and \"dataBase64\"; remove one of them");
+        }
+        if (dataFields == 0) {
             throw invalid("needs either \"data\" or \"dataBase64\"; a znode without data has \"data\":null");
         }
         return new SubtreeEntry(path, data, acl, counter);

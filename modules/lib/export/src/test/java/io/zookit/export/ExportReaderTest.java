@@ -149,7 +149,7 @@ class ExportReaderTest {
         Map.ofEntries(
                         Map.entry("{'path':'/a','Data':'x'}", "has the unknown field \"Data\""),
                         Map.entry("{'path':'/a'}", "needs either"),
-                        Map.entry("{'path':'/a','data':'','dataBase64':''}", "needs either"),
+                        Map.entry("{'path':'/a','data':'','dataBase64':''}", "has both"),
                         Map.entry("{'data':'x'}", "has neither \"path\""),
                         Map.entry("{'path':'/a','data':30}", "needs a string"),
                         Map.entry("{'path':'/a','data':'\\ud800'}", "has half of a surrogate pair"),
@@ -184,6 +184,8 @@ class ExportReaderTest {
             assertEquals(Acl.OPEN_UNSAFE, entries.next().acl());
             assertArrayEquals("top".getBytes(UTF_8), entries.next().data());
             assertEquals(List.of("/", "/a\\"), paths(file));
+            assertEquals(
+                    paths(file), paths(String.join("\n", file.lines().sorted().toList()) + "\n"));
             assertRefused("line 3 does not end with a line break", file.substring(0, file.length() - 3));
         }
     }
