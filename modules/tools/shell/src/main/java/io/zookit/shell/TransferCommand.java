@@ -49,7 +49,7 @@ abstract class TransferCommand extends ExtendedCommand {
     /**
      * Counts the differences.
      *
-     * @throws CommandException if an ACL cannot be written to the target
+     * @throws CommandException if an ACL or a value cannot be written to the target
      */
     Map<Kind, Integer> count(Subtree from, Subtree to) {
         Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
@@ -59,13 +59,17 @@ abstract class TransferCommand extends ExtendedCommand {
         Optional<AclCheck> acls = !withoutAcl && to instanceof ClusterSubtree cluster
                 ? Optional.of(new AclCheck(from, cluster))
                 : Optional.empty();
+        Optional<SizeCheck> sizes =
+                to instanceof ClusterSubtree cluster ? Optional.of(new SizeCheck(from, cluster)) : Optional.empty();
         compare(from, to, (kind, entry) -> {
             counts.merge(kind, 1, Integer::sum);
             if (kind != Kind.DELETE) {
                 acls.ifPresent(check -> check.add(entry));
+                sizes.ifPresent(check -> check.add(entry));
             }
         });
         acls.ifPresent(AclCheck::flush);
+        sizes.ifPresent(SizeCheck::finish);
         return counts;
     }
 

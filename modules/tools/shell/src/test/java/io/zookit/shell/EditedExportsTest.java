@@ -284,6 +284,23 @@ class EditedExportsTest {
     }
 
     @Test
+    void aValueThatIsTooLargeIsRefusedBeforeTheFirstWrite() throws IOException {
+        Path file = directory.resolve("export.jsonl");
+        List<String> command = List.of("mirror", "--no-acl", "file:" + file, "/to");
+        String start = "{\"path\":\"/\",\"data\":null}\n{\"path\":\"/a\",\"data\":\"";
+        String end = "\"}\n{\"zookit\":\"end of export\"}\n";
+
+        Files.writeString(file, start + "x".repeat(1_200_000) + end);
+        assertEquals(Main.EXIT_FAILED, shell.execute(command));
+        assertTrue(output.toString(UTF_8).contains(": line 2 has 1200000 bytes"), output::toString);
+        assertEquals(List.of("zookeeper"), znodes.children("/"));
+
+        Files.writeString(file, start + "x".repeat(1_000_000) + end);
+        assertEquals(Main.EXIT_DONE, shell.execute(command));
+        assertEquals(List.of("a"), znodes.children("/to"));
+    }
+
+    @Test
     void aFileThatIsTruncatedDuringTheConfirmationDeletesNothing() throws IOException {
         Path file = directory.resolve("export.jsonl");
         znodes.createWithParents("/app/a", null, CreateMode.PERSISTENT);
