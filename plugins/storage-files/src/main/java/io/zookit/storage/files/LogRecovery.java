@@ -86,10 +86,21 @@ final class LogRecovery {
         try (DiskFile file = disk.open(newest.path(), DiskCalls.Access.READ)) {
             long recorded = LogEnd.syncedOffset(file);
             long start = recorded != 0 ? recorded : new LogCursor(file, newest, lastZxid - APACHE_BATCH_MAX).offset();
-            return start < newest.end() ? new UnsyncedTail(newest.path(), start, newest.end()) : null;
+            if (start >= newest.end()) {
+                return null;
+            }
+            // The recorded offset has no checksum.
+            return new UnsyncedTail(
+                    newest.path(), startsEntry(file, newest, start) ? start : LogFormat.HEADER_BYTES, newest.end());
         } catch (IOException e) {
             throw DiskFailure.ofRead("read", newest.path(), e);
         }
+    }
+
+    private static boolean startsEntry(DiskFile file, LogFile log, long offset) {
+        LogCursor cursor = new LogCursor(file, log);
+        cursor.seek(offset);
+        return offset >= LogFormat.HEADER_BYTES && cursor.next(log.end()) == LogCursor.Step.ENTRY;
     }
 
     /** Makes the {@linkplain Found#unsynced last entries} of the newest file durable, and only then records them as synced. */

@@ -136,6 +136,24 @@ final class FilesStorageTest {
         }
     }
 
+    @Test
+    void aCorruptSyncedOffsetBeforeTheEndDoesNotPreventWrites() throws IOException {
+        for (long offset : new long[] {-1, 3, LogFormat.HEADER_BYTES + 5}) {
+            SimulatedDisk damaged = new SimulatedDisk();
+            try (FilesStorage storage = Storages.openOn(damaged)) {
+                write(storage, 1, 4);
+            }
+            try (DiskFile file = damaged.open(Storages.logFile(1), DiskCalls.Access.WRITE)) {
+                file.write(LogRecovery.syncedOffset(offset), LogFormat.SYNCED_OFFSET_AT);
+                file.force();
+            }
+            try (FilesStorage storage = Storages.openOn(damaged)) {
+                write(storage, 5, 5);
+                assertEquals(5, recordCount(storage), "offset " + offset);
+            }
+        }
+    }
+
     /** Apache ZooKeeper's files do not record how far they were synced. */
     @Test
     void holeBeforeAValidEntryIsCorruptionInAnApacheFile() {
