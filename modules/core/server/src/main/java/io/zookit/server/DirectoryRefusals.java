@@ -73,10 +73,15 @@ record DirectoryRefusals(
     /** @param finding see {@link io.zookit.storage.LostLog#ofApache} */
     DataDirectoryException ofLostApacheLog(String finding) {
         boolean hasState = inventory.foldersOf(StoredData.FILES).stream().anyMatch(folder -> folder.newestName() > 0);
+        String file = BasicKey.CONFIG_FILE.text(config).orElse("PATH/zoo.cfg");
         return new DataDirectoryException(finding + ". Mount the volume of the log, or correct dataLogDir. "
+                + (IntegritySettings.of(config).members() > 1
+                        ? "If the log is lost, run zkTool.sh resync " + file
+                                + " to copy the data of the other members. "
+                        : "")
                 + (hasState
-                        ? "If you have restored only the snapshots, accept them with: zkTool.sh salvage "
-                                + BasicKey.CONFIG_FILE.text(config).orElse("PATH/zoo.cfg") + " --restored"
+                        ? "If you have restored only the snapshots, accept them with: zkTool.sh salvage " + file
+                                + " --restored"
                         : "To start without data, delete snapshot.0."));
     }
 

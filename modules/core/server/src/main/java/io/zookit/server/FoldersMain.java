@@ -7,6 +7,7 @@ import io.zookit.server.repair.DataReset;
 import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.InstalledStorages;
+import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
@@ -61,15 +62,25 @@ final class FoldersMain {
             }
             case "log-directory" ->
                 System.out.println(hasLogInDataDir() ? BasicKey.DATA_DIR.key() : BasicKey.DATA_LOG_DIR.key());
-            case "restore-log" -> {
-                Config selected = StorageResolver.resolveAnyOwner(config);
-                DirectoryState state = DirectoryState.read(selected);
-                if (config.dataDirAutocreate()
-                        && (state instanceof DirectoryState.LogLost || state instanceof DirectoryState.LegacyPair)) {
-                    new LostLog(selected).createDirectory();
-                }
-            }
+            case "restore-log" -> restoreLog();
             default -> throw new IllegalArgumentException("unknown command " + command);
+        }
+    }
+
+    /** Makes the next startup treat a missing log as damage, which a member repairs. */
+    private void restoreLog() throws IOException {
+        if (!config.dataDirAutocreate()) {
+            return;
+        }
+        Config selected = StorageResolver.resolveAnyOwner(config);
+        LostLog log = new LostLog(selected);
+        if (IntegritySettings.of(selected).members() > 1
+                && DirectoryState.read(selected) instanceof DirectoryState.Live) {
+            log.recordLogOfApache();
+        }
+        DirectoryState state = DirectoryState.read(selected);
+        if (state instanceof DirectoryState.LogLost || state instanceof DirectoryState.LegacyPair) {
+            log.createDirectory();
         }
     }
 

@@ -106,7 +106,10 @@ public final class LostLog {
             return Optional.empty();
         }
         FolderContent data = FolderContent.of(config.dataDir().resolve(StoredData.APACHE_FOLDER));
-        if (!data.hasData() || data.hasLog() || data.hasValues()) {
+        if (!data.hasData()
+                || data.hasLog()
+                || data.hasValues()
+                || recordedDirectory().isPresent()) {
             return Optional.empty();
         }
         FolderContent log = FolderContent.of(config.dataLogDir().resolve(StoredData.APACHE_FOLDER));
@@ -131,6 +134,15 @@ public final class LostLog {
                 ? Optional.of(data.path() + " has the snapshots of a ZooKeeper server, but " + config.dataLogDir()
                         + " has no transaction log, so any writes after the newest snapshot are missing")
                 : Optional.empty();
+    }
+
+    /** Records that {@linkplain #ofApache ZooKeeper's missing log} was in {@code dataLogDir}, so that it counts as {@linkplain #isLost lost}. */
+    public void recordLogOfApache() throws IOException {
+        if (ofApache().isPresent()) {
+            Directories.create(config.dataLogDir());
+            Directories.replaceFile(
+                    dataFolder(), MARKER, config.dataLogDir().toRealPath().toString());
+        }
     }
 
     /**

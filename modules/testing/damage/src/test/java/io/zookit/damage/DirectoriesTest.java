@@ -21,6 +21,7 @@ import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageProvider;
 import io.zookit.spi.transport.TransportException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.LostLog;
 import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
@@ -403,6 +404,28 @@ class DirectoriesTest {
         assertStartupRefused(server, NO_LOG);
         server.tool("salvage", "--restored", "--yes").expect(0, "Start the server");
         verifyAndWrite(server);
+    }
+
+    @Test
+    void aMemberRepairsTheLostLogOfZooKeeperOnceItIsRecorded() throws IOException {
+        try (Ensemble ensemble = new Ensemble(directory, Layout.FILES, 3)) {
+            ensemble.start(1, 2, 3);
+            Server member = ensemble.server(1);
+            for (int snapshots = 0; snapshots < 2; snapshots++) {
+                znodes.write(member, 3);
+                member.takeSnapshot();
+            }
+            znodes.write(member, 3);
+            member.stop();
+            deleteFilesExcept(member, "snapshot\\..*|.*Epoch");
+            Files.delete(member.dataDir.resolve(StorageOwnership.FILE));
+            member.tool("check-config").expect(2, "zkTool.sh resync");
+
+            new LostLog(member.config()).recordLogOfApache();
+            ensemble.start(1);
+            assertTrue(member.servesZnodes(znodes.count()));
+            assertEquals(1, member.setAside().size());
+        }
     }
 
     @Test
