@@ -449,6 +449,22 @@ class DirectoriesTest {
     }
 
     @Test
+    void aConvertedSnapshotGivesNoAccessToOtherUsers() throws IOException {
+        Server server = new Server(directory, Layout.BLOCKS).set("storage.mapdb.snapshotFormat", null);
+        try (server) {
+            znodes.write(server.start(), 3);
+            server.takeSnapshot();
+        }
+        Path snapshot = Directories.list(MapdbLayout.inside(server.dataDir)).stream()
+                .filter(file -> file.getFileName().toString().startsWith("snapshot."))
+                .findAny()
+                .orElseThrow();
+        Files.setPosixFilePermissions(snapshot, PosixFilePermissions.fromString("rw-r--r--"));
+        server.tool("convert", "--snapshot-format=table").expect(0, "znodes");
+        assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot)));
+    }
+
+    @Test
     void aCommandRejectsALocationThatDoesNotExist() {
         for (String command : List.of("verify", "summary")) {
             ToolRun.of(command, directory.resolve("nightly.zkb")).expect(2, "nightly.zkb does not exist");

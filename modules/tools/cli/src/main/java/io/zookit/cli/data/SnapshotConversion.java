@@ -25,7 +25,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Rewrites the snapshots of a {@code mapdb} storage in another format, and keeps the log. Each copy is read back and
@@ -106,7 +109,9 @@ record SnapshotConversion(ToolContext context, DataLocation place, String format
         // The retention of the history depends on the time of a snapshot.
         Files.setLastModifiedTime(copy, Files.getLastModifiedTime(original));
         if (original.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(original));
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(original);
+            permissions.retainAll(PosixFilePermissions.fromString("rw-rw----"));
+            Files.setPosixFilePermissions(copy, permissions);
         }
         // Closing the storage restores the owner too, but an interrupted command does not get there.
         FileOwner.of(original).ifPresent(owner -> owner.take(copy));
