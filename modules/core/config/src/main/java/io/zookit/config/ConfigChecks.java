@@ -138,7 +138,7 @@ final class ConfigChecks {
         } else if (!hasPortInServerLines || lacksOwnPort) {
             String consequence = config.mode() == Mode.QUORUM
                     ? "this member serves no clients"
-                    : "the server uses a different free port at each startup";
+                    : "the server uses a free port of the loopback address";
             problems.add(Problem.warning("clientPort is not set: " + consequence + ". Add clientPort=2181."));
         }
     }

@@ -174,7 +174,7 @@ class ConfigTest {
     @Test
     void aServerWithoutPortIsNoticed() {
         assertOnlyWarning(
-                "clientPort is not set: the server uses a different free port at each startup. Add clientPort=2181.",
+                "clientPort is not set: the server uses a free port of the loopback address. Add clientPort=2181.",
                 parse("dataDir=/data").problems());
         assertOnlyError(
                 "zoo.cfg:2 clientPortAddress=::1: has no port. Add clientPort=2181.",

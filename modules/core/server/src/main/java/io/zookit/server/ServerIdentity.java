@@ -33,8 +33,10 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
                         config.secureClientPort().getAsInt()))
                 : Optional.empty();
         if (config.mode() != Mode.QUORUM) {
-            InetSocketAddress clients =
-                    address(config.clientPortAddress(), config.clientPort().orElse(0));
+            // A port that nobody has chosen must not be reachable from other machines.
+            InetSocketAddress clients = config.clientPort().isPresent()
+                    ? address(config.clientPortAddress(), config.clientPort().getAsInt())
+                    : resolved("127.0.0.1", 0);
             return new ServerIdentity(
                     STANDALONE_SERVER_ID,
                     unless(secure.isPresent() && config.clientPort().isEmpty(), clients),

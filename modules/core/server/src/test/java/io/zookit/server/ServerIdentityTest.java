@@ -49,6 +49,13 @@ class ServerIdentityTest {
         assertTrue(config.problems().toString().contains("this member serves no clients"), config.problems()::toString);
     }
 
+    @Test
+    void aFileWithoutAClientPortExposesNoStandaloneServer() {
+        Config config = Config.parse("zoo.cfg", "dataDir=" + directory, Map.of());
+        ServerIdentity identity = ServerIdentity.of(config.withServerId());
+        assertEquals(Optional.of(new InetSocketAddress("127.0.0.1", 0)), identity.clients());
+    }
+
     private Config buildThenWriteMyid(String clientFields) throws IOException {
         Config.Builder builder = Config.builder().dataDir(directory);
         for (int id = 1; id <= 3; id++) {
