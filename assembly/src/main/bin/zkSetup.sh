@@ -475,6 +475,8 @@ revoke() {
   [ -n "$changed" ] || fail 1 "No certificate was revoked."
   write_revocation_lists
   echo "To issue a new key, run: zkSetup.sh renew NAME --dir $directory"
+  [[ " $* " != *[\ /]server-[0-9]* ]] ||
+    echo "The list disconnects a revoked member. To keep it in the ensemble, install its new key and certificate first."
   echo "Next, copy the ca.crl of each directory to its host. Members and clients load it without a restart."
   echo "A gateway needs it too, beside each of its trust stores."
 }
