@@ -101,15 +101,18 @@ public final class EnsemblePasswords implements SessionPasswords {
         return Optional.ofNullable(file == null ? generated : file).flatMap(signer -> signer.sign(message));
     }
 
-    /** Omits the generated secret, on which the members agree by themselves. */
+    /**
+     * Omits the generated secret, on which the members agree by themselves. {@link SecretUse#REQUIRE} also lists the public passwords, because it
+     * agrees with {@link SecretUse#ACCEPT}: such a member then issues those of the file.
+     */
     @Override
     public List<String> fingerprints() {
-        if (file == null || use == SecretUse.REQUIRE) {
-            return (file == null ? compatible : file).fingerprints();
+        if (file == null) {
+            return compatible.fingerprints();
         }
-        return (use == SecretUse.ISSUE
-                        ? SessionPasswords.mixed(file, compatible)
-                        : SessionPasswords.mixed(compatible, file))
+        return (use == SecretUse.ACCEPT
+                        ? SessionPasswords.mixed(compatible, file)
+                        : SessionPasswords.mixed(file, compatible))
                 .fingerprints();
     }
 

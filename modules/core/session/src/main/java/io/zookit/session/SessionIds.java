@@ -4,8 +4,8 @@ package io.zookit.session;
  * Generates session ids in ZooKeeper's format: the server id in the high byte, then the startup time, then a counter.
  * This keeps ids unique across servers and across restarts of one server.
  *
- * <p>A <em>tag</em> replaces the high byte of the time, and marks a session that an {@link EnsembleSecret} protects. ZooKeeper's own ids have such a
- * byte only if their server started in the years 2007 to 2009 or 2041 to 2044.
+ * <p>A <em>tag</em> replaces the high byte of the time, and marks a session that an {@link EnsembleSecret} protects. ZooKeeper takes the time from the
+ * machine's uptime, so its ids have such a byte only after 11 to 13 years without a reboot. The date has one in the years 2050 to 2052.
  *
  * <p>Not thread-safe.
  */
@@ -18,7 +18,7 @@ public final class SessionIds {
 
     private static final long SERVER_SHIFT = 56;
     private static final int TAG_SHIFT = 48;
-    private static final int FIRST_TAG_BYTE = 0x10;
+    private static final int FIRST_TAG_BYTE = 0x50;
 
     private final long serverByte;
     private long next;

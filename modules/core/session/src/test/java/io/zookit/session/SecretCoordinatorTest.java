@@ -257,14 +257,24 @@ class SecretCoordinatorTest {
             runLegacy(legacy);
             restartAll(use, FILE);
             pass(STABLE_MILLIS);
-            assertEquals(legacy.fingerprints(), members.getOrDefault(1L, PUBLIC).fingerprints());
+            List<String> own = members.getOrDefault(1L, PUBLIC).fingerprints();
+            assertEquals(
+                    legacy.fingerprints(), own.subList(0, legacy.fingerprints().size()));
         }
         assertEquals(0, generatedKeys);
     }
 
     @Test
+    void membersAgreeOnTheirFileWhileTheyPrepareARollback() {
+        List<String> before = new EnsemblePasswords(SecretUse.REQUIRE, FILE, null, leader).fingerprints();
+        List<String> after = new EnsemblePasswords(SecretUse.ACCEPT, FILE, null, leader).fingerprints();
+        assertEquals(Set.copyOf(before), Set.copyOf(after));
+        assertFalse(PUBLIC.fingerprints().contains(before.get(0)), "a member without the file differs");
+    }
+
+    @Test
     void onlyIdsThatWereGivenATagHaveOne() {
-        assertEquals(SessionIds.NO_TAG, SessionIds.tagOf(new SessionIds(1, 0x11L << 32).next()));
+        assertEquals(SessionIds.NO_TAG, SessionIds.tagOf(new SessionIds(1, 0x51L << 32).next()));
         long id = new SessionIds(255, 1_800_000_000_000L).next(15);
         assertEquals(15, SessionIds.tagOf(id));
         assertEquals(255, id >>> 56);

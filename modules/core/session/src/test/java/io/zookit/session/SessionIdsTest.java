@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,14 @@ class SessionIdsTest {
     void onlyTheLowBitsOfServerAndTimeCount() {
         assertEquals(0x2a00_0000_0001_0000L, new SessionIds(0x12a, 0xff00_0000_0001L).next());
         assertEquals(0xfeff_ffff_ffff_0000L, new SessionIds(254, -1).next());
+    }
+
+    @Test
+    void theIdsOfZooKeeperHaveNoTagWithinTenYearsOfUptime() {
+        for (int days = 0; days < 3_653; days++) {
+            long id = (1L << 56) | (Duration.ofDays(days).toMillis() << 16);
+            assertEquals(SessionIds.NO_TAG, SessionIds.tagOf(id), days + " days");
+        }
     }
 
     @Test
