@@ -9,6 +9,7 @@ import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.EnsembleSecret;
 import io.zookit.session.SecretCoordinator.Decision;
 import io.zookit.session.SecretCoordinator.Report;
+import io.zookit.session.SecretUse;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.status.PasswordStatus;
@@ -60,7 +61,8 @@ public final class SecretDistribution implements TimedTask {
         this.stored = stored;
         this.rollback = rollback;
         leader = new SecretLeader(server, channel, attributes, membership, passwords.coordinator());
-        founder = server.state().tree().lastZxid() == 0;
+        founder =
+                passwords.use() == SecretUse.GENERATED && server.state().tree().lastZxid() == 0;
         attributes.put(SecretMessages.USE_ATTRIBUTE, passwords.use().name());
         attributes.onReports(this::onReports);
     }
@@ -137,14 +139,14 @@ public final class SecretDistribution implements TimedTask {
         } else if (after.stage() == EnsembleSecret.Stage.STANDBY && wasActive) {
             LOG.warn(
                     "A member runs Apache ZooKeeper or Zookit 1.x, so new sessions get public passwords. Earlier sessions expire if they"
-                            + " reconnect to it. To keep them, restart the other members with session.secretUse=accept");
+                            + " reconnect to it. To keep them, upgrade or remove that member. Before it returns, restart one member at a time with session.secretUse=accept");
         }
     }
 
     private void updateHold() {
-        boolean mayBeSwitching = founder && passwords.secret() == null && requestsInFlight > 0;
+        boolean mayBeSwitching = founder && (pending || (passwords.secret() == null && requestsInFlight > 0));
         boolean wasUndecided = undecided;
-        undecided = !passwords.isInformed() || pending || mayBeSwitching;
+        undecided = !passwords.isInformed() || mayBeSwitching;
         if (!undecided) {
             holdEndMillis = Long.MAX_VALUE;
         } else if (!wasUndecided) {
