@@ -181,7 +181,7 @@ class BlockingPluginsTest {
         }
     }
 
-    /** An in-memory storage whose log syncs are slow. */
+    /** An in-memory storage whose log syncs are slow, except for the one at startup. */
     private final class SlowStorageProvider implements StorageProvider {
         private final StorageProvider memory = ServiceLoader.load(StorageProvider.class).stream()
                 .map(ServiceLoader.Provider::get)
@@ -190,6 +190,7 @@ class BlockingPluginsTest {
                 .orElseThrow();
 
         private final String blockedMethod;
+        private volatile boolean hasAppended;
 
         SlowStorageProvider(String blockedMethod) {
             this.blockedMethod = blockedMethod;
@@ -208,7 +209,11 @@ class BlockingPluginsTest {
         private <T> T slowed(Class<T> type, T delegate) {
             return type.cast(
                     Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                        pauseIn(method.getName(), blockedMethod);
+                        if (method.getName().equals("append")) {
+                            hasAppended = true;
+                        } else if (hasAppended) {
+                            pauseIn(method.getName(), blockedMethod);
+                        }
                         try {
                             Object result = method.invoke(delegate, arguments);
                             return result instanceof TransactionLog log ? slowed(TransactionLog.class, log) : result;
