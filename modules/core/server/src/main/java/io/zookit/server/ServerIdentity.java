@@ -33,7 +33,7 @@ record ServerIdentity(long serverId, Optional<InetSocketAddress> clients, Option
                         config.secureClientPort().getAsInt()))
                 : Optional.empty();
         if (config.mode() != Mode.QUORUM) {
-            // A port that nobody has chosen must not be reachable from other machines.
+            // Without a configured port, the server listens only on the loopback address.
             InetSocketAddress clients = config.clientPort().isPresent()
                     ? address(config.clientPortAddress(), config.clientPort().getAsInt())
                     : resolved("127.0.0.1", 0);
