@@ -176,11 +176,11 @@ class LayoutIT {
                         .toList());
     }
 
-    /** The client's TLS and SASL libraries are exempt, because the server does not load them from lib. */
+    /** The tools' libraries for TLS, SASL and exports are exempt, because the server does not load them from lib. */
     @Test
     void pluginsDoNotDuplicateServerLibraries() {
         Set<String> server = new HashSet<>(modulesIn(distribution.lib()).keySet());
-        server.removeAll(Set.of("io.zookit.sasl", "io.zookit.tls"));
+        server.removeAll(Set.of("io.zookit.sasl", "io.zookit.tls", "io.zookit.export", "com.fasterxml.jackson.core"));
         for (Path plugin : Distribution.list(distribution.plugins())) {
             Set<String> twice = new HashSet<>(modulesIn(plugin).keySet());
             twice.retainAll(server);
