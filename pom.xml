@@ -48,9 +48,6 @@
         <module>modules/core/integrity</module>
         <module>modules/core/persistence</module>
         <module>modules/core/monitoring</module>
-        <module>modules/core/member</module>
-        <module>modules/core/operator</module>
-        <module>modules/core/node</module>
         <module>modules/additions/session-moves</module>
         <module>modules/additions/diagnostics</module>
         <module>modules/additions/history</module>
@@ -470,21 +467,6 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-pipeline</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
-                <artifactId>zookit-member</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
-                <artifactId>zookit-operator</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
-                <artifactId>zookit-node</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -21,7 +21,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-operator</artifactId>
+            <artifactId>zookit-pipeline</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

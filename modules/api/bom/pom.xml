@@ -119,21 +119,6 @@
             </dependency>
             <dependency>
                 <groupId>io.zookit</groupId>
-                <artifactId>zookit-member</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
-                <artifactId>zookit-operator</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
-                <artifactId>zookit-node</artifactId>
-                <version>${project.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>io.zookit</groupId>
                 <artifactId>zookit-session-moves</artifactId>
                 <version>${project.version}</version>
             </dependency>

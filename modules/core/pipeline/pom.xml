@@ -12,7 +12,7 @@
 
     <artifactId>zookit-pipeline</artifactId>
     <name>Zookit modules: pipeline</name>
-    <description>The request processing stages and the ring buffers between them.</description>
+    <description>The request processor chain of a standalone server and of an ensemble member.</description>
 
     <dependencies>
         <dependency>

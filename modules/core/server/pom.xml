@@ -17,7 +17,7 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-node</artifactId>
+            <artifactId>zookit-pipeline</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

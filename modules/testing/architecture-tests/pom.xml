@@ -265,27 +265,6 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-member</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-operator</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
-            <artifactId>zookit-node</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.zookit</groupId>
             <artifactId>zookit-session-moves</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

@@ -23,7 +23,7 @@
     <dependencies>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-node</artifactId>
+            <artifactId>zookit-pipeline</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

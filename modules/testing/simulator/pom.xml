@@ -41,7 +41,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-node</artifactId>
+            <artifactId>zookit-pipeline</artifactId>
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>

@@ -3,7 +3,7 @@
  * rate or the number of paths.
  */
 module io.zookit.diagnostics {
-    requires transitive io.zookit.operator;
+    requires transitive io.zookit.pipeline;
     requires org.slf4j;
     requires static org.jspecify;
 

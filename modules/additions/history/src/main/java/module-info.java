@@ -6,7 +6,7 @@
  */
 module io.zookit.history {
     requires transitive io.zookit.spi;
-    requires transitive io.zookit.operator;
+    requires transitive io.zookit.pipeline;
     requires io.zookit.subtree;
     requires org.slf4j;
     requires static org.jspecify;

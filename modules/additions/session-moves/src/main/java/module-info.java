@@ -3,7 +3,7 @@
  * relay may arrive with writes that another member has forwarded. {@code RelayMoves} explains why a move is safe.
  */
 module io.zookit.moves {
-    requires transitive io.zookit.node;
+    requires transitive io.zookit.pipeline;
     requires static org.jspecify;
 
     exports io.zookit.moves;

@@ -1,5 +1,12 @@
-/** The request pipeline: a standalone server, from the connection of a client to its responses. */
-@SuppressWarnings("module") // The modules that attach to the pipeline are compiled later.
+/**
+ * The request processor chain, from the connection of a client to its responses. The server process and the simulator both run it.
+ *
+ * <p>The package {@code pipeline} is a complete standalone server. {@code member} makes it the member of an ensemble, {@code operator} adds
+ * commands, queries, jobs and reloads, and {@code node} connects them. Each of the four uses only those before it.
+ */
+// The modules that use the exports are compiled later. The exported classes also have methods that only this module
+// calls.
+@SuppressWarnings({"module", "exports"})
 module io.zookit.pipeline {
     requires transitive io.zookit.spi;
     requires transitive io.zookit.jobs;
@@ -15,92 +22,57 @@ module io.zookit.pipeline {
     requires org.slf4j;
     requires static org.jspecify;
 
-    // Internal, for the modules that attach to the pipeline.
-    exports io.zookit.pipeline to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.auth to
+    exports io.zookit.member to
+            io.zookit.moves;
+    exports io.zookit.member.peer to
+            io.zookit.server;
+    exports io.zookit.member.secret to
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.member.session to
+            io.zookit.moves;
+    exports io.zookit.member.state to
             io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator;
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.node to
+            io.zookit.moves,
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.operator to
+            io.zookit.diagnostics,
+            io.zookit.history,
+            io.zookit.server,
+            io.zookit.simulator;
+    exports io.zookit.pipeline.auth to
+            io.zookit.moves;
     exports io.zookit.pipeline.connection to
             io.zookit.diagnostics,
-            io.zookit.member,
-            io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.cycle to
-            io.zookit.member;
+            io.zookit.moves;
     exports io.zookit.pipeline.limits to
-            io.zookit.node,
-            io.zookit.operator,
             io.zookit.server,
             io.zookit.simulator;
     exports io.zookit.pipeline.memory to
-            io.zookit.member,
             io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator,
             io.zookit.server,
             io.zookit.simulator;
-    exports io.zookit.pipeline.memory.monitor to
-            io.zookit.member,
-            io.zookit.operator;
     exports io.zookit.pipeline.session to
             io.zookit.diagnostics,
-            io.zookit.member,
-            io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator;
+            io.zookit.moves;
     exports io.zookit.pipeline.setup to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator,
             io.zookit.server,
             io.zookit.simulator;
-    exports io.zookit.pipeline.snapshot to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.stage.accept to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.stage.apply to
-            io.zookit.member,
-            io.zookit.operator;
-    exports io.zookit.pipeline.stage.commit to
-            io.zookit.member;
-    exports io.zookit.pipeline.stage.decode to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.stage.log to
-            io.zookit.member,
-            io.zookit.node,
-            io.zookit.operator;
-    exports io.zookit.pipeline.stage.prepare to
-            io.zookit.member;
-    exports io.zookit.pipeline.stage.propose to
-            io.zookit.member,
-            io.zookit.operator;
     exports io.zookit.pipeline.stage.reply to
-            io.zookit.member,
-            io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator;
+            io.zookit.moves;
     exports io.zookit.pipeline.state to
             io.zookit.diagnostics,
-            io.zookit.member,
-            io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator;
+            io.zookit.moves;
     exports io.zookit.pipeline.thread to
-            io.zookit.member,
             io.zookit.moves,
-            io.zookit.node,
-            io.zookit.operator,
             io.zookit.server,
             io.zookit.simulator;
+
+    uses io.zookit.node.SessionMoves.Provider;
+    uses io.zookit.operator.Diagnostics.Provider;
+    uses io.zookit.operator.HistoryJobs.Provider;
 }

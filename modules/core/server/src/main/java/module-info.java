@@ -5,7 +5,7 @@ module io.zookit.server {
     requires transitive io.zookit.kernel;
     requires io.zookit.integrity;
     requires transitive io.zookit.model;
-    requires io.zookit.node;
+    requires io.zookit.pipeline;
     requires io.zookit.session;
     requires io.zookit.spi;
     requires io.zookit.status;

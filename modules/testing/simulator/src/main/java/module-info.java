@@ -11,7 +11,7 @@ module io.zookit.simulator {
     requires io.zookit.ensemble;
     requires io.zookit.snapshot;
     requires io.zookit.zab;
-    requires io.zookit.node;
+    requires io.zookit.pipeline;
     requires io.zookit.spi;
     requires io.zookit.disk;
     requires io.zookit.tck;

@@ -67,6 +67,22 @@ class CodeRulesTest {
                 .check(CLASSES);
     }
 
+    /** Reason: a standalone server must be complete without the packages of ensembles and operators, which share its module. */
+    @Test
+    void thePackagesOfThePipelineModuleUseOnlyEarlierOnes() {
+        List<String> order =
+                List.of("io.zookit.pipeline..", "io.zookit.member..", "io.zookit.operator..", "io.zookit.node..");
+        for (int i = 1; i < order.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(order.subList(0, i).toArray(String[]::new))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage(order.get(i))
+                    .check(CLASSES);
+        }
+    }
+
     /** Reason: the simulator and log replay require that the same input yields the same state on every machine. */
     @Test
     void pureModulesUseNoImpureApi() {
@@ -365,6 +381,9 @@ class CodeRulesTest {
         for (SourceModule part : SOURCE_TREE.all()) {
             if (part.name().equals("launchers")) {
                 exported.addAll(part.descriptor().packages());
+            }
+            if (part.name().equals("pipeline")) {
+                exported.add("io.zookit.pipeline");
             }
             part.descriptor().exports().forEach(exports -> exported.add(exports.source()));
             part.descriptor().provides().forEach(provides -> providers.addAll(provides.providers()));

@@ -34,7 +34,7 @@ class LayoutRulesTest {
             Map.entry("jobs", Set.of()),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("export", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
-            Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.operator", "org.slf4j")),
+            Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.pipeline", "org.slf4j")),
             Map.entry("snapshot", Set.of("io.zookit.spi", "io.zookit.model")),
             Map.entry(
                     "http",
@@ -108,18 +108,15 @@ class LayoutRulesTest {
                             "io.zookit.session",
                             "com.lmax.disruptor",
                             "org.slf4j")),
-            Map.entry("member", Set.of("io.zookit.pipeline", "org.slf4j")),
-            Map.entry("operator", Set.of("io.zookit.member", "org.slf4j")),
-            Map.entry("node", Set.of("io.zookit.operator")),
-            Map.entry("session-moves", Set.of("io.zookit.node")),
-            Map.entry("diagnostics", Set.of("io.zookit.operator", "org.slf4j")),
+            Map.entry("session-moves", Set.of("io.zookit.pipeline")),
+            Map.entry("diagnostics", Set.of("io.zookit.pipeline", "org.slf4j")),
             Map.entry(
                     "server",
                     Set.of(
                             "io.zookit.storage",
                             "io.zookit.integrity",
                             "io.zookit.subtree",
-                            "io.zookit.node",
+                            "io.zookit.pipeline",
                             "io.zookit.status",
                             "io.zookit.wire",
                             "io.zookit.kernel",
@@ -142,7 +139,7 @@ class LayoutRulesTest {
                             "io.zookit.zab",
                             "io.zookit.ensemble",
                             "io.zookit.snapshot",
-                            "io.zookit.node",
+                            "io.zookit.pipeline",
                             "io.zookit.spi",
                             "io.zookit.disk",
                             "io.zookit.tck")),
@@ -344,8 +341,7 @@ class LayoutRulesTest {
      * Reason: a module has one public package. The SPI has one for each plugin kind, and plugins have none. The
      * launchers have none either, because exporting a package with Apache's name would prevent programs and plugins
      * from using Apache's client. Qualified exports are ignored. In zab, the types that the node shares with its driver
-     * must be below the node's package. The server modules use the internal packages of monitoring, pipeline and
-     * member.
+     * must be below the node's package. The server modules use the internal packages of monitoring and pipeline.
      */
     @Test
     void aModuleExportsOnePackageAndAPluginNone() {
@@ -358,7 +354,7 @@ class LayoutRulesTest {
             boolean mustExportNothing = part.plugin() || part.name().equals("launchers");
             boolean valid = mustExportNothing
                     ? exports == 0
-                    : Set.of("spi", "zab", "monitoring", "pipeline", "member").contains(part.name())
+                    : Set.of("spi", "zab", "monitoring", "pipeline").contains(part.name())
                             || exports == 1
                             || publicPackages == 1;
             if (!valid) {

@@ -8,7 +8,6 @@ import java.util.Map;
 /** The mutants that break availability, local sessions, read-only mode or ensembles with Apache members. */
 public final class AvailabilityMutants {
     private static final String ENSEMBLE = "ensemble";
-    private static final String MEMBER = "member";
     private static final String PIPELINE = "pipeline";
     private static final String ZAB = "zab";
 
@@ -18,7 +17,7 @@ public final class AvailabilityMutants {
                     new Edit("diagnostics", "ServerDiagnostics", "if (now)", "if (true)")),
             mutant(
                     Mutant.EXPIRY_REPORTED_BEFORE_THE_CLOSE,
-                    new Edit(MEMBER, "SessionOwners", "revoked != null && !revoked.isClosing()", "false")),
+                    new Edit(PIPELINE, "SessionOwners", "revoked != null && !revoked.isClosing()", "false")),
             mutant(Mutant.COMMIT_OVERTAKES_SYNC, new Edit(ZAB, "Leading", "syncs.releaseBefore(zxid);", "")),
             mutant(
                     Mutant.CUMULATIVE_COMMIT_TO_APACHE,
@@ -33,17 +32,17 @@ public final class AvailabilityMutants {
             mutant(
                     Mutant.REJECTED_REVALIDATION_OVERTAKES,
                     new Edit(
-                            MEMBER,
+                            PIPELINE,
                             "SessionOwners",
                             "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);",
                             "if (find(sessionId) == null) { server.ensemble().revalidated(learner, sessionId, false); return; }\n"
                                     + "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
-                    new Edit(MEMBER, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
+                    new Edit(PIPELINE, "SessionOwners", "accepted && !proposals.queue().isEmpty()", "false")),
             mutant(
                     Mutant.CLIENT_XID_FORWARDED_WITHOUT_FENCING,
-                    new Edit(MEMBER, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
+                    new Edit(PIPELINE, "ForwardedCxids", "role.fencesSessions() ? xid", "true ? xid")),
             mutant(
                     Mutant.APPLY_WAITS_FOR_THE_LOCAL_DISK,
                     new Edit(
@@ -63,7 +62,7 @@ public final class AvailabilityMutants {
                     new Edit(ZAB, "QuorumMonitor", "&& mayHaveSuccessor()", "")),
             mutant(
                     Mutant.CLIENTS_DISCONNECTED_IN_A_SHARED_OUTAGE,
-                    new Edit(MEMBER, "ConnectionRetention", "outageShared = shared;", "")),
+                    new Edit(PIPELINE, "ConnectionRetention", "outageShared = shared;", "")),
             mutant(
                     Mutant.LAGGING_MEMBER_DROPPED_AT_ONCE,
                     new Edit(ZAB, "FlowControl", "waitedMillis < clock.syncMillis()", "false")),
@@ -77,14 +76,14 @@ public final class AvailabilityMutants {
             mutant(
                     Mutant.ELECTION_ENDS_LOCAL_SESSIONS,
                     new Edit(
-                            MEMBER,
+                            PIPELINE,
                             "MemberSessions",
                             "tracker.end();",
                             "tracker.end(); endLocalSessions(any -> true);")),
             mutant(
                     Mutant.LONGER_TIMEOUT_NOT_LOGGED,
                     new Edit(
-                            MEMBER,
+                            PIPELINE,
                             "SessionOwners",
                             "timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()",
                             "false")),
@@ -97,7 +96,8 @@ public final class AvailabilityMutants {
                             "ClientConnection connection = java.util.Objects.requireNonNull(barrier.connection());")),
             mutant(
                     Mutant.READ_ONLY_MODE_ACCEPTS_ANY_CLIENT,
-                    new Edit(MEMBER, "MemberSessions", "role.readsOnly() && request.readOnly()", "role.readsOnly()")));
+                    new Edit(
+                            PIPELINE, "MemberSessions", "role.readsOnly() && request.readOnly()", "role.readsOnly()")));
 
     private AvailabilityMutants() {}
 

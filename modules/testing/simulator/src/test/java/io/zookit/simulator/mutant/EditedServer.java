@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Modules that do not depend on the edited one remain shared, so that their code is compiled once for all mutants.
  */
 final class EditedServer extends ClassLoader {
-    /** The modules of a server, each after those that it uses. */
+    /** The top-level packages of a server, each after those that it uses. */
     private static final List<String> SERVER = List.of(
             "session",
             "tree",

@@ -37,11 +37,11 @@ public final class RepairMutants {
                     List.of(new Edit("integrity", "DataRepair", "StoredValues.LOST", "StoredValues.SYNCED"))),
             entry(
                     Mutant.DIVERGENCE_DECIDED_WITHOUT_A_QUORUM,
-                    List.of(new Edit("member", "DigestEvidence", "isQuorum.test(group)", "!group.isEmpty()"))),
+                    List.of(new Edit("pipeline", "DigestEvidence", "isQuorum.test(group)", "!group.isEmpty()"))),
             entry(
                     Mutant.LEADER_EXEMPT_FROM_DIVERGENCE,
                     List.of(new Edit(
-                            "member",
+                            "pipeline",
                             "DivergenceMonitor",
                             "!against.isEmpty()",
                             "!against.isEmpty() && !server.role().leads()"))),

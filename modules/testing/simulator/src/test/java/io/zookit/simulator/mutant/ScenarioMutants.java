@@ -7,7 +7,7 @@ import java.util.Map;
 public final class ScenarioMutants {
     private static final Map<Mutant, List<Edit>> EDITS = Map.of(
             Mutant.RESUMED_DURING_AN_UPGRADE_WITHOUT_A_BARRIER,
-            List.of(new Edit("member", "MemberSessions", "if (upgraded == null) {", "if (true) {")),
+            List.of(new Edit("pipeline", "MemberSessions", "if (upgraded == null) {", "if (true) {")),
             Mutant.ABSTAINING_MEMBER_LEADS,
             List.of(
                     new Edit("zab", "Looking", "return tally.mayLead(received.leader())", "return true"),
@@ -28,7 +28,7 @@ public final class ScenarioMutants {
             Mutant.UNSYNCED_NOT_NOTED,
             List.of(new Edit("ensemble", "StoredHistory", "save(UNSYNCED, text(unsynced));", "")),
             Mutant.EXTENDED_WRITE_FORWARDED_TO_ANY_LEADER,
-            List.of(new Edit("member", "ExtensionSupport", "return !role.forwards()", "return true")),
+            List.of(new Edit("pipeline", "ExtensionSupport", "return !role.forwards()", "return true")),
             Mutant.MOVE_IGNORES_THE_LATER_CURSOR,
             List.of(new Edit("session-moves", "MoveReplay", "replay.skipTo(request);", "")));
 

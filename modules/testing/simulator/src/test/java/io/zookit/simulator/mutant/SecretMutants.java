@@ -29,17 +29,17 @@ final class SecretMutants {
             Mutant.MEMBER_WITHOUT_THE_SECRET_REPORTS_AN_EXPIRY,
             List.of(
                     new Edit(
-                            "member",
+                            "pipeline",
                             "MemberSessions",
                             "!passwords.canDecide(sessionId, validPassword, session != null)",
                             "false"),
                     new Edit(
-                            "member",
+                            "pipeline",
                             "SecretDistribution",
                             "holdEndMillis != Long.MAX_VALUE && server.role().serves()",
                             "false")),
             Mutant.ROLLBACK_KEEPS_CLIENTS_CONNECTED,
-            List.of(new Edit("member", "PasswordRollback", ".forEach(outdated::add);", ".count();")));
+            List.of(new Edit("pipeline", "PasswordRollback", ".forEach(outdated::add);", ".count();")));
 
     private SecretMutants() {}
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 /** The source edits of the mutants of operations, the pipeline and the tree. Production code contains none of them. */
 final class ServerMutants {
     private static final String OPERATION = "operation";
-    private static final String MEMBER = "member";
     private static final String PIPELINE = "pipeline";
     private static final String TREE = "tree";
 
@@ -16,7 +15,7 @@ final class ServerMutants {
             entry(
                     Mutant.APPLIED_BEFORE_COMMIT,
                     List.of(new Edit(
-                            MEMBER,
+                            PIPELINE,
                             "EnsembleReplicaAdapter",
                             "log.publishNow(zxid, record);",
                             "log.publishNow(zxid, record);\n        commit.committed(zxid);"))),
@@ -55,7 +54,7 @@ final class ServerMutants {
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
-                            new Edit(MEMBER, "EnsembleReplicaAdapter", "/ 4;\n        snapshots.suspend();", "/ 4;"),
+                            new Edit(PIPELINE, "EnsembleReplicaAdapter", "/ 4;\n        snapshots.suspend();", "/ 4;"),
                             new Edit(
                                     PIPELINE,
                                     "SnapshotSchedule",
@@ -106,7 +105,7 @@ final class ServerMutants {
                             "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
-                    List.of(new Edit(MEMBER, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
+                    List.of(new Edit(PIPELINE, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
             entry(
                     Mutant.CLIENT_TAKEN_BACK_IN_TIME,
                     List.of(
@@ -117,30 +116,30 @@ final class ServerMutants {
                                     "if (request.lastZxidSeen() < 0) {"),
                             // The move transaction would bring the server up to date, so it is skipped as well.
                             new Edit(
-                                    MEMBER,
+                                    PIPELINE,
                                     "MemberSessions",
                                     "switch (action)",
                                     "switch (action.compareTo(Resumption.Action.ATTACH) > 0 && session != null"
                                             + " && request.lastZxidSeen() > state.tree().lastZxid() ? Resumption.Action.ATTACH : action)"))),
             entry(
                     Mutant.WRITE_FORGOTTEN_BY_AN_ELECTION,
-                    List.of(new Edit(MEMBER, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
+                    List.of(new Edit(PIPELINE, "ConnectionRetention", "runQueue.retry(connection, undecided);", ""))),
             entry(
                     Mutant.OLD_WRITE_RETRIED_AFTER_A_MOVE,
-                    List.of(new Edit(MEMBER, "MemberSessions", "if (moved) {", "if (false) {"))),
+                    List.of(new Edit(PIPELINE, "MemberSessions", "if (moved) {", "if (false) {"))),
             entry(
                     Mutant.MOVE_TO_THE_LEADER_WITHOUT_A_BARRIER,
                     List.of(
                             new Edit(
-                                    MEMBER,
+                                    PIPELINE,
                                     "MemberSessions",
                                     "logsMoves = role.fencesSessions();",
                                     "logsMoves = role.fencesSessions() && !role.leads();"),
-                            new Edit(MEMBER, "MemberSessions", "responder.awaitEarlierWrites(connection);", ""))),
+                            new Edit(PIPELINE, "MemberSessions", "responder.awaitEarlierWrites(connection);", ""))),
             entry(
                     Mutant.WRITE_ACCEPTED_FROM_A_FORMER_OWNER,
                     List.of(new Edit(
-                            MEMBER, "SessionOwners", "return owner == null || owner == learner;", "return true;"))),
+                            PIPELINE, "SessionOwners", "return owner == null || owner == learner;", "return true;"))),
             entry(
                     Mutant.READ_BEHIND_A_SYNC_SEES_A_LATER_WRITE,
                     List.of(new Edit(PIPELINE, "ApplyStage", "responses.respondAheadOf(write);", ""))),
