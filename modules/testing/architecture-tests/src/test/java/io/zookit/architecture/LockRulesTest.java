@@ -35,10 +35,8 @@ class LockRulesTest {
     @Test
     void theReplicaHasNoLock() {
         List<String> violations = new ArrayList<>();
+        Path classes = SourceTree.here().module("pipeline").classes();
         for (String folder : SourceTree.REPLICA) {
-            Path classes = SourceTree.here()
-                    .module(folder.substring(0, folder.indexOf('.')))
-                    .classes();
             List<Path> files =
                     SourceTree.filesBelow(classes.resolve("io/zookit/" + folder.replace('.', '/')), ".class");
             assertFalse(files.isEmpty(), folder);
