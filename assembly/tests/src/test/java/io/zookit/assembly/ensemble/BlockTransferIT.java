@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Synchronizes empty learners of each kind from members that store their snapshots as blocks. */
 @Timeout(300)
 class BlockTransferIT {
-    private static final String BLOCKS = "storage.mapdb.snapshotFormat=blocks";
-
     @TempDir
     Path directory = Path.of("");
 
@@ -33,8 +31,8 @@ class BlockTransferIT {
         try (Ensemble ensemble = Ensemble.of(directory, OURS, OURS, OURS, OURS, APACHE)
                 .observer(4)
                 .observer(5)) {
-            ensemble.start(1);
-            ensemble.start(2, BLOCKS, "snapCount=100");
+            ensemble.start(1, "plugin.storage=files");
+            ensemble.start(2, "snapCount=100");
             ensemble.awaitAll();
             assertEquals(2, ensemble.awaitLeader().id());
             try (Client client = Client.connect(ensemble.member(2).connectString(), Ledger.SESSION_TIMEOUT_MILLIS)) {
@@ -49,10 +47,10 @@ class BlockTransferIT {
                 ensemble.member(2).process().awaitLine(".*snapshot of zxid .* written.*");
 
                 ensemble.start(5);
-                ensemble.start(3, BLOCKS, masterPort);
+                ensemble.start(3, masterPort);
                 ensemble.awaitServes(3);
                 // Server 4 stores records, and receives its snapshot from server 3.
-                ensemble.start(4, masterPort);
+                ensemble.start(4, masterPort, "plugin.storage=files");
                 ensemble.assertConsistent("After the transfers");
                 assertTrue(ensemble.member(3).word("mntr").contains("zk_synced_observers\t1\n"), ensemble::text);
                 assertTrue(ensemble.member(3).text().contains(" as blocks"), ensemble::text);

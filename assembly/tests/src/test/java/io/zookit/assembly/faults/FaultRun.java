@@ -149,10 +149,6 @@ public final class FaultRun implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         if (plan.software() != Software.APACHE) {
             lines.add("plugin.storage=" + plan.storage());
-            if (plan.software() == Software.BUILD && plan.storage().equals("mapdb")) {
-                lines.add(
-                        "storage.mapdb.snapshotFormat=" + (schedule.has(Option.BLOCK_SNAPSHOTS) ? "table" : "records"));
-            }
             if (plan.software() == Software.BUILD && schedule.timing() == Timing.CHECK) {
                 lines.add("repair.checkIntervalSeconds=1");
             }

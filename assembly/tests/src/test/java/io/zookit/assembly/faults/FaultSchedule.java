@@ -36,8 +36,6 @@ public record FaultSchedule(
         READ_ONLY_MODE,
         /** The members are configured like {@code conf/zoo_production.cfg}, and the root is protected. Excludes Apache ZooKeeper and file damage. */
         PRODUCTION,
-        /** The members that run the distribution under test with {@code mapdb} store their snapshots as blocks. */
-        BLOCK_SNAPSHOTS,
         /** A heartbeat timeout that a busy machine does not reach, so that every election has a cause in the schedule. */
         LONG_HEARTBEAT_TIMEOUT
     }

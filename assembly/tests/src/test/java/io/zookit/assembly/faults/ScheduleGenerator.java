@@ -64,9 +64,6 @@ final class ScheduleGenerator {
         generator.chooseMembers(
                 (seed & 1) == 0 ? Software.BUILD : foreign, withDamage ? WEIGHTS.get(0) : generator.oneOf(WEIGHTS));
         generator.chooseOptions();
-        if (seed % 3 != 0) {
-            generator.options.add(Option.BLOCK_SNAPSHOTS);
-        }
         List<FaultStep> steps = new ArrayList<>();
         for (int i = 0; i < (withDamage ? 1 : STEPS); i++) {
             steps.add(generator.step());

@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -345,8 +344,6 @@ class ExamplePluginsIT {
         }
         tool("verify", config).expect(0, "state: valid");
         assertNothingReadable(home.resolve("data"));
-        Files.writeString(config, "storage.mapdb.snapshotFormat=blocks\n", StandardOpenOption.APPEND);
-        tool("check-config", config).expect(2, "the codec encrypted cannot use this format");
         keys("Q");
         assertRefused(home, "encrypted+mapdb", "Add the missing key");
         Files.delete(directory.resolve("keys"));

@@ -228,7 +228,6 @@ class RunbookIT {
         run("zkServer.sh stop $CONFIG", 2);
         run(manual.command("operate/migrating-from-apache", "--set-aside mapdb:"), 2);
         run(manual.command("operate/migrating-from-apache", "convert files:"), 2);
-        run(manual.command("reference/upgrade-steps", "--snapshot-format"), 2);
         run("zkServer.sh start $CONFIG", 2);
         awaitStatus(0, "HEALTHY");
     }

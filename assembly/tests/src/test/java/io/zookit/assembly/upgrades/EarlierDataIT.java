@@ -12,10 +12,8 @@ import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.PluginCompiler;
 import io.zookit.assembly.fixture.ProductionSecurity;
 import io.zookit.assembly.fixture.ToolRun;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,38 +110,20 @@ class EarlierDataIT {
 
     /** The archive holds the same data with snapshots in format 2. */
     @Test
-    void blockSnapshotsLoadConvertAndFallBackWhenCorrupt() throws Exception {
+    void blockSnapshotsLoadAndFallBackWhenCorrupt() throws Exception {
         Path data = directory.resolve("data");
         Path newest = data.resolve("mapdb-1/snapshot.000000000000001c");
         DataArchive.unpack(Path.of("src/test/data/storage-mapdb-blocks.zip"), data);
         assertRecoversFrom("0x1c");
 
-        FileTime written = Files.getLastModifiedTime(newest);
-        for (String format : List.of("records", "table", "blocks")) {
-            convert(format, data).expect(0, "converted " + newest);
-            assertEquals(
-                    format.equals("blocks"),
-                    Files.readString(newest, StandardCharsets.ISO_8859_1).contains("ZKBLOCKS"));
-            assertTrue(Files.readString(data.resolve("mapdb-1/value.snapshotFormat"))
-                    .endsWith(format));
-            assertEquals(written.toMillis(), Files.getLastModifiedTime(newest).toMillis());
-        }
-
         byte[] corrupt = Files.readAllBytes(newest);
         corrupt[500] ^= 1;
         Files.write(newest, corrupt);
         assertRecoversFrom("0x9");
-        convert("records", directory.resolve("zoo.cfg")).expect(2, "would undo the conversion");
-        convert("records", data).expect(1, "skipped " + newest, "fails the checksum", "converted ");
-    }
-
-    private ToolRun convert(String format, Path location) throws Exception {
-        return ToolRun.tool(directory, Map.of(), "convert", "--snapshot-format", format, location.toString());
     }
 
     private void assertRecoversFrom(String snapshot) throws Exception {
-        try (Member server =
-                Member.standalone(Distribution.built(), directory, TTL, "storage.mapdb.snapshotFormat=blocks")) {
+        try (Member server = Member.standalone(Distribution.built(), directory, TTL)) {
             assertTrue(
                     server.process().text().contains("(snapshot " + snapshot + ","),
                     server.process().text());

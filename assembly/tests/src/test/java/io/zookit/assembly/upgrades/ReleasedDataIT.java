@@ -106,9 +106,6 @@ class ReleasedDataIT {
                 "extendedTypesEnabled=true",
                 "maxSessionTimeout=" + HOUR_MILLIS,
                 "znode.container.checkIntervalMs=" + HOUR_MILLIS));
-        if (member.id() == 3 && release.compareTo(Release.BUILD_4) >= 0) {
-            lines.add("storage.mapdb.snapshotFormat=blocks");
-        }
         return lines.toArray(String[]::new);
     }
 

@@ -1,7 +1,6 @@
 package io.zookit.spi;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
@@ -84,9 +83,12 @@ public interface PluginContext {
         return MemoryBudget.ofThisJvm();
     }
 
-    /** Returns the ids of the codecs through which the server passes the stored data, innermost first. */
-    default List<String> storageCodecs() {
-        return List.of();
+    /**
+     * Returns whether {@link #dataDirectory} and {@link #logDirectory} are ZooKeeper's {@code version-2} directories, in which the storage keeps its
+     * files without a subdirectory. The server chooses this layout only for {@code mapdb}.
+     */
+    default boolean hasFlatLayout() {
+        return false;
     }
 
     /** Returns the directory for snapshots and small values ({@code dataDir}). Only storage plugins write to it. */

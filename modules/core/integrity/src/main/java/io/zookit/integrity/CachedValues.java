@@ -59,19 +59,8 @@ final class CachedValues implements ValueStore {
 
     @Override
     public byte @Nullable [] get(String name) {
-        if (isWrittenByThePlugin(name)) {
-            return stored.get(name);
-        }
         byte[] value = ignored.contains(name) ? cache.get(name) : cache.computeIfAbsent(name, stored::get);
         return value == null ? null : value.clone();
-    }
-
-    /**
-     * Returns whether the storage plugin itself writes a value, which is then not cached. A copy of such a value would become outdated, and would
-     * then be written back as a repair.
-     */
-    private static boolean isWrittenByThePlugin(String name) {
-        return name.equals(StoredValue.SNAPSHOT_FORMAT_KEY);
     }
 
     String text(String name) {
@@ -128,9 +117,7 @@ final class CachedValues implements ValueStore {
                 unsaved.put(name, value.clone());
                 onDeferred.accept(failure);
             }
-            if (!isWrittenByThePlugin(name)) {
-                cache.put(name, value.clone());
-            }
+            cache.put(name, value.clone());
             if (name.equals(StoredValue.MEMBERSHIP.key())) {
                 put(StoredValue.MEMBERSHIP_COPY.key(), value);
             }

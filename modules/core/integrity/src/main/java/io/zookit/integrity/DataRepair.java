@@ -214,7 +214,7 @@ public final class DataRepair implements AutoCloseable {
         boolean isRecorded = !values.text(StoredValue.COMMITTED).isEmpty();
         long committed = Math.max(isRecorded ? values.commitFloor() : 1, data.newestSnapshot());
         long origin = isRecorded ? values.origin() : location.recordedOrigin();
-        Map<String, byte[]> kept = keptValues(values, data.snapshotFormat());
+        Map<String, byte[]> kept = keptValues(values);
         kept.put(
                 StoredValue.COMMITTED.key(),
                 new CommitMark(committed, origin).text().getBytes(UTF_8));
@@ -236,7 +236,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /** Returns the values of a member that has no history, but keeps its membership and its promise to a leader. */
-    private static Map<String, byte[]> keptValues(StoredValues values, byte[] snapshotFormat) {
+    private static Map<String, byte[]> keptValues(StoredValues values) {
         Map<String, byte[]> kept = new TreeMap<>();
         for (StoredValue value : StoredValue.values()) {
             String text =
@@ -259,7 +259,6 @@ public final class DataRepair implements AutoCloseable {
                 kept.put(value.key(), text.getBytes(UTF_8));
             }
         }
-        kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, snapshotFormat);
         return kept;
     }
 
@@ -350,8 +349,7 @@ public final class DataRepair implements AutoCloseable {
 
     private synchronized List<Path> replaceFiles(Map<String, byte[]> changed) {
         ValueStore values = storage.values();
-        Map<String, byte[]> kept =
-                keptValues(new StoredValues(values, files.location()), StoredValues.snapshotFormat(values));
+        Map<String, byte[]> kept = keptValues(new StoredValues(values, files.location()));
         kept.putAll(changed);
         storage.replace(ActiveData.empty(files.location(), kept));
         try {

@@ -28,7 +28,6 @@ public final class InspectedData implements AutoCloseable {
     private final boolean isOpen;
     private @Nullable StorageException openFailure;
     private final StoredValues values;
-    private final byte[] snapshotFormat;
     private final long newestSnapshot;
     private final List<Damage> findings;
 
@@ -59,7 +58,6 @@ public final class InspectedData implements AutoCloseable {
             Optional<Damage> unopened = open(unlocked);
             isOpen = unopened.isEmpty();
             values = early.isPresent() ? early.get() : new StoredValues(valueStore(), files.location());
-            snapshotFormat = StoredValues.snapshotFormat(valueStore());
             newestSnapshot = findNewestSnapshot();
             findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
         } catch (RuntimeException failure) {
@@ -129,11 +127,6 @@ public final class InspectedData implements AutoCloseable {
                 ? Optional.of(new Parts(view, view.log(), view.snapshots(), intact))
                 : files.archive()
                         .map(archive -> new Parts(files, new UnopenedLog(archive), archive.snapshots(), intact));
-    }
-
-    /** See {@link StoredValues#snapshotFormat}. */
-    public byte[] snapshotFormat() {
-        return snapshotFormat.clone();
     }
 
     /** Returns the zxid in the name of the newest snapshot, or 0 if there is none or the names cannot be read. */

@@ -23,7 +23,6 @@ import io.zookit.wire.StoredValue;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -66,14 +65,6 @@ public final class StoredValues {
     public static ValueStore withoutOpening(Storage storage) {
         return storage.archive().flatMap(StorageArchive::values).orElseGet(() -> new EmptyStorage("", Map.of())
                 .values());
-    }
-
-    /**
-     * Returns the snapshot format that data must keep when it moves to an empty directory. Without this value, that directory would select
-     * a format that earlier builds cannot read.
-     */
-    public static byte[] snapshotFormat(ValueStore store) {
-        return Objects.requireNonNullElse(ifIntact(store, StoredValue.SNAPSHOT_FORMAT_KEY), "records".getBytes(UTF_8));
     }
 
     /** Returns a value, or {@code null} if it is absent or corrupt. */

@@ -130,12 +130,4 @@ class CachedValuesTest {
         values.put(StoredValue.MEMBERSHIP.key(), "members".getBytes(UTF_8));
         assertEquals("members", stored.text(StoredValue.MEMBERSHIP_COPY.key()));
     }
-
-    @Test
-    void aSnapshotFormatThatThePluginChangesIsNotReverted() {
-        values.put(StoredValue.SNAPSHOT_FORMAT_KEY, "records".getBytes(UTF_8));
-        stored.putText(StoredValue.SNAPSHOT_FORMAT_KEY, "blocks");
-        assertEquals(List.of(), values.rewriteDamaged());
-        assertEquals("blocks", values.text(StoredValue.SNAPSHOT_FORMAT_KEY));
-    }
 }

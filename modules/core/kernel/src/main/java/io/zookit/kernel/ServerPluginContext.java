@@ -9,9 +9,7 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import io.zookit.spi.metrics.Metric;
-import io.zookit.storage.StorageSelection;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
@@ -40,11 +38,6 @@ record ServerPluginContext(
     @Override
     public MemoryBudget memoryBudget() {
         return ServerMemory.budget(config);
-    }
-
-    @Override
-    public List<String> storageCodecs() {
-        return StorageSelection.codecs(config);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.mapdb.MapdbStorageProvider;
+import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.BlockEncoder;
 import io.zookit.wire.LeafRecord;
@@ -118,11 +119,10 @@ class BlockTransferTest {
 
     private Storage open(String name, String format) {
         Path data = directory.resolve(name);
-        Storage storage = PluginUnderTest.create(
-                new MapdbStorageProvider(),
-                Map.of("snapshotFormat", format, "preAllocSize", "64", "txnLogSizeLimitInKb", "64"),
-                data,
-                data);
+        // The memory engine accepts no blocks.
+        Storage storage = format.equals("blocks")
+                ? PluginUnderTest.create(new MapdbStorageProvider(), Map.of("preAllocSize", "64"), data, data)
+                : PluginUnderTest.create(new MemoryStorageProvider(), Map.of(), data, data);
         storage.open();
         return storage;
     }

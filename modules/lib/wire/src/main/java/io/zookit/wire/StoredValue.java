@@ -29,9 +29,6 @@ public enum StoredValue {
     /** The latest epoch promised to a leader. It is read last, so that it is never behind the other values of a running server. */
     ACCEPTED_EPOCH("acceptedEpoch", NeededBy.MEMBER, CopiedBy.CONVERSION);
 
-    /** The key of a value that belongs to the storage plugin. The server only carries it through a repair or a rebuild. */
-    public static final String SNAPSHOT_FORMAT_KEY = "snapshotFormat";
-
     /** The servers that lose their state with a value. */
     public enum NeededBy {
         MEMBER,

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * their own, and Apache creates its own tree. The snapshots stay in {@code tree-SHAPE-ZNODES/SERVER} under
  * {@code --directory}.
  *
- * <p>A server that loads a snapshot keeps its format, so add {@code --set zookit:storage.mapdb.snapshotFormat=table}
- * to compare a new data directory with an older distribution. Delete a server's directory after you change its format.
+ * <p>Delete a server's directory after its snapshot format has changed.
  */
 final class StoredTrees {
     /** A larger snapshot is not read in advance, because the heap would evict it from the page cache anyway. */

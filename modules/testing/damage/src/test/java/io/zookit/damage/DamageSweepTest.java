@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Crosses every kind of file with every kind of corruption. No client may miss an acknowledged znode. {@code -Dzookit.sweep.all=true} or
- * {@code -Psoak} adds block snapshots and encryption. Bind mounts and another user's files need processes, so {@code MountsAndOwnersIT} covers them.
+ * {@code -Psoak} adds a separate log directory and encryption. Bind mounts and another user's files need processes, so {@code MountsAndOwnersIT} covers them.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @Tag("full")
@@ -46,8 +46,8 @@ class DamageSweepTest {
 
     static List<Layout> layouts() {
         return Boolean.getBoolean("zookit.sweep.all")
-                ? List.of(Layout.RECORDS, Layout.BLOCKS, Layout.TABLE, Layout.FILES, Layout.ENCRYPTED)
-                : List.of(Layout.RECORDS, Layout.FILES);
+                ? List.of(Layout.MAPDB, Layout.MAPDB_SPLIT, Layout.FILES, Layout.ENCRYPTED)
+                : List.of(Layout.MAPDB, Layout.FILES);
     }
 
     /** Writes the data of one run of a server. The newest snapshot is followed by several epochs and log files. */

@@ -62,10 +62,10 @@ class DirectoriesTest {
 
     private final Znodes znodes = new Znodes();
 
-    /** With {@code RECORDS}, the folder is beside {@code version-2}, as release 1.2.0 has created it. */
+    /** With {@code MAPDB}, the folder is beside {@code version-2}, as release 1.2.0 has created it. */
     private Server serverWithData(Layout layout) throws IOException {
         Server server = new Server(directory, layout);
-        if (layout == Layout.RECORDS) {
+        if (layout == Layout.MAPDB) {
             Files.createDirectory(server.dataDir.resolve(MapdbLayout.FOLDER));
         }
         verifyAndWrite(server);
@@ -148,7 +148,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "ENCRYPTED", "ENGINE"})
+    @EnumSource(names = {"MAPDB_SPLIT", "ENCRYPTED", "ENGINE"})
     void zooKeeperFailsUntilTheDataIsConverted(Layout layout) throws IOException {
         Server server = serverWithData(layout);
         assertApacheRefusesTheData(server);
@@ -194,7 +194,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "FILES"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES"})
     void theSourceOfAnEarlierConversionNeedsTheKey(Layout layout) throws IOException {
         Server server = serverWithData(layout);
         Files.delete(server.dataDir.resolve(StorageOwnership.FILE));
@@ -212,7 +212,7 @@ class DirectoriesTest {
 
     @Test
     void theRecordAndTheMarkerAreNotMistakenForData() throws IOException {
-        Server server = serverWithData(Layout.RECORDS);
+        Server server = serverWithData(Layout.MAPDB);
         Directories.delete(server.dataDir.resolve("mapdb-1"));
         assertStartupRefused(server.set("datadir.autocreate", false), "may not be mounted");
     }
@@ -220,7 +220,7 @@ class DirectoriesTest {
     /** A directory in the place of the marker's temporary file makes the last step fail. */
     @Test
     void anInterruptedConversionStopsTheStartupUntilItIsRepeated() throws IOException {
-        Server server = serverWithData(Layout.RECORDS);
+        Server server = serverWithData(Layout.MAPDB);
         Path marker = RollbackMarker.in(server.dataDir);
         Files.delete(marker);
         Path obstacle = Files.createDirectories(Path.of(marker + ".tmp", "obstacle"));
@@ -245,7 +245,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "FILES", "ENCRYPTED", "ENGINE"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES", "ENCRYPTED", "ENGINE"})
     void snapshotsWithoutTheirLogCanBeAcceptedElsewhere(Layout layout) throws IOException {
         Server server = new Server(directory, layout).set("dataLogDir", directory.resolve("lost"));
         try (server) {
@@ -296,7 +296,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BLOCKS", "FILES"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES"})
     void aMemberWhoseOnlySnapshotIsDamagedLeadsAnEmptyOne(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             ensemble.start(1, 2, 3);
@@ -315,7 +315,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB", "FILES", "ENGINE"})
     void aDamagedLastWriteStaysUnchangedBehindAWrapper(Layout layout) throws IOException {
         Server server = serverWithData(layout).set("plugin.storageWrappers", "forwarding");
         verifyAndWrite(server);
@@ -345,7 +345,7 @@ class DirectoriesTest {
 
     @Test
     void aDamagedRecordOrMarkerIsRewritten() throws IOException {
-        Server server = serverWithData(Layout.RECORDS).set(STORAGE_KEY, null);
+        Server server = serverWithData(Layout.MAPDB).set(STORAGE_KEY, null);
         for (String damaged : List.of("", "exclusive=mapdb\nowner=map")) {
             Files.writeString(server.dataDir.resolve(StorageOwnership.FILE), damaged);
             Files.writeString(RollbackMarker.in(server.dataDir), damaged);
@@ -441,27 +441,11 @@ class DirectoriesTest {
 
     @Test
     void onlyAConversionThatCanRunIsRecommended() throws IOException {
-        Server server = serverWithData(Layout.RECORDS).set(STORAGE_KEY, "files");
+        Server server = serverWithData(Layout.MAPDB).set(STORAGE_KEY, "files");
         assertStartupRefused(server, "zkTool.sh convert mapdb:");
-        server.set("storage.mapdb.snapshotFormat", null).set("storage.mapdb.txnLogSizeLimitInKb", null);
+        server.set("storage.mapdb.txnLogSizeLimitInKb", null);
         assertStartupRefused(server.without("mapdb"), "The plugin mapdb must be installed");
         assertFalse(server.tool("check-config").output().contains("convert"));
-    }
-
-    @Test
-    void aConvertedSnapshotGivesNoAccessToOtherUsers() throws IOException {
-        Server server = new Server(directory, Layout.BLOCKS).set("storage.mapdb.snapshotFormat", null);
-        try (server) {
-            znodes.write(server.start(), 3);
-            server.takeSnapshot();
-        }
-        Path snapshot = Directories.list(MapdbLayout.inside(server.dataDir)).stream()
-                .filter(file -> file.getFileName().toString().startsWith("snapshot."))
-                .findAny()
-                .orElseThrow();
-        Files.setPosixFilePermissions(snapshot, PosixFilePermissions.fromString("rw-r--r--"));
-        server.tool("convert", "--snapshot-format=table").expect(0, "znodes");
-        assertEquals("rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(snapshot)));
     }
 
     @Test
@@ -499,7 +483,7 @@ class DirectoriesTest {
 
     @Test
     void theLayoutCanBeChangedInBothDirections() throws IOException {
-        Server server = serverWithData(Layout.BLOCKS).set(STORAGE_KEY, null);
+        Server server = serverWithData(Layout.MAPDB_SPLIT).set(STORAGE_KEY, null);
         Path logs = server.config().dataLogDir();
         Files.move(MapdbLayout.inside(logs), logs.resolve("mapdb-1"));
         assertStartupRefused(server, "both inside and beside");
@@ -516,7 +500,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
+    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1"})
     void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
         Server server = serverWithData(layout);
         Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
@@ -530,7 +514,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RECORDS, mapdb-1", "BLOCKS, version-2/mapdb-1"})
+    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1"})
     void aSalvageKeepsTheLayout(Layout layout, String folder) throws IOException {
         Server server = serverWithData(layout);
         try (server) {
@@ -548,7 +532,7 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "BLOCKS"})
+    @EnumSource(names = {"MAPDB", "MAPDB_SPLIT"})
     void aCleanStopRestoresADeletedMarker(Layout layout) throws IOException {
         Server server = serverWithData(layout);
         try (server) {
@@ -562,12 +546,10 @@ class DirectoriesTest {
 
     @Test
     void aPluginThatDelegatesToMapdbNeedsTheFolderBesideVersion2() throws IOException {
-        Server server = serverWithData(Layout.BLOCKS);
+        Server server = serverWithData(Layout.MAPDB_SPLIT);
         PluginSource plugins = PluginSource.several(
                 StoragePlugins.on(server.disk), new PluginSource.Instances(List.of(new Delegating())));
-        Config config = server.set(STORAGE_KEY, "delegating")
-                .set("storage.mapdb.snapshotFormat", null)
-                .config();
+        Config config = server.set(STORAGE_KEY, "delegating").config();
         String refusal = assertThrows(DataDirectoryException.class, () -> ZookitServer.start(config, plugins))
                 .getMessage();
         assertTrue(refusal.contains("Set plugin.storage=mapdb"), refusal);
@@ -621,7 +603,7 @@ class DirectoriesTest {
 
     @Test
     void resettingAServerWithoutWritesNeedsForce() throws IOException {
-        Server server = new Server(directory, Layout.BLOCKS);
+        Server server = new Server(directory, Layout.MAPDB_SPLIT);
         server.start().stop();
         assertThrows(StorageException.class, () -> DataReset.run(server.config(), false, id -> false));
         DataReset.run(server.config(), true, id -> false);

@@ -42,7 +42,7 @@ class DivergenceTest {
 
     @BeforeEach
     void writeEqualDataAndStop() throws IOException {
-        ensemble = new Ensemble(directory, Layout.RECORDS, 3);
+        ensemble = new Ensemble(directory, Layout.MAPDB, 3);
         diverged = ensemble.server(3);
         ensemble.start(1, 2, 3);
         znodes.write(diverged, 10);

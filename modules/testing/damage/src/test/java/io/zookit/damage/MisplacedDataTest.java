@@ -28,10 +28,10 @@ class MisplacedDataTest {
 
     @ParameterizedTest
     @CsvSource({
-        "RECORDS, version-2/mapdb-1, version-2",
-        "RECORDS, version-2/mapdb-1, ''",
-        "TABLE, version-2/mapdb-1, version-2/mapdb-1/mapdb-1",
-        "TABLE, version-2/mapdb-1, version-2/version-2/mapdb-1",
+        "MAPDB, version-2/mapdb-1, version-2",
+        "MAPDB, version-2/mapdb-1, ''",
+        "MAPDB_SPLIT, version-2/mapdb-1, version-2/mapdb-1/mapdb-1",
+        "MAPDB_SPLIT, version-2/mapdb-1, version-2/version-2/mapdb-1",
         "FILES, version-2, ''",
         "FILES, version-2, version-2/version-2",
         "FILES, version-2, version-2/mapdb-1",
@@ -73,7 +73,7 @@ class MisplacedDataTest {
     @ParameterizedTest
     @CsvSource({"snapshot.20270104", "snapshot.db", "log.1"})
     void aStrayFileDoesNotStopAnEmptyServer(String name) throws IOException {
-        try (Server server = new Server(directory, Layout.TABLE)) {
+        try (Server server = new Server(directory, Layout.MAPDB_SPLIT)) {
             Files.createFile(Files.createDirectories(server.dataDir).resolve(name));
 
             new Znodes().write(server.start(), 5);

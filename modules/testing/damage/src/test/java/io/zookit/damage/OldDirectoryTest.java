@@ -53,7 +53,7 @@ class OldDirectoryTest {
     private int files;
 
     @ParameterizedTest
-    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES", "ENGINE"})
     void thousandFiles(Layout layout) throws IOException {
         run(layout, 1_000);
     }

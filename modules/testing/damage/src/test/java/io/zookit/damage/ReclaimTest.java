@@ -61,7 +61,7 @@ class ReclaimTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES", "ENGINE"})
     void aBusyServerLosesNothing(Layout layout) throws IOException {
         try (Server server = new Server(directory, layout).start()) {
             znodes.write(server, 40);
@@ -77,7 +77,7 @@ class ReclaimTest {
 
     @Test
     void aBusyServerNeedsSpaceForOnlyOneMoreSnapshot() throws IOException {
-        try (Server server = new Server(directory, Layout.TABLE)) {
+        try (Server server = new Server(directory, Layout.MAPDB_SPLIT)) {
             List<Long> olderSnapshots = new CopyOnWriteArrayList<>();
             server.on(new FailingDisk() {
                 @Override
@@ -102,7 +102,7 @@ class ReclaimTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TABLE", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB_SPLIT", "FILES", "ENGINE"})
     void aMemberCatchesUpWithALeaderThatHasNoLog(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             ensemble.start(1, 2, 3);
@@ -131,7 +131,7 @@ class ReclaimTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "FILES", "ENCRYPTED"})
+    @EnumSource(names = {"MAPDB", "FILES", "ENCRYPTED"})
     void aNearlyFullDiskFreesTheCurrentLogFileWithoutAWrite(Layout layout) throws IOException {
         SingleDirectoryVolume disk = new SingleDirectoryVolume(directory);
         try (Server server = new Server(directory, layout).on(disk)) {
@@ -159,7 +159,14 @@ class ReclaimTest {
 
     /** After a restart, ZooKeeper too needs a new file for its first transaction, and then has only the last block of that file. */
     @ParameterizedTest
-    @CsvSource({"RECORDS, false", "TABLE, false", "FILES, false", "ENCRYPTED, false", "TABLE, true", "FILES, true"})
+    @CsvSource({
+        "MAPDB, false",
+        "MAPDB_SPLIT, false",
+        "FILES, false",
+        "ENCRYPTED, false",
+        "MAPDB_SPLIT, true",
+        "FILES, true"
+    })
     void newSessionsReadIfTheDiskFillsAfterAReclaim(Layout layout, boolean restarts) throws IOException {
         FullDisk disk = new FullDisk();
         try (Server server = new Server(directory, layout).on(disk).start()) {
@@ -186,7 +193,7 @@ class ReclaimTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"TABLE", "ENCRYPTED"})
+    @EnumSource(names = {"MAPDB_SPLIT", "ENCRYPTED"})
     void newSessionsReadIfAnotherProgramTakesAllSpaceThatBecomesFree(Layout layout) throws IOException {
         FullDisk disk = new FullDisk();
         try (Server server = new Server(directory, layout).on(disk).start()) {

@@ -18,7 +18,6 @@ import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
-import io.zookit.storage.StoredData;
 import io.zookit.wire.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +60,7 @@ class RepairTest {
 
     @Test
     void memberKeepsItsFilesUntilTheOthersHaveALeader() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = ensemble.server(1).set("readonlymode.enabled", true);
             String log = damage(member);
             byte[] damaged = Files.readAllBytes(member.dataDir.resolve(log));
@@ -84,25 +83,9 @@ class RepairTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "BLOCKS"})
-    void aRepairKeepsTheSnapshotFormatOfTheDirectory(Layout layout) throws IOException {
-        try (Ensemble ensemble = filled(layout, 3)) {
-            Server member = ensemble.server(1).set("storage.mapdb.snapshotFormat", null);
-            damage(member);
-            ensemble.start(1, 2, 3);
-            znodes.assertComplete(member);
-
-            assertFalse(member.setAside().isEmpty());
-            String stored =
-                    Files.readString(StoredData.folder(member.dataDir, "mapdb").resolve("value.snapshotFormat"));
-            assertTrue(stored.endsWith(layout.format), stored);
-        }
-    }
-
     @Test
     void restoredFileEndsTheWait() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = ensemble.server(1);
             damage(member);
             member.start().awaitStatus("integrity=damaged");
@@ -118,7 +101,7 @@ class RepairTest {
     @ParameterizedTest
     @ValueSource(strings = {"value.committed", "value.acceptedEpoch"})
     void memberIsRepairedByTheFirstLeaderOfTheEnsemble(String value) throws IOException {
-        try (Ensemble ensemble = new Ensemble(directory, Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = new Ensemble(directory, Layout.MAPDB, 3)) {
             ensemble.start(2, 3);
             Server member = ensemble.server(1).start();
             znodes.write(member, 10);
@@ -132,7 +115,7 @@ class RepairTest {
 
     @Test
     void memberKeepsItsDataIfTheOthersHaveStartedAnotherHistory() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = ensemble.server(1);
             damage(member);
             for (int id = 2; id <= 3; id++) {
@@ -162,7 +145,7 @@ class RepairTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void oneOfTwoVotersIsRepairedBecauseTheOtherHasEveryCommit(boolean autocreate) throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 2)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 2)) {
             damage(ensemble.server(1).set("db.autocreate", autocreate).set("preAllocSize", null));
             ensemble.start(1, 2);
             znodes.assertComplete(ensemble.server(1));
@@ -171,7 +154,7 @@ class RepairTest {
 
     @Test
     void onlyVoterDoesNotStartUntilTheLossIsAccepted() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 1)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 1)) {
             Server member = ensemble.server(1);
             damage(member);
             assertTrue(assertThrows(CorruptStorageException.class, member::start)
@@ -187,7 +170,7 @@ class RepairTest {
 
     @Test
     void repairsStopAtTheLimitUntilOldDataIsRemoved() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = ensemble.server(1).set("repair.maxPerDay", 1);
             damage(member);
             ensemble.start(1, 2, 3);
@@ -219,8 +202,8 @@ class RepairTest {
 
     @Test
     void resyncTrustsTheEnvironmentOnlyIfItNamesTheOwnEnsemble() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3);
-                Ensemble unrelated = new Ensemble(directory.resolve("unrelated"), Layout.RECORDS, 1)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3);
+                Ensemble unrelated = new Ensemble(directory.resolve("unrelated"), Layout.MAPDB, 1)) {
             unrelated.start(1);
             Server member = withOutdatedLines(ensemble.server(1));
             ToolRun.withServers(unrelated.addresses(), "resync", member.configFile())
@@ -235,7 +218,7 @@ class RepairTest {
 
     @Test
     void resyncNamesTheServersThatReportNoDigest() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             ensemble.server(2).set("digest.enabled", false);
             ensemble.start(2, 3);
             ensemble.server(1).tool("resync", ensemble.addresses()).expect(1, "The servers [2");
@@ -245,7 +228,7 @@ class RepairTest {
 
     @Test
     void secondCopyReplacesADeletedMembership() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
             Files.delete(member.dataDir.resolve("version-2/mapdb-1/value.membership"));
             ensemble.start(2, 3);
@@ -255,7 +238,7 @@ class RepairTest {
 
     @Test
     void repairThatIsInterruptedBetweenTwoVolumesIsResumed() throws IOException {
-        try (Ensemble ensemble = filled(Layout.BLOCKS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB_SPLIT, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
             long epoch = new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch();
             DirectoryStorageLocation crashing =
@@ -283,7 +266,7 @@ class RepairTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FILES, version-2", "BLOCKS, version-2/mapdb-1"})
+    @CsvSource({"FILES, version-2", "MAPDB_SPLIT, version-2/mapdb-1"})
     void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout, String folder) throws IOException {
         try (Ensemble ensemble = filled(layout, 3)) {
             Server member = ensemble.server(1);
@@ -353,7 +336,7 @@ class RepairTest {
 
     @Test
     void memberWaitsUntilItWouldHaveSpaceForWrites() throws IOException {
-        try (Ensemble ensemble = filled(Layout.RECORDS, 3)) {
+        try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = ensemble.server(1).set("limits.freeSpaceFloorBytes", 1L << 50);
             damage(member);
             ensemble.start(2, 3);
@@ -364,7 +347,7 @@ class RepairTest {
 
     @Test
     void runningServerStopsIfItsDirectoryIsReplaced() throws IOException {
-        try (Server server = new Server(directory, Layout.RECORDS)) {
+        try (Server server = new Server(directory, Layout.MAPDB)) {
             znodes.write(server.set("repair.checkIntervalSeconds", 1).start(), 10);
             Path volume = Files.move(server.dataDir, directory.resolve("unmounted"));
             Files.createDirectory(server.dataDir);

@@ -133,7 +133,7 @@ class RestoreSweepTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB", "FILES", "ENGINE"})
     void standaloneServerServesTheCopy(Layout layout) throws IOException {
         try (Server server = new Server(directory, layout)) {
             FileCopy.Moments moments = recordMoments(server, server::start, server::stop);
@@ -169,7 +169,7 @@ class RestoreSweepTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RECORDS", "FILES", "ENGINE"})
+    @EnumSource(names = {"MAPDB", "FILES", "ENGINE"})
     void ensembleServesTheCopy(Layout layout) throws IOException {
         try (Ensemble ensemble = new Ensemble(directory, layout, 3)) {
             FileCopy.Moments moments = recordMoments(ensemble.server(1), () -> ensemble.start(1, 2, 3), ensemble::stop);

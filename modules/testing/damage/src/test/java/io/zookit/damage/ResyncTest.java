@@ -51,7 +51,7 @@ class ResyncTest {
     }
 
     private Ensemble ensemble(int size, String key, Object value) throws IOException {
-        Ensemble ensemble = new Ensemble(directory, Layout.RECORDS, size);
+        Ensemble ensemble = new Ensemble(directory, Layout.MAPDB, size);
         IntStream.rangeClosed(1, size).forEach(id -> ensemble.server(id).set(key, value));
         return ensemble;
     }

@@ -48,7 +48,6 @@ final class Server extends LocalServer {
                 .set("plugin.transport", "selector")
                 .set("plugin.storage", layout.storage)
                 .set("snapshot.afterRestart", false)
-                .set("storage.mapdb.snapshotFormat", layout.format)
                 .set("preAllocSize", 32)
                 .set("storage.mapdb.txnLogSizeLimitInKb", 32)
                 .set(

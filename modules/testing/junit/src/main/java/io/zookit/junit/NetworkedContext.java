@@ -6,7 +6,6 @@ import io.zookit.spi.PluginContext;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.Settings;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.DoubleSupplier;
@@ -61,8 +60,8 @@ record NetworkedContext(PluginContext context, PeerSockets peerSockets) implemen
     }
 
     @Override
-    public List<String> storageCodecs() {
-        return context.storageCodecs();
+    public boolean hasFlatLayout() {
+        return context.hasFlatLayout();
     }
 
     @Override

@@ -100,7 +100,7 @@ final class SimulatedServer implements ServerView {
     }
 
     boolean storesBlocks() {
-        return storageId.equals(Storages.BLOCKS);
+        return storageId.startsWith("mapdb");
     }
 
     SkewedClock clock() {

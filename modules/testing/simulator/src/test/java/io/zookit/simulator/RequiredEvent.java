@@ -76,7 +76,7 @@ record RequiredEvent(String name, int count, Predicate<SimulationOptions> needs)
 
     private static void addStorage(List<RequiredEvent> events) {
         add(events, withFaults(Fault.SYNC_ERROR, Fault.DISK_FULL), "stops", "disk failed");
-        add(events, with(), "stores by mapdb blocks", "stores block", "sends blocks to blocks");
+        add(events, with(), "stores by mapdb unlimited", "stores block", "sends blocks to blocks");
         add(events, with(Feature.MIXED_STORAGES), "stores by files", "stores by mapdb", "sends blocks to records");
         add(
                 events,

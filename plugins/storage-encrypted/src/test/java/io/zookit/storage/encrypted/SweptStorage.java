@@ -20,8 +20,6 @@ import java.util.random.RandomGenerator;
 /** The storage formats that the damage sweep covers. */
 enum SweptStorage {
     MAPDB("mapdb", Map.of()),
-    MAPDB_TABLE("mapdb", Map.of("snapshotFormat", "table")),
-    MAPDB_BLOCKS("mapdb", Map.of("snapshotFormat", "blocks")),
     FILES("files", Map.of()),
     FILES_GZIP("files", Map.of("snapshotCompression", "gz")),
     FILES_SNAPPY("files", Map.of("snapshotCompression", "snappy")),

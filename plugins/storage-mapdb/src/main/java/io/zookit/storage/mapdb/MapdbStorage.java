@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Storage that consists of a segmented transaction log, snapshot files, and small named values. */
 final class MapdbStorage extends StorageOnDisk {
@@ -34,8 +33,7 @@ final class MapdbStorage extends StorageOnDisk {
     private final DiskCalls disk;
     private final MapdbArchive archive;
     private final LogOptions options;
-    private final @Nullable SnapshotFormat format;
-    private final SnapshotFormat initialFormat;
+
     private final ServerClock clock;
     private final ThreadFactory threads;
     private final SplittableRandom random;
@@ -48,8 +46,6 @@ final class MapdbStorage extends StorageOnDisk {
      *
      * @param dataDirectory the parent of the directory for snapshots and values
      * @param logDirectory the parent of the log directory
-     * @param format the format of new snapshots, or null to keep the directory's
-     * @param initialFormat the format that a directory without data gets
      * @param seed the seed for segment salts
      * @param threads creates the threads that sync a leader's snapshot
      */
@@ -58,8 +54,6 @@ final class MapdbStorage extends StorageOnDisk {
             Path dataDirectory,
             Path logDirectory,
             LogOptions options,
-            @Nullable SnapshotFormat format,
-            SnapshotFormat initialFormat,
             ServerClock clock,
             long seed,
             ThreadFactory threads) {
@@ -67,8 +61,7 @@ final class MapdbStorage extends StorageOnDisk {
         this.disk = disk;
         this.archive = new MapdbArchive(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY));
         this.options = options;
-        this.format = format;
-        this.initialFormat = initialFormat;
+
         this.clock = clock;
         this.threads = threads;
         this.random = new SplittableRandom(seed);
@@ -92,8 +85,6 @@ final class MapdbStorage extends StorageOnDisk {
                 archive.data().resolveSibling(""),
                 archive.log().resolveSibling(""),
                 options,
-                format,
-                SnapshotFormat.RECORDS,
                 clock,
                 0,
                 threads));
@@ -125,8 +116,7 @@ final class MapdbStorage extends StorageOnDisk {
         }
         directories.removeUnfinished();
         ValueFiles values = new ValueFiles(disk, directories.data(), Set.of());
-        snapshots = new SnapshotFiles(
-                disk, directories.data(), () -> SnapshotFormat.select(format, values), () -> log().lastZxid(), threads);
+        snapshots = new SnapshotFiles(disk, directories.data(), () -> log().lastZxid(), threads);
         LogRecovery recovery = new LogRecovery(disk, directories.log(), snapshots, repairs);
         LogRecovery.Found found = recovery.recover();
         SegmentTail tail = found.tail();
@@ -135,10 +125,6 @@ final class MapdbStorage extends StorageOnDisk {
         }
 
         deleteSpare(directories.log().resolve("spare"));
-        SnapshotFormat.stored(values, repairs::add);
-        if (found.segments().isEmpty() && snapshots.zxids().isEmpty()) {
-            initialFormat.initialize(values);
-        }
 
         SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);
         SegmentedLog log = directories.closing(new SegmentedLog(

@@ -8,8 +8,6 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.Settings;
 import io.zookit.spi.storage.Storage;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** Provides the {@code mapdb} storage plugin. */
 public final class MapdbStorageProvider implements DiskStorageProvider {
@@ -23,11 +21,6 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
             List.of());
     private static final Setting SYNC_WARNING_MILLIS =
             Setting.standard("fsyncWarningThresholdMillis", "fsync.warningthresholdms");
-    private static final Setting SNAPSHOT_FORMAT = new Setting(
-            SnapshotFormat.NAME,
-            null,
-            "The format of new snapshots: table, blocks or records. Every release reads records, but the others are faster."
-                    + " If unset, a data directory keeps its format, and a new one uses table unless the storage engine has a codec.");
 
     private static final int GROWTH_KILOBYTES_MIN = 4;
     private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;
@@ -45,8 +38,7 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
 
     @Override
     public List<Setting> settings() {
-        return List.of(
-                GROWTH_KILOBYTES, FILE_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS, SNAPSHOT_FORMAT);
+        return List.of(GROWTH_KILOBYTES, FILE_KILOBYTES, FORCE_SYNC, DIRECT_WRITES, SYNC_WARNING_MILLIS);
     }
 
     @Override
@@ -72,36 +64,14 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
                 fileBytes > 0 ? fileBytes : Math.max(growthBytes, DEFAULT_FILE_BYTES_MIN),
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
-        SnapshotFormat format = snapshotFormat(settings, context.storageCodecs());
-        // A codec transforms single znodes, so it passes no blocks on.
-        SnapshotFormat preferred = context.storageCodecs().isEmpty() ? SnapshotFormat.TABLE : SnapshotFormat.RECORDS;
+
         return new MapdbStorage(
                 disk,
                 context.dataDirectory(),
                 context.logDirectory(),
                 options,
-                format,
-                format == null ? preferred : format,
                 context.clock(),
                 context.random().nextLong(),
                 context.threads("snapshot-sync"));
-    }
-
-    private static @Nullable SnapshotFormat snapshotFormat(Settings settings, List<String> codecs) {
-        String name = settings.text(SnapshotFormat.NAME).orElse("").toLowerCase(Locale.ROOT);
-        return switch (name) {
-            case "" -> null;
-            case "records" -> SnapshotFormat.RECORDS;
-            case "blocks", "table" -> {
-                if (!codecs.isEmpty()) {
-                    throw settings.invalid(
-                            SnapshotFormat.NAME,
-                            "a storage engine with the codec " + codecs.get(0)
-                                    + " cannot use this format. Remove the key");
-                }
-                yield name.equals("table") ? SnapshotFormat.TABLE : SnapshotFormat.BLOCKS;
-            }
-            default -> throw settings.invalid(SnapshotFormat.NAME, "expected table, blocks or records");
-        };
     }
 }

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,16 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.mapdb.DBException;
 import org.mapdb.Serializer;
 import org.mapdb.SortedTableMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes a snapshot under a temporary name. On completion it syncs the file, renames it and syncs the directory. The
  * file has format 1 unless the znodes arrive as blocks. Not thread-safe.
  */
 final class SnapshotFileWriter implements SnapshotWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFileWriter.class);
-
     /** Bytes written between two fsyncs, so that a concurrent fsync of the log does not wait for the whole file. */
     private static final long FORCE_BYTES = 1L << 20;
 
@@ -53,7 +48,6 @@ final class SnapshotFileWriter implements SnapshotWriter {
     private final Runnable onClose;
     private final DiskVolume volume;
     private final BackgroundSync background;
-    private final SnapshotFormat format;
     private final LongSupplier loggedZxid;
     private final CRC32C crc = new CRC32C();
     private final CRC32C crcOfCrcs = new CRC32C();
@@ -65,9 +59,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
     /** The sessions that arrived before the format of the file was known. */
     private final List<Session> earlySessions = new ArrayList<>();
 
-    // The output is either a MapDB table (formats 1 and 3) or plain pages (format 2). Both are null until it is chosen.
+    /** Null until the first znode shows whether the format is 1 or 3. */
     private SortedTableMap.@Nullable Sink<Long, byte[]> table;
-    private SnapshotPages.@Nullable Writer pages;
+
     private @Nullable List<Acl> lastAcl;
     private int lastAclIndex;
     private int sequence;
@@ -88,13 +82,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
      * @param onClose runs once when the writer is closed
      */
     SnapshotFileWriter(
-            DiskCalls disk,
-            Path target,
-            long zxid,
-            SnapshotFormat format,
-            LongSupplier loggedZxid,
-            ThreadFactory threads,
-            Runnable onClose) {
+            DiskCalls disk, Path target, long zxid, LongSupplier loggedZxid, ThreadFactory threads, Runnable onClose) {
         this.disk = disk;
         this.directory = java.util.Objects.requireNonNull(target.getParent());
         this.target = target;
@@ -103,11 +91,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         Path unfinished = UnfinishedFiles.of(target);
         this.volume = DiskVolume.open(disk, unfinished, DiskCalls.Access.CREATE);
         this.background = new BackgroundSync(volume::sync, threads);
-        this.format = format;
         this.loggedZxid = loggedZxid;
-        if (!acceptsBlocks()) {
-            useTable();
-        }
     }
 
     private SortedTableMap.Sink<Long, byte[]> useTable() {
@@ -131,28 +115,18 @@ final class SnapshotFileWriter implements SnapshotWriter {
 
     @Override
     public boolean acceptsBlocks() {
-        return format != SnapshotFormat.RECORDS;
+        return true;
     }
 
     @Override
     public void block(ByteBuffer znodes) {
-        Check.state(
-                (hasTreeBlocks || table == null) && !ended,
-                "the snapshot does not accept blocks, has single znodes, or has ended");
+        Check.state((hasTreeBlocks || table == null) && !ended, "the snapshot has single znodes, or has ended");
         if (!hasTreeBlocks) {
             hasTreeBlocks = true;
-            if (format == SnapshotFormat.TABLE) {
-                useTable();
-            } else {
-                writeHeader(SnapshotLayout.BLOCKS_VERSION);
-            }
+            useTable();
             flushRecords();
         }
-        if (table == null) {
-            endBlock(SnapshotLayout.TREE, znodes);
-        } else {
-            writeStreamBlocks(znodes);
-        }
+        writeStreamBlocks(znodes);
     }
 
     private void writeStreamBlocks(ByteBuffer znodes) {
@@ -191,13 +165,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
     public void node(String path, @Nullable ByteBuffer data, List<Acl> acl, PersistedStat stat) {
         Check.state(!ended, "the snapshot has already ended");
         Check.state(!hasTreeBlocks, "a snapshot cannot have both blocks and single znodes");
-        if (table == null) {
-            useTable();
-            LOG.info(
-                    "Writing {} as records instead of blocks: the snapshot comes from a leader"
-                            + " or a storage wrapper that does not provide blocks",
-                    target);
-        }
+        useTable();
         int aclIndex = aclIndex(acl);
         byte[] pathBytes = path.getBytes(StandardCharsets.UTF_8);
         int dataLength = data == null ? -1 : data.remaining();
@@ -293,32 +261,19 @@ final class SnapshotFileWriter implements SnapshotWriter {
     }
 
     private void endBlock(byte kind) {
-        endBlock(kind, ByteBuffer.allocate(0));
-    }
-
-    /** Writes the current block. In format 2, it continues with the bytes of {@code rest}. */
-    private void endBlock(byte kind, ByteBuffer rest) {
         block.flip().putInt(Integer.BYTES, sequence).put(2 * Integer.BYTES, kind);
-        SnapshotLayout.crc(crc, zxid, block);
-        crc.update(rest.duplicate());
-        int blockCrc = (int) crc.getValue();
+        int blockCrc = SnapshotLayout.crc(crc, zxid, block);
         block.putInt(0, blockCrc);
         crcOfCrcs.update(scratch.clear().putInt(0, blockCrc));
-        if (table != null) {
-            try {
-                byte[] value = serializer.array(block.limit());
-                block.get(0, value);
-                table.put((long) sequence, value);
-            } catch (DBException | AssertionError e) {
-                throw new StorageException("cannot write " + volume.path() + ": " + e, e);
-            }
-        } else {
-            if (pages == null) {
-                pages = new SnapshotPages.Writer(volume, Arrays.copyOf(block.array(), block.limit()));
-            }
-            pages.put(block, rest);
+        try {
+            byte[] value = serializer.array(block.limit());
+            block.get(0, value);
+            useTable().put((long) sequence, value);
+        } catch (DBException | AssertionError e) {
+            throw new StorageException("cannot write " + volume.path() + ": " + e, e);
         }
-        unforcedBytes += block.limit() + rest.remaining();
+
+        unforcedBytes += block.limit();
         syncIfDue();
         sequence++;
         Check.state(sequence > 0, "a snapshot must have fewer than 2^31 blocks");
@@ -330,7 +285,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         if (unforcedBytes >= (isAheadOfLog ? FORCE_BYTES_AHEAD_OF_LOG : FORCE_BYTES)) {
             unforcedBytes = 0;
             // MapDB copies each value several times. In a large table, that work overlaps with the previous sync.
-            boolean overlaps = hasTreeBlocks && table != null && sequence >= LARGE_TABLE_BLOCKS;
+            boolean overlaps = hasTreeBlocks && sequence >= LARGE_TABLE_BLOCKS;
             if (isAheadOfLog || overlaps) {
                 background.start();
             } else {
@@ -342,8 +297,8 @@ final class SnapshotFileWriter implements SnapshotWriter {
     @Override
     public void end(@Nullable Long digest) {
         Check.state(!ended, "the snapshot has already ended");
-        Runnable finish = pages == null ? useTable()::create : pages::finish;
-        if (hasTreeBlocks && table != null) {
+        useTable();
+        if (hasTreeBlocks) {
             endBlock(SnapshotLayout.STREAM);
         }
         flushRecords();
@@ -353,7 +308,7 @@ final class SnapshotFileWriter implements SnapshotWriter {
         background.await();
         try {
             // Writes the remaining data and the table header, then syncs.
-            finish.run();
+            useTable().create();
         } catch (DBException | AssertionError e) {
             throw new StorageException("cannot complete " + volume.path() + ": " + e, e);
         }

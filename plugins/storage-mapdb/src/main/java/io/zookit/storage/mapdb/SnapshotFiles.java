@@ -9,30 +9,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /** Stores each snapshot in its own file. A file gets its final name only when it is complete. */
 final class SnapshotFiles extends SnapshotsOnDisk {
     private final DiskCalls disk;
     private final Path directory;
-    private final Supplier<SnapshotFormat> format;
     private final LongSupplier loggedZxid;
     private final ThreadFactory threads;
     private final SnapshotListing listing;
 
     SnapshotFiles(DiskCalls disk, Path directory) {
-        this(disk, directory, () -> SnapshotFormat.RECORDS, () -> 0, Thread::new);
+        this(disk, directory, () -> 0, Thread::new);
     }
 
-    /** @param format selects the format at the start of each new snapshot */
-    SnapshotFiles(
-            DiskCalls disk,
-            Path directory,
-            Supplier<SnapshotFormat> format,
-            LongSupplier loggedZxid,
-            ThreadFactory threads) {
+    SnapshotFiles(DiskCalls disk, Path directory, LongSupplier loggedZxid, ThreadFactory threads) {
         this.threads = threads;
-        this.format = format;
         this.loggedZxid = loggedZxid;
         this.disk = disk;
         this.directory = directory;
@@ -53,7 +44,7 @@ final class SnapshotFiles extends SnapshotsOnDisk {
     @Override
     protected SnapshotWriter writeFile(long zxid, Runnable whenOver) {
         listing.expect(name(zxid));
-        return new SnapshotFileWriter(disk, path(zxid), zxid, format.get(), loggedZxid, threads, whenOver);
+        return new SnapshotFileWriter(disk, path(zxid), zxid, loggedZxid, threads, whenOver);
     }
 
     @Override

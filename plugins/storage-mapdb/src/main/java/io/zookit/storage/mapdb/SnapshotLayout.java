@@ -75,7 +75,7 @@ final class SnapshotLayout {
 
     /**
      * Computes the checksum of a block. It covers the zxid and the sequence number, so a block from another snapshot or
-     * position is invalid. The caller may add further bytes of the block to {@code crc}.
+     * position is invalid.
      */
     static int crc(CRC32C crc, long zxid, ByteBuffer block) {
         crc.reset();

@@ -46,47 +46,6 @@ final class MapdbStorageTest {
     }
 
     @Test
-    void aNewDirectoryUsesBlocksAlsoIfItsFirstSnapshotFollowsARestart(@TempDir Path directory) {
-        try (Storage storage = create(directory, directory)) {
-            storage.open();
-            appendAndSync(storage, 1);
-        }
-
-        assertTrue(writesBlocks(directory));
-    }
-
-    @Test
-    void aDirectoryWithALogButNoStoredFormatKeepsRecords(@TempDir Path directory) {
-        try (Storage earlier = Storages.inDirectory(directory)) {
-            earlier.open();
-            appendAndSync(earlier, 1);
-        }
-
-        assertFalse(writesBlocks(directory));
-    }
-
-    @Test
-    void aDirectoryWithASnapshotButNoStoredFormatKeepsRecords(@TempDir Path directory) {
-        try (Storage earlier = Storages.inDirectory(directory)) {
-            earlier.open();
-            try (SnapshotWriter writer = earlier.snapshots().write(0)) {
-                writer.end(null);
-            }
-        }
-
-        assertFalse(writesBlocks(directory));
-    }
-
-    private static boolean writesBlocks(Path directory) {
-        try (Storage storage = create(directory, directory)) {
-            storage.open();
-            try (SnapshotWriter writer = storage.snapshots().write(1)) {
-                return writer.acceptsBlocks();
-            }
-        }
-    }
-
-    @Test
     void usableBytesComesFromTheDiskWhenAvailable() {
         try (MapdbStorage storage = Storages.openOn(disk)) {
             disk.usableBytes(12_345);

@@ -47,8 +47,7 @@ final class SegmentGrowthTest {
 
     private Storage open(DiskCalls calls) {
         LogOptions options = new LogOptions(8 << 20, segmentBytesMax, true, 1_000);
-        Storage storage = new MapdbStorage(
-                calls, Storages.DATA, Storages.LOG, options, null, SnapshotFormat.RECORDS, clock, 42, Thread::new);
+        Storage storage = new MapdbStorage(calls, Storages.DATA, Storages.LOG, options, clock, 42, Thread::new);
         storage.open();
         return storage;
     }

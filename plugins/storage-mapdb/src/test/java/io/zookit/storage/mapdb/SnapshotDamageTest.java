@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 /** A corrupt snapshot is rejected, unless the changed bytes are unused. */
 @Tag("slow")
 class SnapshotDamageTest {
-    private static final Path FILE = Storages.snapshotFile(5);
+    static final Path FILE = Storages.snapshotFile(5);
 
-    private final SimulatedDisk disk = new SimulatedDisk();
-    private final MapdbStorage storage = Storages.with(disk, Storages.OPTIONS, format());
+    final SimulatedDisk disk = new SimulatedDisk();
+    private final MapdbStorage storage = Storages.on(disk);
 
-    SnapshotFormat format() {
-        return SnapshotFormat.RECORDS;
+    boolean writesBlocks() {
+        return false;
     }
 
     @BeforeEach
@@ -42,7 +42,7 @@ class SnapshotDamageTest {
         try (SnapshotWriter writer = storage.snapshots().write(5)) {
             writer.session(1, 4_000);
             BlockEncoder encoder = new BlockEncoder(0, writer::block);
-            BlockContent znodes = writer.acceptsBlocks() ? encoder : writer::node;
+            BlockContent znodes = writesBlocks() ? encoder : writer::node;
             PersistedStat stat = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
             Random random = new Random(5);
             for (int i = 0; i < 20; i++) {
@@ -51,14 +51,14 @@ class SnapshotDamageTest {
                 znodes.node("/" + i, ByteBuffer.wrap(data), Acl.OPEN_UNSAFE, stat);
             }
             znodes.node("/large", ByteBuffer.allocate(300_000).put(7, (byte) 1), Acl.READ_UNSAFE, stat);
-            if (writer.acceptsBlocks()) {
+            if (writesBlocks()) {
                 encoder.flush();
             }
             writer.end(3L);
         }
     }
 
-    private List<Object> read() {
+    List<Object> read() {
         List<Object> calls = new ArrayList<>();
         storage.snapshots().read(5, new SnapshotSink() {
             @Override

@@ -23,16 +23,7 @@ final class Storages {
     }
 
     static MapdbStorage with(DiskCalls disk, LogOptions options) {
-        return with(disk, options, null);
-    }
-
-    static MapdbStorage withBlocks(DiskCalls disk) {
-        return with(disk, OPTIONS, SnapshotFormat.BLOCKS);
-    }
-
-    static MapdbStorage with(DiskCalls disk, LogOptions options, SnapshotFormat format) {
-        return new MapdbStorage(
-                disk, DATA, LOG, options, format, SnapshotFormat.RECORDS, ServerClock.system(), 42, Thread::new);
+        return new MapdbStorage(disk, DATA, LOG, options, ServerClock.system(), 42, Thread::new);
     }
 
     static MapdbStorage openOn(DiskCalls disk) {
@@ -50,8 +41,6 @@ final class Storages {
                 directory,
                 directory,
                 new LogOptions(segmentBytes, segmentBytes, true, 10_000),
-                null,
-                SnapshotFormat.RECORDS,
                 ServerClock.system(),
                 1,
                 Thread::new);

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 final class TableSnapshotDamageTest extends SnapshotDamageTest {
     @Override
-    SnapshotFormat format() {
-        return SnapshotFormat.TABLE;
+    boolean writesBlocks() {
+        return true;
     }
 }

@@ -2,12 +2,16 @@ package io.zookit.storage.mapdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.disk.DiskCalls;
+import io.zookit.model.Acl;
+import io.zookit.model.PersistedStat;
 import io.zookit.spi.storage.CorruptStorageException;
+import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.SimulatedDiskFixture;
@@ -19,9 +23,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,13 +40,40 @@ import org.mapdb.volume.Volume;
 /** The contract and the container of snapshot format 3. */
 @Tag("slow")
 final class TableSnapshotTest extends SnapshotStoreContract {
-    @Override
-    protected StorageFixture newStorage() {
-        return new SimulatedDiskFixture(TableSnapshotTest::storageOn);
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final Path directory = Storages.snapshotFile(5).getParent();
+    private long loggedZxid;
+    private final SnapshotStore store = new SnapshotFiles(disk, directory, () -> loggedZxid, Thread::new);
+
+    TableSnapshotTest() {
+        Storages.openOn(disk).close();
     }
 
-    private static Storage storageOn(DiskCalls disk) {
-        return Storages.with(disk, Storages.OPTIONS, SnapshotFormat.TABLE);
+    @Override
+    protected StorageFixture newStorage() {
+        return new SimulatedDiskFixture(Storages::on);
+    }
+
+    record Sink(boolean acceptsBlocks, List<ByteBuffer> blocks) implements SnapshotSink {
+        @Override
+        public void session(long id, int timeoutMillis) {}
+
+        @Override
+        public void node(String path, ByteBuffer data, List<Acl> acl, PersistedStat stat) {}
+
+        @Override
+        public void block(ByteBuffer block) {
+            blocks.add(ByteBuffer.allocate(block.remaining()).put(block).flip());
+        }
+
+        @Override
+        public void end(Long digest) {}
+    }
+
+    private List<ByteBuffer> read(boolean asBlocks) {
+        Sink sink = new Sink(asBlocks, new ArrayList<>());
+        store.read(5, sink);
+        return sink.blocks();
     }
 
     private static void write(SnapshotStore store, List<ByteBuffer> blocks) {
@@ -58,7 +92,7 @@ final class TableSnapshotTest extends SnapshotStoreContract {
 
     @Test
     void aValueMayEndAtAnyByteOfTheStream() {
-        try (Storage storage = storageOn(new SimulatedDisk())) {
+        try (Storage storage = Storages.on(new SimulatedDisk())) {
             storage.open();
             for (int length = SnapshotLayout.PAYLOAD_BYTES_MAX - 20;
                     length < SnapshotLayout.BLOCK_BYTES_MAX;
@@ -68,7 +102,7 @@ final class TableSnapshotTest extends SnapshotStoreContract {
                         ByteBuffer.wrap(noise(3)),
                         ByteBuffer.wrap(noise(600_000)));
                 write(storage.snapshots(), blocks);
-                BlockSnapshotTest.Sink sink = new BlockSnapshotTest.Sink(true, new ArrayList<>());
+                Sink sink = new Sink(true, new ArrayList<>());
                 storage.snapshots().read(5, sink);
                 assertEquals(blocks, sink.blocks());
             }
@@ -77,8 +111,7 @@ final class TableSnapshotTest extends SnapshotStoreContract {
 
     @Test
     void aPageIsNotReadBeforeItsBlocksAreNeeded() {
-        SimulatedDisk disk = new SimulatedDisk();
-        try (Storage storage = storageOn(disk)) {
+        try (Storage storage = Storages.on(disk)) {
             storage.open();
             ByteBuffer block = ByteBuffer.wrap(noise(400_000));
             write(storage.snapshots(), List.of(block, block, block));
@@ -86,7 +119,7 @@ final class TableSnapshotTest extends SnapshotStoreContract {
             Arrays.fill(content, 2 * SnapshotLayout.PAGE_BYTES, content.length, (byte) 0);
             disk.content(Storages.snapshotFile(5), content);
 
-            BlockSnapshotTest.Sink sink = new BlockSnapshotTest.Sink(true, new ArrayList<>());
+            Sink sink = new Sink(true, new ArrayList<>());
             assertThrows(
                     CorruptStorageException.class, () -> storage.snapshots().read(5, sink));
             assertEquals(List.of(block), sink.blocks());
@@ -94,13 +127,67 @@ final class TableSnapshotTest extends SnapshotStoreContract {
     }
 
     @Test
-    void mapdbsOwnReaderFindsAllDataOfANewDirectory(@TempDir Path directory) throws IOException {
+    void eachMegabyteIsForcedUnlessTheSnapshotIsAheadOfTheLog() {
+        List<ByteBuffer> blocks = Collections.nCopies(9, ByteBuffer.allocate(1 << 19));
+        int before = disk.forces();
+        write(store, blocks);
+        assertEquals(before + 1, disk.forces(), "only the final force");
+        loggedZxid = 5;
+        write(store, blocks);
+        assertEquals(before + 6, disk.forces(), "four more for the megabytes, and the final one");
+    }
+
+    @Test
+    void aFailedBackgroundSyncFailsTheSnapshot() {
+        List<ByteBuffer> blocks = Collections.nCopies(17, ByteBuffer.allocate(1 << 20));
+        for (int failingSync : new int[] {1, 2}) {
+            AtomicInteger syncs = new AtomicInteger();
+            SnapshotStore flaky = new SnapshotFiles(
+                    disk,
+                    directory,
+                    () -> 0,
+                    sync -> new Thread(() -> {
+                        // Only this call fails, as on Linux, where the next fsync succeeds without the lost data.
+                        synchronized (disk) {
+                            if (syncs.incrementAndGet() == failingSync) {
+                                disk.failFrom(0);
+                            }
+                            sync.run();
+                            disk.heal();
+                        }
+                    }));
+            try (SnapshotWriter writer = flaky.write(5)) {
+                assertThrows(StorageException.class, () -> {
+                    blocks.forEach(writer::block);
+                    writer.end(7L);
+                });
+            }
+            assertEquals(List.of(), store.zxids());
+        }
+        write(store, blocks);
+        assertEquals(blocks, read(true));
+    }
+
+    @Test
+    void verificationChecksOnlyChecksumsAndCanBeAborted() {
+        write(store, List.of(ByteBuffer.allocate(10)));
+        assertThrows(CorruptStorageException.class, () -> read(false));
+        assertTrue(SnapshotStore.verify(store, 5, () -> {}).isEmpty());
+        assertThrows(
+                CancellationException.class,
+                () -> SnapshotStore.verify(store, 5, () -> {
+                    throw new CancellationException();
+                }));
+    }
+
+    @Test
+    void mapdbsOwnReaderFindsAllDataOfANewDirectory(@TempDir Path root) throws IOException {
         ByteBuffer data = ByteBuffer.wrap(noise(5_000_000));
-        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), directory, directory)) {
+        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), root, root)) {
             storage.open();
             write(storage.snapshots(), List.of(data));
         }
-        Path file = directory.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, 5));
+        Path file = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.SNAPSHOT, 5));
         ByteBuffer stream = ByteBuffer.allocate(Integer.BYTES + data.remaining());
         try (Volume volume = FileChannelVol.FACTORY.makeVolume(file.toString(), true)) {
             Map<Long, byte[]> table = SortedTableMap.open(volume, Serializer.LONG, Serializer.BYTE_ARRAY);

@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
  * disks.
  */
 public final class Storages {
-    /** Selects the {@code mapdb} plugin with the format of a new directory: block snapshots, and one log file for each. */
-    public static final String BLOCKS = "mapdb blocks";
+    /** Selects the {@code mapdb} plugin with one log file for each snapshot, as by default. */
+    public static final String UNLIMITED_SEGMENTS = "mapdb unlimited";
 
     private final Map<String, Shipped> shipped = new TreeMap<>();
 
@@ -40,11 +40,9 @@ public final class Storages {
             if (provider instanceof DiskStorageProvider onDisk) {
                 Map<String, String> given = new TreeMap<>(Map.of("preAllocSize", Integer.toString(logKilobytes)));
                 if (provider.id().equals("mapdb")) {
-                    Map<String, String> blocks = new TreeMap<>(given);
-                    blocks.put("snapshotFormat", "table");
-                    blocks.put("txnLogSizeLimitInKb", Integer.toString(Integer.MAX_VALUE));
-                    shipped.put(BLOCKS, new Shipped(onDisk, PluginUnderTest.settings(provider, blocks)));
-                    given.put("snapshotFormat", "records");
+                    Map<String, String> unlimited = new TreeMap<>(given);
+                    unlimited.put("txnLogSizeLimitInKb", Integer.toString(Integer.MAX_VALUE));
+                    shipped.put(UNLIMITED_SEGMENTS, new Shipped(onDisk, PluginUnderTest.settings(provider, unlimited)));
                     given.put("txnLogSizeLimitInKb", Integer.toString(logKilobytes));
                 }
                 shipped.put(provider.id(), new Shipped(onDisk, PluginUnderTest.settings(provider, given)));
@@ -53,20 +51,20 @@ public final class Storages {
         Check.state(!shipped.isEmpty(), "there is a storage on the class path");
     }
 
-    /** Returns the plugin ids and {@link #BLOCKS} in order. */
+    /** Returns the plugin ids and {@link #UNLIMITED_SEGMENTS} in order. */
     public List<String> ids() {
         return List.copyOf(shipped.keySet());
     }
 
-    /** Returns {@link #BLOCKS}, unless a mutation test has hidden that plugin. */
+    /** Returns {@link #UNLIMITED_SEGMENTS}, unless a mutation test has hidden that plugin. */
     public String defaultId() {
-        return shipped.containsKey(BLOCKS) ? BLOCKS : ids().get(0);
+        return shipped.containsKey(UNLIMITED_SEGMENTS) ? UNLIMITED_SEGMENTS : ids().get(0);
     }
 
     /**
      * Creates an unopened storage.
      *
-     * @param id the plugin id, or {@link #BLOCKS}
+     * @param id the plugin id, or {@link #UNLIMITED_SEGMENTS}
      */
     public Storage create(String id, SimulatedDisk disk, ServerClock clock, RandomGenerator random) {
         Shipped wanted = shipped.get(id);

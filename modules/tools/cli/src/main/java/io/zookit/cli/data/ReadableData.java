@@ -51,7 +51,7 @@ record ReadableData(
             Stream.of(StoredValue.values())
                     .filter(StoredValue::survivesRebuild)
                     .forEach(value -> kept.computeIfAbsent(value.key(), storage.values()::get));
-            kept.put(StoredValue.SNAPSHOT_FORMAT_KEY, inspected.snapshotFormat());
+
             List<String> lost = new ArrayList<>();
             inspected.lostState().forEach(damage -> lost.add(damage.description()));
             lostLog.ifPresent(lost::add);
