@@ -20,11 +20,6 @@ public final class JmxProvider implements MetricsExporterProvider {
     }
 
     @Override
-    public boolean monitoringOnly() {
-        return true;
-    }
-
-    @Override
     public List<Setting> settings() {
         return List.of(
                 new Setting("enabled", "true", "Registers the MBeans."),

@@ -54,18 +54,6 @@ class PluginIT {
         assertTokensWork(kit);
     }
 
-    /**
-     * The jar was compiled from the example against the SPI of the first release. It is checked in, because a new build
-     * would use the current SPI.
-     */
-    @Test
-    void anAuthPluginCompiledForThePreviewOfTheContractsStillRuns() throws Exception {
-        Distribution kit = Distribution.built().copyTo(directory.resolve("kit"));
-        Path plugin = Files.createDirectories(kit.plugins().resolve("auth-token"));
-        Files.copy(Path.of("src/test/plugins/auth-token-preview.jar"), plugin.resolve("auth-token-1.0.0.jar"));
-        assertTokensWork(kit);
-    }
-
     private void assertTokensWork(Distribution kit) throws Exception {
         Path tokens = Files.writeString(directory.resolve("tokens"), "s3cret=alice\n");
         try (Member server = Member.standalone(

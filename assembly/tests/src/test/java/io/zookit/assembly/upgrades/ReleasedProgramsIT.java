@@ -239,6 +239,11 @@ class ReleasedProgramsIT {
             Distribution.copy(directory.resolve(template).resolve("src"), project.resolve(template));
             Files.delete(project.resolve(template).resolve("main/java/module-info.java"));
         }
+        // The changelog has this upgrade step.
+        Path graphite = project.resolve("metrics-graphite/main/java/com/example/zookit/graphite/GraphiteProvider.java");
+        Files.writeString(
+                graphite,
+                Files.readString(graphite).replaceFirst("@Override\\s+public boolean monitoringOnly[^}]*}", ""));
         Files.copy(
                 release.directory().resolve("docs/examples/tests/HelloTest.java"), project.resolve("HelloTest.java"));
         compile(project, classPath.toString());

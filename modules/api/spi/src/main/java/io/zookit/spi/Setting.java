@@ -31,7 +31,7 @@ public record Setting(String name, @Nullable String defaultValue, String descrip
      * @param key the standard key, which becomes the only alias
      */
     public static Setting standard(String name, String key) {
-        return new Setting(name, ReleasedDefaults.of(key), STANDARD + key + ".", List.of(key));
+        return new Setting(name, null, STANDARD + key + ".", List.of(key));
     }
 
     /**

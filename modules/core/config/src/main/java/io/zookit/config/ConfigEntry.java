@@ -61,18 +61,6 @@ public record ConfigEntry(String key, String value, Origin origin) {
         return hidden ? HIDDEN : TextFile.legible(value).replace("\n", ", ").replaceAll("\\p{Cntrl}", "?");
     }
 
-    /**
-     * Returns this entry for use in a "did you mean" message, with its value masked if the suggested key holds a
-     * secret.
-     *
-     * @param meant the suggested key, as spelled in the configuration file
-     * @deprecated {@link #shown()} masks the value of every unknown key.
-     */
-    @Deprecated
-    public ConfigEntry misspelt(String meant) {
-        return isNameOfSecret(meant) && !value.isEmpty() ? new ConfigEntry(key, HIDDEN, origin) : this;
-    }
-
     /** Returns whether the name of the key or the form of the value indicates a secret. */
     public boolean isSecret() {
         return isNameOfSecret(key) || EMBEDDED_CREDENTIALS.matcher(value).find();

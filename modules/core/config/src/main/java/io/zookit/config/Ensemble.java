@@ -53,12 +53,7 @@ public record Ensemble(Map<Long, Member> members, Map<Long, List<Long>> groups, 
             Role role,
             List<ClientAddress> clients,
             List<ClientAddress> secureClients,
-            ConfigEntry entry) {
-        /** Creates a member whose line has no TLS client address. */
-        public Member(long id, List<Address> addresses, Role role, List<ClientAddress> clients, ConfigEntry entry) {
-            this(id, addresses, role, clients, List.of(), entry);
-        }
-    }
+            ConfigEntry entry) {}
 
     /** Returns the number of voting members. */
     public int voterCount() {

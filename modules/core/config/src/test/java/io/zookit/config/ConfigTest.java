@@ -298,8 +298,8 @@ class ConfigTest {
         ConfigEntry digest =
                 new ConfigEntry("DigestAuthenticationProvider.superDigest", "super:abc", new Origin.Application());
         assertEquals("DigestAuthenticationProvider.superDigest=***", digest.shown());
-        ConfigEntry user = new ConfigEntry("metrics.console.users", "ann:secret", new Origin.Application());
-        assertEquals("metrics.console.users=***", user.shown());
+        ConfigEntry user = new ConfigEntry("management.console.users", "ann:secret", new Origin.Application());
+        assertEquals("management.console.users=***", user.shown());
     }
 
     @ParameterizedTest
@@ -317,17 +317,6 @@ class ConfigTest {
         String message = unusedKeys(key + "=hunter2").get(0).message();
         assertTrue(message.startsWith("zoo.cfg:3 " + key + "=***: unknown key"), message);
         assertEquals(key + "=***", new ConfigEntry(key, "hunter2", new Origin.Application()).shown());
-    }
-
-    /** Only a caller that has loaded the plugins can recognize their settings. */
-    @SuppressWarnings("deprecation")
-    @Test
-    void aMisspelledSecretKeyIsMasked() {
-        ConfigEntry entry = new ConfigEntry("metrics.console.usres", "ann:hunter2", new Origin.Application());
-        assertEquals(
-                "metrics.console.usres=***",
-                entry.misspelt("metrics.console.users").shown());
-        assertEquals(entry, entry.misspelt("metrics.console.port"));
     }
 
     @Test

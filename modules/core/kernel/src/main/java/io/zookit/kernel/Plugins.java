@@ -431,11 +431,7 @@ public final class Plugins {
             if (plugin.name().kind() == PluginKind.METRICS) {
                 MetricsExporter exporter = (MetricsExporter) instance;
                 PluginLifecycles.startOptional(
-                        plugin,
-                        () -> exporter.start(ExporterView.of(plugin, server)),
-                        exporter::close,
-                        running,
-                        calls());
+                        plugin, () -> exporter.start(new ExporterView(server)), exporter::close, running, calls());
             } else if (plugin.name().kind() == PluginKind.MANAGEMENT) {
                 ManagementPlugin management = (ManagementPlugin) instance;
                 PluginLifecycles.startOptional(
@@ -493,8 +489,6 @@ public final class Plugins {
         instances.forEach((plugin, instance) -> {
             if (instance instanceof ManagementPlugin management) {
                 pagesOf(plugin, management::pages).ifPresent(pages::add);
-            } else if (instance instanceof MetricsExporter exporter) {
-                pagesOf(plugin, exporter::pages).ifPresent(pages::add);
             }
         });
         return List.copyOf(pages);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.zookit.config.KeyCatalogue;
 import io.zookit.spi.Setting;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -33,24 +32,8 @@ class DeclaredSettingsTest {
         assertNull(inheritedDefault("superUser"));
     }
 
-    @Test
-    void releasedDefaultsAreAvailableWithoutTheCatalog() {
-        assertEquals("65536", Setting.standard("size", "preAllocSize").defaultValue());
-    }
-
-    @Test
-    void releasedDefaultsEqualThoseOfTheCatalog() {
-        KeyCatalogue.groups().values().stream().flatMap(List::stream).forEach(key -> {
-            String released = Setting.standard("any", key.name()).defaultValue();
-            if (released != null) {
-                assertEquals(Objects.requireNonNullElse(inheritedDefault(key.name()), ""), released, key.name());
-            }
-        });
-    }
-
     private static @Nullable String inheritedDefault(String key) {
-        return resolve(new Setting("any", null, Setting.standard("any", key).description()))
-                .defaultValue();
+        return resolve(Setting.standard("any", key)).defaultValue();
     }
 
     @Test

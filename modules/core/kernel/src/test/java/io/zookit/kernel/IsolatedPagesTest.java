@@ -10,8 +10,8 @@ import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
-import io.zookit.spi.metrics.MetricsExporter;
-import io.zookit.spi.metrics.MetricsExporterProvider;
+import io.zookit.spi.management.ManagementPlugin;
+import io.zookit.spi.management.ManagementProvider;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.spi.metrics.PluginPages;
@@ -29,7 +29,7 @@ class IsolatedPagesTest {
     private final AtomicInteger closed = new AtomicInteger();
 
     /** A plugin with pages at a path, if it has one. */
-    private record Shown(String at) implements MetricsExporterProvider, MetricsExporter, PluginPages {
+    private record Shown(String at) implements ManagementProvider, ManagementPlugin, PluginPages {
         @Override
         public String id() {
             return "shown";
@@ -41,7 +41,7 @@ class IsolatedPagesTest {
         }
 
         @Override
-        public MetricsExporter create(PluginContext context) {
+        public ManagementPlugin create(PluginContext context) {
             return this;
         }
 
@@ -77,14 +77,15 @@ class IsolatedPagesTest {
 
     private static Optional<String> path(String at) {
         Shown plugin = new Shown(at);
-        return IsolatedPages.of("metrics/shown", ContextLoader.of(plugin), plugin::pages)
+        return IsolatedPages.of("management/shown", ContextLoader.of(plugin), plugin::pages)
                 .map(PluginPages::path);
     }
 
     @Test
     void serverStartsWithoutAFailedOptionalPlugin() {
         Shown plugin = new Shown("");
-        DiscoveredPlugin candidate = new DiscoveredPlugin(new PluginName(PluginKind.METRICS, "shown"), plugin, "here");
+        DiscoveredPlugin candidate =
+                new DiscoveredPlugin(new PluginName(PluginKind.MANAGEMENT, "shown"), plugin, "here");
         ClosingStack running = new ClosingStack();
         PluginLifecycles.startOptional(
                 candidate,

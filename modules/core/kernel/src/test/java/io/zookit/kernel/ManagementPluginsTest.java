@@ -76,8 +76,7 @@ class ManagementPluginsTest {
         }
     }
 
-    /** Written against the SPI without management plugins. */
-    private static class Exporter extends Recording implements MetricsExporterProvider, MetricsExporter {
+    private static final class Exporter extends Recording implements MetricsExporterProvider, MetricsExporter {
         Exporter(String id) {
             super(id);
         }
@@ -110,16 +109,8 @@ class ManagementPluginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "admin, management.admin.port=1",
-        "admin, metrics.admin.port=1",
-        "admin, plugin.metrics=admin metrics.admin.port=1",
-        "admin, plugin.metrics=admin admin.enableServer=false metrics.admin.port=1",
-        "console, plugin.metrics=console admin.enableServer=false metrics.console.port=1",
-        "own, plugin.management=own management.own.port=1",
-        "own, plugin.metrics=own plugin.management=own metrics.own.port=1"
-    })
-    void managementPluginStartsOnceUnderEitherKindWithFullAccess(String id, String lines) {
+    @CsvSource({"admin, management.admin.port=1", "own, plugin.management=own management.own.port=1"})
+    void managementPluginStartsOnceWithFullAccess(String id, String lines) {
         Management plugin = new Management(id);
         assertEquals(List.of(), start(lines, plugin));
         assertEquals("1", plugin.port);
@@ -128,39 +119,23 @@ class ManagementPluginsTest {
     }
 
     @Test
-    void managementKeyTakesPrecedenceOverItsAlias() {
-        Management plugin = new Management("admin");
-        List<String> problems = start("metrics.admin.port=1 management.admin.port=2", plugin);
-        assertEquals("2", plugin.port);
-        assertEquals(1, problems.size(), problems::toString);
+    void keysOfTheWrongKindAreRejected() {
+        Config config = Config.builder()
+                .dataDir(directory)
+                .set("plugin.metrics", "admin")
+                .set("metrics.admin.forceHttps", "true")
+                .build();
+        PluginAssembler assembly =
+                new PluginAssembler(config, Surroundings.ofMachine("test"), EnumSet.allOf(PluginKind.class));
+        assembly.assemble(PluginSource.instances(new Management("admin")));
+        String errors = Problem.errorsOf(assembly.problems()).toString();
+        assertTrue(errors.contains("plugin.metrics=admin"), errors);
+        assertTrue(errors.contains("Did you mean management.admin.forceHttps?"), errors);
     }
 
     @Test
-    void misspelledAliasIsRejected() {
-        String problems = start("metrics.admin.prot=1", new Management("admin")).toString();
-        assertTrue(problems.contains("Did you mean management.admin.port?"), problems);
-    }
-
-    @Test
-    void adminPluginOfTheMetricsKindIsSelectedByDefaultAndKeepsItsAccess() {
-        Exporter plugin = new Exporter("admin");
-        assertEquals(List.of(), start("metrics.admin.port=1", plugin));
-        assertEquals("1", plugin.port);
-        WatchedServer view = plugin.started.get(0);
-        view.state();
-        view.pages();
-        view.connect(null, null);
-        assertEquals(List.of("state", "pages", "connect"), calls);
-    }
-
-    @Test
-    void monitoringOnlyExporterHasNoManagementAccess() {
-        Exporter plugin = new Exporter("own") {
-            @Override
-            public boolean monitoringOnly() {
-                return true;
-            }
-        };
+    void exporterHasNoManagementAccess() {
+        Exporter plugin = new Exporter("own");
         assertEquals(List.of(), start("plugin.metrics=own", plugin));
         WatchedServer view = plugin.started.get(0);
         assertTrue(view.state().isEmpty());

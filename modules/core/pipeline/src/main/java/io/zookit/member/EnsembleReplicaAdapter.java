@@ -16,7 +16,6 @@ import io.zookit.pipeline.thread.StateThread;
 import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
-import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.StreamedSnapshot;
@@ -287,16 +286,6 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     @Override
     public void sessionFencingEnabled(long epoch) {
         previousEpoch = OptionalLong.of(epoch);
-    }
-
-    @Override
-    public void leasesRequested(long link, List<TouchedSession> sessions) {
-        requestReceived(link, LeaseMessages.request(sessions));
-    }
-
-    @Override
-    public void leasesRenewed(List<Long> refused) {
-        responseReceived(LeaseMessages.response(refused));
     }
 
     @Override

@@ -5,11 +5,9 @@ import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
-import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
-import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.MembershipRules;
@@ -19,7 +17,6 @@ import io.zookit.zab.driver.LearnerCounts;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -300,21 +297,6 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     @Override
     public void sendResponse(long learner, ChannelMessage response) {
         respond(learner, new QuorumMessage.ChannelResponse(response.type(), response.body()));
-    }
-
-    @Override
-    public void renewLeases(List<TouchedSession> sessions) {
-        sendRequest(LeaseMessages.request(sessions));
-    }
-
-    @Override
-    public void confirmLeasesFor(long learner, List<Long> refused) {
-        sendResponse(learner, LeaseMessages.response(refused));
-    }
-
-    @Override
-    public void confirmLeases(List<Long> refused) {
-        confirmLeasesFor(LOCAL, refused);
     }
 
     @Override

@@ -86,25 +86,6 @@ public final class QuorumCodec {
         return decodeMessage(type, zxid, data);
     }
 
-    /**
-     * Like {@link #decode}, but with typed lease messages.
-     *
-     * @deprecated use {@link #decode}; released builds of the consensus plugin call this method by its name
-     */
-    @Deprecated
-    public static @Nullable QuorumMessage read(ByteBuffer bytes, int dataBytesMax) {
-        QuorumMessage message = decode(bytes, dataBytesMax);
-        if (message instanceof ChannelRequest request && request.type() == ChannelRequest.LEASES) {
-            return new QuorumMessage.RenewLeases(readSessions(request.body()));
-        } else if (message instanceof ChannelResponse response && response.type() == ChannelRequest.LEASES) {
-            return new QuorumMessage.LeasesRenewed(readList(response.body(), JuteReader::readLong));
-        } else if (message instanceof QuorumMessage.SessionFencing fencing) {
-            // Such a plugin cannot relay other types, so it must not announce them to its observers.
-            return new QuorumMessage.SessionFencing(fencing.previousEpoch());
-        }
-        return message;
-    }
-
     /** Returns the length of the next packet up to the end of its data, or 0 if its header is incomplete. It is not validated. */
     public static long announcedBytes(ByteBuffer bytes) {
         return bytes.remaining() < HEAD_BYTES
@@ -283,7 +264,7 @@ public final class QuorumCodec {
         } else if (message instanceof QuorumMessage.Ping ping) {
             writeEmpty(writer, PING, ping.zxid());
         } else if (message instanceof QuorumMessage.Pong pong) {
-            writeSessions(writer, PING, pong.zxid(), pong.sessions());
+            writeSessions(writer, pong.zxid(), pong.sessions());
         } else if (message instanceof ChannelRequest request) {
             writePacket(writer, request.type(), NO_ZXID, request.body());
         } else if (message instanceof ChannelResponse response) {
@@ -352,13 +333,6 @@ public final class QuorumCodec {
             writer.writeLong(activate.designatedLeader());
             writer.writeRaw(activate.txn(), 0, activate.txn().length);
             writeNoIds(writer);
-        } else if (message instanceof QuorumMessage.RenewLeases renew) {
-            writeSessions(writer, ChannelRequest.LEASES, NO_ZXID, renew.sessions());
-        } else if (message instanceof QuorumMessage.LeasesRenewed renewed) {
-            int dataBytes = renewed.refused().size() * Long.BYTES;
-            writeHeader(writer, ChannelRequest.LEASES + 1, NO_ZXID, dataBytes);
-            renewed.refused().forEach(writer::writeLong);
-            writeNoIds(writer);
         } else if (message instanceof QuorumMessage.Unknown unknown) {
             throw new IllegalArgumentException("a packet of the unknown type " + unknown.type() + " cannot be sent");
         }
@@ -382,8 +356,8 @@ public final class QuorumCodec {
         }
     }
 
-    private static void writeSessions(JuteWriter writer, int type, long zxid, List<TouchedSession> sessions) {
-        writeHeader(writer, type, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
+    private static void writeSessions(JuteWriter writer, long zxid, List<TouchedSession> sessions) {
+        writeHeader(writer, PING, zxid, sessions.size() * TOUCHED_SESSION_BYTES);
         for (TouchedSession session : sessions) {
             writer.writeLong(session.sessionId());
             writer.writeInt(session.timeoutMillis());

@@ -166,12 +166,6 @@ public sealed interface QuorumMessage {
     /** Leader to learner: the response to the oldest {@link ChannelRequest}. The packet type is {@code type + 1}. */
     record ChannelResponse(int type, byte[] body) implements QuorumMessage {}
 
-    /** A lease request, as returned by {@link QuorumCodec#read}. */
-    record RenewLeases(List<TouchedSession> sessions) implements QuorumMessage {}
-
-    /** A lease response, as returned by {@link QuorumCodec#read}. */
-    record LeasesRenewed(List<Long> refused) implements QuorumMessage {}
-
     /**
      * Either direction: the sender is alive. This and the next four messages are Zookit extensions, negotiated with
      * {@link LearnerInfo#SUPERVISION}.

@@ -159,19 +159,6 @@ class CapturedQuorumTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void releasedPluginsStillReceiveTypedLeaseMessages() {
-        for (QuorumMessage message : List.of(
-                new QuorumMessage.SessionFencing(7),
-                new QuorumMessage.RenewLeases(List.of(new QuorumMessage.TouchedSession(-5, 4_000))),
-                new QuorumMessage.LeasesRenewed(List.of(-5L, 6L)))) {
-            JuteWriter writer = new JuteWriter(64);
-            QuorumCodec.write(writer, message);
-            assertEquals(message, QuorumCodec.read(writer.toByteBuffer(), DATA_BYTES_MAX));
-        }
-    }
-
-    @Test
     void channelPacketsHaveAFixedEncoding() {
         assertPacket("000003e9 0000000700000000 ffffffff", new QuorumMessage.SessionFencing(7, List.of()));
         assertPacket("000003e9 0000000700000000 00000004 000007d0", new QuorumMessage.SessionFencing(7, List.of(2000)));

@@ -216,16 +216,6 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
-    public void leasesRequested(long learner, List<TouchedSession> sessions) {
-        shipped.leasesRequested(learner, sessions);
-    }
-
-    @Override
-    public void leasesRenewed(List<Long> refused) {
-        shipped.leasesRenewed(refused);
-    }
-
-    @Override
     public void membershipChanged(String text) {
         world.trace.log("server " + server.id() + " goes by " + text.replace("\n", " "));
         shipped.membershipChanged(text);

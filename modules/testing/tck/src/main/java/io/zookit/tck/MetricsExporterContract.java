@@ -10,16 +10,9 @@ import io.zookit.spi.metrics.Health;
 import io.zookit.spi.metrics.Metric;
 import io.zookit.spi.metrics.MetricsExporter;
 import io.zookit.spi.metrics.MetricsExporterProvider;
-import io.zookit.spi.metrics.PageAnswer;
-import io.zookit.spi.metrics.PageRequest;
-import io.zookit.spi.metrics.PluginPages;
 import io.zookit.spi.metrics.Sample;
 import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
-import io.zookit.spi.transport.PeerFacts;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,8 +35,6 @@ public abstract class MetricsExporterContract {
     static final TimeLimitedContract RULES = TimeLimitedContract.within(Duration.ofMinutes(1));
 
     private static final double VALUE = 48_611;
-    /** The lowest HTTP error status. */
-    private static final int ERROR_MIN = 400;
     /** The number of initial queries for which the server has no metrics. */
     private static final int UNANSWERED = 2;
     /** The maximum number of outputs that a test reads. It allows for an exporter that sends each metric separately. */
@@ -180,37 +171,6 @@ public abstract class MetricsExporterContract {
             throw new ServerBusyException("busy");
         });
         assertExported(start(busy), List.of("first_gauge"));
-    }
-
-    /**
-     * Checks that the exporter's pages respond to arbitrary requests, because a client can send a request at any point
-     * in the plugin's lifecycle.
-     */
-    @Test
-    @Remedy("Let pages() respond to any request without throwing, also before start().")
-    void pagesRespondToAnyRequestAtAnyTime() {
-        MetricsExporter exporter = PluginUnderTest.create(provider(), settings());
-        exporters.add(exporter);
-        exporter.pages().ifPresent(pages -> {
-            assertTrue(pages.path().matches("/[A-Za-z0-9_-]+"), pages::path);
-            assertTrue(answer(pages).status() >= ERROR_MIN);
-            MetricsExporter started = start(() -> METRICS);
-            started.pages().ifPresent(shown -> assertTrue(answer(shown).status() >= ERROR_MIN));
-            started.close();
-            started.pages().ifPresent(closed -> assertTrue(answer(closed).status() >= ERROR_MIN));
-        });
-    }
-
-    private static PageAnswer answer(PluginPages pages) {
-        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
-        return pages.answer(new PageRequest(
-                "GET",
-                pages.path() + "/no \"page\" <of> %its",
-                Map.of(),
-                Map.of(),
-                new PeerFacts(address, address, List.of()),
-                false,
-                InputStream.nullInputStream()));
     }
 
     @Test

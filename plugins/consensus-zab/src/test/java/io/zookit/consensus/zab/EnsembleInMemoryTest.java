@@ -12,6 +12,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.StorageProvider;
@@ -267,8 +268,11 @@ class EnsembleInMemoryTest {
             Waiting.until(
                     () -> leader.touchedSessions().contains(new TouchedSession(7, 4000)),
                     () -> "the leader receives the session activity");
-            observer.consensus().renewLeases(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1)));
-            Waiting.until(() -> observer.refusedLeases.equals(List.of(-8L)), () -> "the lease methods use the channel");
+            observer.consensus()
+                    .sendRequest(
+                            LeaseMessages.request(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1))));
+            Waiting.until(
+                    () -> observer.refusedLeases.equals(List.of(-8L)), () -> "the leader responds over the channel");
             leader.consensus().sync();
             Waiting.until(() -> leader.syncedCount() == 1, () -> "the leader's own sync is answered");
             assertSameState(ensemble);

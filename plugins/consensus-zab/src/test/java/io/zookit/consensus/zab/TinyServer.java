@@ -8,8 +8,10 @@ import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.PeerSockets;
+import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
+import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Role;
@@ -326,13 +328,14 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     }
 
     @Override
-    public void leasesRequested(long learner, List<TouchedSession> leases) {
-        consensus.confirmLeasesFor(learner, List.of(leases.get(1).sessionId()));
+    public void requestReceived(long learner, ChannelMessage request) {
+        long refused = LeaseMessages.sessions(request).get(1).sessionId();
+        consensus.sendResponse(learner, LeaseMessages.response(List.of(refused)));
     }
 
     @Override
-    public void leasesRenewed(List<Long> refused) {
-        refusedLeases = refused;
+    public void responseReceived(ChannelMessage response) {
+        refusedLeases = LeaseMessages.refused(response);
     }
 
     @Override

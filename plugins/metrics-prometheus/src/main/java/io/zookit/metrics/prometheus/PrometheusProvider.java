@@ -47,11 +47,6 @@ public final class PrometheusProvider implements MetricsExporterProvider {
     }
 
     @Override
-    public boolean monitoringOnly() {
-        return true;
-    }
-
-    @Override
     public List<Setting> settings() {
         return Stream.of(OWN, TLS.declared()).flatMap(List::stream).toList();
     }

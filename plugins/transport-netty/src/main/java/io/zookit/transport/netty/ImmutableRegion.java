@@ -50,7 +50,7 @@ final class ImmutableRegion extends AbstractReferenceCounted implements FileRegi
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // The method is abstract.
     public long transfered() {
         return transferred;
     }

@@ -25,11 +25,6 @@ public final class GraphiteProvider implements MetricsExporterProvider {
     }
 
     @Override
-    public boolean monitoringOnly() {
-        return true;
-    }
-
-    @Override
     public List<Setting> settings() {
         return List.of(ADDRESS, EVERY, PREFIX);
     }

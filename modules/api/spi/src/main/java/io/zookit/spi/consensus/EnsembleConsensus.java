@@ -56,56 +56,23 @@ public interface EnsembleConsensus extends Consensus {
     /**
      * Sends a request to the leader's replica ({@link EnsembleReplica#requestReceived}). Call only on a learner, after
      * {@link EnsembleReplica#sessionFencingEnabled}, with a lease request or a type from
-     * {@link EnsembleReplica#channelOpened}. The default supports only leases, through {@link #renewLeases}.
+     * {@link EnsembleReplica#channelOpened}.
+     *
+     * @throws UnsupportedOperationException by default, for a consensus without session fencing
      */
     default void sendRequest(ChannelMessage request) {
-        renewLeases(LeaseMessages.sessions(request));
+        throw new UnsupportedOperationException("This consensus has no channel between members");
     }
 
     /**
      * Responds to the oldest pending request of a learner or of {@link #LOCAL}. {@link EnsembleReplica#responseReceived}
      * delivers the response once a quorum has confirmed that this server still led when the request was sent. Call only
-     * on the leader. The default supports only leases, through {@link #confirmLeases} and {@link #confirmLeasesFor}.
+     * on the leader.
+     *
+     * @throws UnsupportedOperationException by default, for a consensus without session fencing
      */
     default void sendResponse(long learner, ChannelMessage response) {
-        if (learner == LOCAL) {
-            confirmLeases(LeaseMessages.refused(response));
-        } else {
-            confirmLeasesFor(learner, LeaseMessages.refused(response));
-        }
-    }
-
-    /**
-     * Requests that the leader renew the leases (time-limited permissions to serve a session) of these sessions and
-     * restart their timeouts. The leader's replica receives {@link EnsembleReplica#leasesRequested}, and
-     * {@link EnsembleReplica#leasesRenewed} delivers the result here. Call only on a learner.
-     *
-     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
-     */
-    default void renewLeases(List<TouchedSession> sessions) {
-        throw new UnsupportedOperationException("This consensus does not support session leases");
-    }
-
-    /**
-     * Responds to {@link EnsembleReplica#leasesRequested}. The consensus delivers the response to the learner once a
-     * quorum has confirmed that this server still led when the request was sent. The response does not wait for log
-     * writes. Call only on the leader.
-     *
-     * @param refused the ids of the sessions that were not renewed
-     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
-     */
-    default void confirmLeasesFor(long learner, List<Long> refused) {
-        throw new UnsupportedOperationException("This consensus does not support session leases");
-    }
-
-    /**
-     * Like {@link #confirmLeasesFor}, for the clients of this server. {@link EnsembleReplica#leasesRenewed} delivers
-     * the result. Call only on the leader.
-     *
-     * @throws UnsupportedOperationException by default; called only after {@link EnsembleReplica#sessionFencingEnabled}
-     */
-    default void confirmLeases(List<Long> refused) {
-        throw new UnsupportedOperationException("This consensus does not support session leases");
+        throw new UnsupportedOperationException("This consensus has no channel between members");
     }
 
     /**

@@ -21,24 +21,4 @@ public record EnsembleFacts(
         int syncedNonVotingFollowers,
         int syncedObservers,
         int pendingSyncs,
-        long upstream) {
-    /** Creates the status of a server that receives its transactions from the leader. */
-    public EnsembleFacts(
-            int voters,
-            long leader,
-            int learners,
-            int syncedFollowers,
-            int syncedNonVotingFollowers,
-            int syncedObservers,
-            int pendingSyncs) {
-        this(
-                voters,
-                leader,
-                learners,
-                syncedFollowers,
-                syncedNonVotingFollowers,
-                syncedObservers,
-                pendingSyncs,
-                leader);
-    }
-}
+        long upstream) {}

@@ -167,8 +167,8 @@ public interface EnsembleReplica extends Replica {
 
     /**
      * Enables session fencing for the next role; called directly before {@link #roleChanged}. The consensus guarantees
-     * that the leader's replica receives this call too, and it must implement {@link EnsembleConsensus#renewLeases},
-     * {@link EnsembleConsensus#confirmLeases} and {@link EnsembleConsensus#confirmLeasesFor}.
+     * that the leader's replica receives this call too, and it must implement {@link EnsembleConsensus#sendRequest} and
+     * {@link EnsembleConsensus#sendResponse}.
      *
      * <p>With fencing, the replicas log every session move as a transaction and respond to a client only while its
      * session holds a time-limited lease. Without fencing, the replicas use {@link EnsembleConsensus#revalidate} and
@@ -190,27 +190,10 @@ public interface EnsembleReplica extends Replica {
     default void channelOpened(Set<Integer> types) {}
 
     /** Delivers a request to the leader, which must call {@link EnsembleConsensus#sendResponse} once for each, in order. */
-    default void requestReceived(long learner, ChannelMessage request) {
-        leasesRequested(learner, LeaseMessages.sessions(request));
-    }
+    void requestReceived(long learner, ChannelMessage request);
 
     /** Delivers the response to this server's oldest pending request. */
-    default void responseReceived(ChannelMessage response) {
-        leasesRenewed(LeaseMessages.refused(response));
-    }
-
-    /**
-     * Reports that a learner has called {@link EnsembleConsensus#renewLeases}. The replica responds with
-     * {@link EnsembleConsensus#confirmLeasesFor}. Called only on the leader.
-     */
-    default void leasesRequested(long learner, List<TouchedSession> sessions) {}
-
-    /**
-     * Completes the oldest pending call of {@link EnsembleConsensus#renewLeases} or {@link EnsembleConsensus#confirmLeases}.
-     *
-     * @param refused the ids of the sessions that were not renewed
-     */
-    default void leasesRenewed(List<Long> refused) {}
+    void responseReceived(ChannelMessage response);
 
     /**
      * Reports the membership that this server uses. Called once before the first role and again after every change.

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts between the arguments of the lease methods, such as {@link EnsembleConsensus#renewLeases}, and channel messages. */
+/** Encodes and decodes the channel messages that renew leases, which are time-limited permissions to serve a session. */
 public interface LeaseMessages {
 
     /** The type of a lease renewal, which every leader with session fencing accepts. */

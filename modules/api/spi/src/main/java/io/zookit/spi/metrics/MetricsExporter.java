@@ -1,7 +1,5 @@
 package io.zookit.spi.metrics;
 
-import java.util.Optional;
-
 /**
  * Exports the server's metrics, either by responding to a monitoring system's requests or by pushing to it.
  *
@@ -9,14 +7,6 @@ import java.util.Optional;
  * logs the problem and continues.
  */
 public interface MetricsExporter extends AutoCloseable {
-    /**
-     * Returns the pages to serve on the port of the {@code admin} plugin; none by default. Called once, before
-     * {@link #start}.
-     */
-    default Optional<PluginPages> pages() {
-        return Optional.empty();
-    }
-
     /**
      * Starts the exporter. Called once, before the server recovers its stored data, which may take a long time.
      *

@@ -13,8 +13,7 @@ import java.util.OptionalLong;
  * watches. Thread-safe. The methods may block for a few seconds.
  *
  * <p>{@link #state}, {@link #pages} and {@link #connect} provide <em>management access</em>, which is intended for a
- * {@link io.zookit.spi.management.ManagementPlugin}. Exporters that declare
- * {@link MetricsExporterProvider#monitoringOnly} do not get this access.
+ * {@link io.zookit.spi.management.ManagementPlugin}. Metrics exporters do not get this access.
  */
 public interface WatchedServer {
     /**

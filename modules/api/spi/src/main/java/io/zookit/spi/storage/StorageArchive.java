@@ -56,16 +56,6 @@ public interface StorageArchive {
     List<Segment> segments();
 
     /**
-     * Divides a large segment into consecutive parts, which {@link #read} accepts. By default, the segment is its only part.
-     *
-     * @deprecated History queries index whole segments, and no longer call this method. Limit the size of a segment instead.
-     */
-    @Deprecated
-    default List<Segment> parts(Segment segment) {
-        return List.of(segment);
-    }
-
-    /**
      * Opens a segment.
      *
      * @return empty if the file has been deleted since it was listed

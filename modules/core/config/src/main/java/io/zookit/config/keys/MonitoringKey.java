@@ -27,12 +27,10 @@ public enum MonitoringKey implements DeclaredKey {
     ADMIN_SERVER_ADDRESS(
             prefixed("admin.serverAddress", ADDRESS, "127.0.0.1", COMMON)
                     .ofPlugin()
-                    .overriddenBy("management.admin.host", "metrics.admin.host"),
+                    .overriddenBy("management.admin.host"),
             "The listen address of the admin server."),
     ADMIN_SERVER_PORT(
-            prefixed("admin.serverPort", PORT, 8080, COMMON)
-                    .ofPlugin()
-                    .overriddenBy("management.admin.port", "metrics.admin.port"),
+            prefixed("admin.serverPort", PORT, 8080, COMMON).ofPlugin().overriddenBy("management.admin.port"),
             "The port of the admin server; 0 selects a free port."),
     ADMIN_IDLE_TIMEOUT(
             prefixed("admin.idleTimeout", DURATION, 30_000).ofPlugin(),
@@ -53,9 +51,7 @@ public enum MonitoringKey implements DeclaredKey {
             prefixed("admin.portUnification", SWITCH, false).ofPlugin(),
             "Accepts both HTTPS and HTTP on the admin port."),
     ADMIN_FORCE_HTTPS(
-            prefixed("admin.forceHttps", SWITCH, false)
-                    .ofPlugin()
-                    .overriddenBy("management.admin.forceHttps", "metrics.admin.forceHttps"),
+            prefixed("admin.forceHttps", SWITCH, false).ofPlugin().overriddenBy("management.admin.forceHttps"),
             "Accepts only HTTPS on the admin port."),
     ADMIN_NEED_CLIENT_AUTH(
             prefixed("admin.needClientAuth", SWITCH, false).ofPlugin(),

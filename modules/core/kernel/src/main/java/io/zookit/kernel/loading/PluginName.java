@@ -18,18 +18,6 @@ public record PluginName(PluginKind kind, String id) {
         return ID.matcher(id).matches();
     }
 
-    /**
-     * Returns the alternative name of this plugin. For a metrics plugin, that is the management plugin with the same
-     * id, and vice versa; for any other kind, it is this name. Metrics and management were a single kind in earlier
-     * releases, so a configuration may use either name.
-     */
-    public PluginName alias() {
-        if (kind == PluginKind.METRICS) {
-            return new PluginName(PluginKind.MANAGEMENT, id);
-        }
-        return kind == PluginKind.MANAGEMENT ? new PluginName(PluginKind.METRICS, id) : this;
-    }
-
     /** Returns the configuration key of one of the plugin's settings. */
     public String key(String setting) {
         return kind.word() + "." + id + "." + setting;

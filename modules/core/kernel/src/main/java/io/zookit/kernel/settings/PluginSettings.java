@@ -11,7 +11,6 @@ import io.zookit.config.ValueForm;
 import io.zookit.config.ValueText;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.PluginName;
-import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
@@ -38,7 +37,7 @@ public final class PluginSettings implements Settings {
 
     /**
      * Resolves each declared setting from the key {@code <kind>.<id>.<name>}, then from its aliases, then from its
-     * default. For a management plugin, {@code metrics.<id>.<name>} is the first alias.
+     * default.
      *
      * @param problems receives a warning if two keys give a setting different values, or if a value is clamped
      */
@@ -163,9 +162,6 @@ public final class PluginSettings implements Settings {
     private List<String> keysOf(Setting setting) {
         List<String> keys = new ArrayList<>();
         keys.add(keyOf(setting.name()));
-        if (plugin.kind() == PluginKind.MANAGEMENT) {
-            keys.add(plugin.alias().key(setting.name()));
-        }
         keys.addAll(setting.aliases());
         return keys;
     }

@@ -66,7 +66,7 @@ public final class PortConflicts {
         PortConflicts conflicts = new PortConflicts(config);
         conflicts.addClientPorts();
         conflicts.addEnsemblePorts();
-        if (plugins.contains(ADMIN) || plugins.contains(ADMIN.alias())) {
+        if (plugins.contains(ADMIN)) {
             conflicts.addAdminPort();
         }
         if (plugins.contains(new PluginName(PluginKind.METRICS, "prometheus"))) {

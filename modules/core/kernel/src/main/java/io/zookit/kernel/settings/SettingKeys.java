@@ -10,6 +10,7 @@ import io.zookit.kernel.loading.ProviderKinds;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,19 +59,8 @@ public final class SettingKeys {
             problems.add(Problem.error(
                     entry, "unknown key. A setting of a plugin is written " + parts[0] + ".<plugin>.<name>."));
         } else {
-            checkSetting(entry, owner(new PluginName(kind.get(), parts[1]), parts[2]), parts[2]);
+            checkSetting(entry, new PluginName(kind.get(), parts[1]), parts[2]);
         }
-    }
-
-    /** Returns the plugin that a key configures. A key under {@code metrics.} may belong to a management plugin. */
-    private PluginName owner(PluginName written, String setting) {
-        if (written.kind() != PluginKind.METRICS || namesOf(written).contains(setting)) {
-            return written;
-        }
-        PluginName alias = written.alias();
-        boolean isAlias =
-                namesOf(alias).contains(setting) || (installed.contains(alias) && !installed.contains(written));
-        return isAlias ? alias : written;
     }
 
     private List<String> namesOf(PluginName plugin) {
@@ -94,12 +84,16 @@ public final class SettingKeys {
             problems.add(Problem.warning(entry, "has no effect, because the plugin " + plugin + " is not enabled."));
         } else {
             Set<String> ids = installed.stream()
-                    .filter(each -> each.kind() == plugin.kind()
-                            || (each.kind() == PluginKind.MANAGEMENT && plugin.kind() == PluginKind.METRICS))
+                    .filter(each -> each.kind() == plugin.kind())
                     .map(PluginName::id)
                     .collect(Collectors.toSet());
             String hint = NearestName.of(plugin.id(), ids)
-                    .map(near -> " Did you mean " + prefix + near + "." + name + "?")
+                    .map(near -> prefix + near + "." + name)
+                    .or(() -> installed.stream()
+                            .filter(each -> each.id().equals(plugin.id()))
+                            .map(each -> each.key(name))
+                            .min(Comparator.naturalOrder()))
+                    .map(key -> " Did you mean " + key + "?")
                     .orElse("");
             problems.add(Problem.error(entry, "there is no plugin " + plugin + "." + hint));
         }

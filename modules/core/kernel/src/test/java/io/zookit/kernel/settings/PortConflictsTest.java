@@ -38,7 +38,7 @@ class PortConflictsTest {
         "clientPort=7000, ERROR",
         "clientPort=8080 clientPortAddress=localhost, ERROR",
         "clientPort=8080 clientPortAddress=10.0.0.1, ''",
-        "clientPort=8080 metrics.admin.port=8081, ''",
+        "clientPort=8080 management.admin.port=8081, ''",
         "clientPort=8080 management.admin.port=8081, ''",
         "clientPort=0 admin.serverPort=0, ''",
         "clientPort=2181 admin.serverPort=3888, ''",

@@ -6,7 +6,6 @@ import io.zookit.cli.common.PluginFiles;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.kernel.InstalledPlugin;
 import io.zookit.kernel.PackagingCheck;
-import io.zookit.spi.PluginKind;
 import io.zookit.storage.Directories;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -98,14 +97,9 @@ final class PluginInstallCommand extends ToolCommand {
         out.println("to use it, select it with plugin." + first.kind().word() + " in zoo.cfg, and restart the server");
     }
 
-    /**
-     * Returns whether a new plugin replaces an installed one with the same id and kind. A management plugin also
-     * replaces a metrics plugin with the same id, which is its earlier version.
-     */
+    /** Returns whether a new plugin replaces an installed one with the same id and kind. */
     private static boolean replaces(InstalledPlugin plugin, InstalledPlugin installed) {
-        return plugin.id().equals(installed.id())
-                && (plugin.kind() == installed.kind()
-                        || (plugin.kind() == PluginKind.MANAGEMENT && installed.kind() == PluginKind.METRICS));
+        return plugin.id().equals(installed.id()) && plugin.kind() == installed.kind();
     }
 
     /**
