@@ -181,28 +181,10 @@ public final class Main {
     private static void serve(Config config, PluginSource source, SystemdNotifier systemd) {
         ZookitServer server = ZookitServer.start(config, source, true);
         Runtime.getRuntime().addShutdownHook(new Thread(server::close, "zookit-shutdown"));
-        BasicKey.CONFIG_FILE
-                .text(config)
-                .filter(file -> ReloadSocketFile.isSupported())
-                .ifPresent(file -> listenForReloads(Path.of(file), server));
         new NamedThreads("start", "heap").newThread(StartupHeap::releaseLater).start();
         if (!server.isStopped()) {
             systemd.notifyReady();
         }
         server.awaitStop();
-    }
-
-    private static void listenForReloads(Path configFile, ZookitServer server) {
-        try {
-            server.closeFirst(ReloadListener.start(
-                    ReloadSocketFile.of(ReloadSocketFile.ROOT, configFile),
-                    server.reloader(),
-                    new NamedThreads("local", "reload"))::close);
-        } catch (IOException unusable) {
-            LoggerFactory.getLogger(Main.class)
-                    .warn(
-                            "Cannot create the socket for local reloads: {}. Reload through the client port instead",
-                            unusable.toString());
-        }
     }
 }

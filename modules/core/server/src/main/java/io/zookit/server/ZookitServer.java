@@ -2,7 +2,6 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.keys.MonitoringKey;
-import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.NamedThreads;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.StartException;
@@ -42,9 +41,6 @@ public final class ZookitServer implements AutoCloseable {
     private static final long ROLE_POLL_MILLIS = 10;
     private static final long FULL_VOLUME_BYTES = 1 << 20;
 
-    /** The resources from {@link #closeFirst}, which outlive a {@link #restart}. */
-    private final ClosingStack attachments = new ClosingStack();
-
     private volatile RunningServer running;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -60,11 +56,11 @@ public final class ZookitServer implements AutoCloseable {
 
     private @Nullable Thread restarter;
 
-    private ZookitServer(Config config) {
+    private ZookitServer(Config config, boolean isProcess) {
         this.name = threadName(config);
         this.audit = audit(config);
         this.directories = Directories.of(config);
-        this.running = new RunningServer(name, audit, this::fail, this::restart);
+        this.running = new RunningServer(name, isProcess, audit, this::fail, this::restart);
     }
 
     /**
@@ -83,12 +79,12 @@ public final class ZookitServer implements AutoCloseable {
         return start(config, plugins, false);
     }
 
-    /** @param isProcess whether the server is a process of its own, for which an operator may have scheduled a cleanup job */
+    /** @param isProcess whether the server is a process of its own, which an operator reloads and may purge with a scheduled job */
     static ZookitServer start(Config config, PluginSource plugins, boolean isProcess) {
         Config identified = config.withServerId();
-        ZookitServer server = new ZookitServer(identified);
+        ZookitServer server = new ZookitServer(identified, isProcess);
         try {
-            server.running.start(identified, plugins, isProcess);
+            server.running.start(identified, plugins);
             return server;
         } catch (RuntimeException | Error failure) {
             // Read this before closing anything, because closing may cause further failures.
@@ -128,7 +124,7 @@ public final class ZookitServer implements AutoCloseable {
                 old.ends("the server restarts", true);
                 old.close();
                 running = old.successor();
-                running.start(config.get(), source, false);
+                running.start(config.get(), source);
             } catch (RuntimeException | Error failure) {
                 fail("The restart", failure);
             }
@@ -154,15 +150,6 @@ public final class ZookitServer implements AutoCloseable {
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Adds an action that runs at the start of the shutdown, while the data directory is still locked. */
-    void closeFirst(Runnable action) {
-        try {
-            attachments.push(action::run);
-        } catch (IllegalStateException alreadyStopped) {
-            action.run();
         }
     }
 
@@ -307,7 +294,7 @@ public final class ZookitServer implements AutoCloseable {
     private void closeAfter(Throwable cause) {
         running.ends("the server stopped because of a failure", false);
         try {
-            closeRunning();
+            running.close();
         } catch (RuntimeException | Error closeFailure) {
             // A storage may rethrow its first failure, and an exception cannot be added to itself as a suppressed
             // exception.
@@ -316,14 +303,6 @@ public final class ZookitServer implements AutoCloseable {
             }
         } finally {
             stopped.completeExceptionally(cause);
-        }
-    }
-
-    private void closeRunning() {
-        try {
-            attachments.close();
-        } finally {
-            running.close();
         }
     }
 
@@ -336,7 +315,7 @@ public final class ZookitServer implements AutoCloseable {
         endRestarts();
         running.ends("the server stops", true);
         try {
-            closeRunning();
+            running.close();
         } finally {
             if (stopped.complete(null)) {
                 LOG.info("stopped");

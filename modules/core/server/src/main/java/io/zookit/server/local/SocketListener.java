@@ -15,12 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Serves the connections of a Unix domain socket, one at a time, on its own thread. */
-public final class SocketListener implements AutoCloseable {
+final class SocketListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SocketListener.class);
+
+    /** systemd-tmpfiles deletes an old socket that is still in use, unless it has the sticky bit. */
+    private static final int STICKY_OWNER_ONLY = 01600;
 
     /** Serves one connection, which is closed afterwards. */
     @FunctionalInterface
-    public interface Handler {
+    interface Handler {
         /** Reads the request and writes the response. */
         void respond(SocketChannel client) throws IOException;
     }
@@ -46,13 +49,13 @@ public final class SocketListener implements AutoCloseable {
     }
 
     /** Starts to listen, and replaces the socket that a killed server has left. Only the owner of the process can connect. */
-    public static SocketListener start(Path file, Handler handler, ThreadFactory threads) throws IOException {
+    static SocketListener start(Path file, Handler handler, ThreadFactory threads) throws IOException {
         Files.deleteIfExists(file);
         ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             SocketAddresses.use(file, channel::bind);
-            if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            if (PrivateDirectory.isSupported()) {
+                restrict(file);
             }
         } catch (IOException refused) {
             channel.close();
@@ -61,6 +64,15 @@ public final class SocketListener implements AutoCloseable {
         SocketListener listener = new SocketListener(file, channel, handler, threads);
         listener.thread.start();
         return listener;
+    }
+
+    private static void restrict(Path file) throws IOException {
+        try {
+            Files.setAttribute(file, "unix:mode", STICKY_OWNER_ONLY);
+        } catch (IOException | UnsupportedOperationException refused) {
+            // BSD systems reserve the sticky bit of a file for root, and have no systemd.
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
     }
 
     private void serve() {
@@ -99,7 +111,7 @@ public final class SocketListener implements AutoCloseable {
     }
 
     /** Waits until the thread has ended, after {@link #close}. */
-    public void join() throws InterruptedException {
+    void join() throws InterruptedException {
         thread.join();
     }
 }

@@ -1,4 +1,4 @@
-/** Unix domain sockets through which the tools on the same machine reach a running server. */
+/** The Unix domain socket through which the tools on the same machine reach a running server. */
 @NullMarked
 package io.zookit.server.local;
 

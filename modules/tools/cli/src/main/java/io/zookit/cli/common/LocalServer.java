@@ -1,23 +1,23 @@
 package io.zookit.cli.common;
 
-import io.zookit.server.local.StorageSocket;
+import io.zookit.server.local.LocalSocket;
 import io.zookit.wire.MemberQuery;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The running server that has a storage open. It reads and purges that storage for the tool. */
-public record LocalServer(DataLocation place, StorageSocket socket) {
+public record LocalServer(DataLocation place, LocalSocket socket) {
     /**
      * Returns the server, if one is running and offers this.
      *
      * @throws ToolException if that is unknown
      */
     public static Optional<LocalServer> of(DataLocation place) {
-        StorageSocket socket = new StorageSocket(place.config());
+        LocalSocket socket = LocalSocket.ofStorage(place.config());
         try {
             return socket.isServed() ? Optional.of(new LocalServer(place, socket)) : Optional.empty();
         } catch (IOException failure) {
-            throw new ToolException("Cannot reach the server through " + socket + ": " + failure.getMessage()
+            throw new ToolException("Cannot reach the server through " + socket.file() + ": " + failure.getMessage()
                     + ". Run the command as the server's user, or with --server as the superuser.");
         }
     }
@@ -25,7 +25,7 @@ public record LocalServer(DataLocation place, StorageSocket socket) {
     /** Returns the output of a query. */
     public byte[] run(MemberQuery query) {
         try {
-            return socket.send(query);
+            return socket.run(query);
         } catch (IOException failure) {
             throw new ToolException("The server that uses " + place.text() + " has not completed the request: "
                     + Console.reason(failure) + ".");

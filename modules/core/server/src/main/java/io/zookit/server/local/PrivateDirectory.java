@@ -1,4 +1,4 @@
-package io.zookit.server;
+package io.zookit.server.local;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,20 +15,17 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Locates the Unix domain socket of a server: {@code /tmp/zookit-USER/HASH}, where the hash identifies the path of the
- * configuration file. Only its owner can enter the directory, which authorizes the requests.
- *
- * <p>The location does not depend on the content of the file, so it is known even if the file has become invalid. The
- * data directory is not used, because its path may be too long for a socket, and tools that copy it may fail on one.
+ * The directory {@code /tmp/zookit-USER}, which only its owner can enter. It has the socket of each server process of
+ * that user, named by a hash of the path of the configuration file.
  */
-final class ReloadSocketFile {
+final class PrivateDirectory {
     /** Not {@code java.io.tmpdir}, which may differ between the server and the tool. */
     static final Path ROOT = Path.of("/tmp");
 
     private static final Set<PosixFilePermission> OWNER_ONLY =
             Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
-    private ReloadSocketFile() {}
+    private PrivateDirectory() {}
 
     /** Returns whether the operating system has the file permissions that protect the socket. */
     static boolean isSupported() {
@@ -40,7 +37,10 @@ final class ReloadSocketFile {
      *
      * @throws IOException if the directory cannot be created, or another user can access it
      */
-    static Path of(Path root, Path configFile) throws IOException {
+    static Path socket(Path root, Path configFile) throws IOException {
+        if (!isSupported()) {
+            throw new IOException("this operating system does not support local reloads");
+        }
         UserPrincipal user = currentUser(root);
         Path directory = root.resolve("zookit-" + user.getName());
         try {
