@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +90,7 @@ public final class TokenFile {
 
     /** Opens the file by name each time, because Kubernetes replaces a symbolic link to renew it. */
     private static byte[] read(Path file) throws IOException {
-        String text = TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1, UnaryOperator.identity());
+        String text = TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1);
         if (text.length() > BYTES_MAX) {
             throw new IOException("it exceeds " + BYTES_MAX + " bytes");
         }

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.config.internal.Installation;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.EnsembleKey;
 import java.io.IOException;
@@ -51,8 +52,8 @@ final class ConfigFile {
                 || Files.exists(Path.of(entry.value()))) {
             return entry;
         }
-        Path home = file.toAbsolutePath().resolveSibling("..").normalize();
-        if (!Files.isRegularFile(home.resolve("bin/zkServer.sh"))) {
+        Path home = Installation.containing(file.toAbsolutePath()).orElse(null);
+        if (home == null) {
             return entry;
         }
         Path data = home.resolve("run/data");

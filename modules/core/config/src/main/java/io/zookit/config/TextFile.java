@@ -11,12 +11,10 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /**
- * Reads and decodes a configuration file in any of the encodings that editors commonly use.
+ * Reads a configuration file as ISO 8859-1, and recovers the text of one that was saved as UTF-8.
  *
  * <p>Apache ZooKeeper reads {@code zoo.cfg} as ISO 8859-1, like any properties file, even if a directory name in the
  * file was saved in another encoding. Zookit does the same, so that both servers find the data in the same directory.
- * Zookit also decodes files that Apache ZooKeeper cannot read: it skips a UTF-8 byte order mark, and supports UTF-16
- * and UTF-32.
  */
 final class TextFile {
 
@@ -28,7 +26,7 @@ final class TextFile {
      * @throws IOException if the file is unreadable, too large or not text
      */
     static String read(Path file) throws IOException {
-        return TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1, TextFile::escaped);
+        return TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1);
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,7 +233,9 @@ class ClientListenerTest {
         assertEquals(3, read("\ufeff3\r\n", "clientPort=1\n").serverId().orElseThrow());
         assertTrue(read("three", "clientPort=1\n").serverId().isEmpty());
         Files.write(directory.resolve("myid"), new byte[] {(byte) 0xff, (byte) 0xfe, '7', 0, '\r', 0, '\n', 0});
-        assertEquals(7, read("", "clientPort=1\n").serverId().orElseThrow());
+        List<Problem> problems = new ArrayList<>();
+        assertEquals(Optional.empty(), MyidFile.read(directory.resolve("myid"), problems::add));
+        assertTrue(problems.get(0).message().contains("UTF-16"), problems::toString);
         assertEquals(
                 Optional.empty(),
                 Config.of(Map.of("dataDir", directory.toString())).entry("config.serverId"));

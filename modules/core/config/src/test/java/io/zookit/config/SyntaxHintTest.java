@@ -37,21 +37,20 @@ class SyntaxHintTest {
     }
 
     @Test
-    void everyEncodingThatAnEditorMarksIsRead() throws IOException {
-        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
-            for (String text : List.of(PLAIN, PLAIN.replace("\n", "\r\n"), PLAIN.replace("\n", "\r"))) {
-                Config config = read(("\ufeff" + text).getBytes(Charset.forName(encoding)));
-                assertEquals(List.of(), config.problems(), encoding);
-                assertEquals(List.of(), config.unusedKeys(Set.of()), encoding);
-                assertEquals(2000, config.tickTimeMillis(), encoding);
-            }
+    void theMarkOfUtf8AndAnyLineEndsAreRead() throws IOException {
+        for (String text : List.of(PLAIN, PLAIN.replace("\n", "\r\n"), PLAIN.replace("\n", "\r"))) {
+            Config config = read(("\ufeff" + text).getBytes(StandardCharsets.UTF_8));
+            assertEquals(List.of(), config.problems());
+            assertEquals(List.of(), config.unusedKeys(Set.of()));
+            assertEquals(2000, config.tickTimeMillis());
         }
-        assertEquals(2000, read(PLAIN.getBytes(StandardCharsets.UTF_16LE)).tickTimeMillis());
-        assertEquals(2000, read(PLAIN.getBytes(StandardCharsets.UTF_16BE)).tickTimeMillis());
-        assertEquals(
-                Path.of("/donn\u00e9es"),
-                read("\ufeffdataDir=/donn\u00e9es\nclientPort=1\n".getBytes(StandardCharsets.UTF_16LE))
-                        .dataDir());
+    }
+
+    @Test
+    void utf16IsRefusedByName() throws IOException {
+        List<String> errors =
+                Problem.errorsOf(read(PLAIN.getBytes(StandardCharsets.UTF_16)).problems());
+        assertTrue(errors.get(0).contains("it is encoded in UTF-16"), errors::toString);
     }
 
     @Test

@@ -1,6 +1,9 @@
 package io.zookit.sasl;
 
+import io.zookit.model.TextFiles;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * treated as a Kerberos login and is loaded by the Java runtime.
  */
 public final class LoginSection {
+    private static final String FORMAT = "JavaLoginConfig";
     private static final String USER_PREFIX = "user_";
     private static final String USERNAME = "username";
     private static final String PASSWORD = "password";
@@ -118,7 +122,9 @@ public final class LoginSection {
             throw new LoginException("there is no file " + path + " that this server may read");
         }
         try {
-            return Configuration.getInstance("JavaLoginConfig", new URIParameter(uri));
+            return parse(Path.of(uri));
+        } catch (IOException unreadable) {
+            throw new LoginException(path + " cannot be read: " + unreadable.getMessage());
         } catch (NoSuchAlgorithmException | RuntimeException damaged) {
             // The JDK's message may quote a password, so keep only the line number.
             String line = "";
@@ -127,6 +133,22 @@ public final class LoginSection {
                 line = matcher.find() ? " near line " + matcher.group(1) : line;
             }
             throw new LoginException(path + " is not a valid JAAS file" + line);
+        }
+    }
+
+    /** The JDK parses only files, and would take a byte order mark for a part of the first section's name. */
+    private static Configuration parse(Path file) throws IOException, NoSuchAlgorithmException {
+        String text = TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1);
+        if (text.length() == Files.size(file)) {
+            return Configuration.getInstance(FORMAT, new URIParameter(file.toUri()));
+        }
+        // Only its owner can read a temporary file, which matters because the text contains passwords.
+        Path copy = Files.createTempFile("jaas", null);
+        try {
+            Files.writeString(copy, text, StandardCharsets.ISO_8859_1);
+            return Configuration.getInstance(FORMAT, new URIParameter(copy.toUri()));
+        } finally {
+            Files.delete(copy);
         }
     }
 

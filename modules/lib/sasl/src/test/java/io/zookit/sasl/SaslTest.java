@@ -304,4 +304,16 @@ class SaslTest {
         assertTrue(damaged.getMessage().startsWith(file + " is not a valid JAAS file"), damaged.getMessage());
         assertFalse(damaged.getMessage().contains("secret"), damaged.getMessage());
     }
+
+    @Test
+    void aByteOrderMarkHidesNoSectionAndUtf16IsNamed() throws Exception {
+        String text = "\ufeffServer {\r\n x.DigestLoginModule required user_ann=\"s\u00fc\u00df\";\r\n};\r\n";
+        Path file = Files.writeString(directory.resolve("marked.conf"), text);
+        assertEquals(
+                Map.of("ann", "s\u00fc\u00df"),
+                LoginSection.read("Server", file.toString()).orElseThrow().users());
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        LoginException wide = assertThrows(LoginException.class, () -> LoginSection.read("Server", file.toString()));
+        assertTrue(wide.getMessage().contains("UTF-16"), wide.getMessage());
+    }
 }

@@ -3,7 +3,7 @@ package io.zookit.wire;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits the text of a properties file, so that some entries can be replaced and all other lines are preserved. */
+/** Splits the text of a properties file, so that entries can be located or replaced, and all other lines are preserved. */
 public final class PropertiesText {
     private PropertiesText() {}
 
@@ -19,8 +19,10 @@ public final class PropertiesText {
         List<String> lines = new ArrayList<>();
         StringBuilder open = new StringBuilder();
         for (String line : text.lines().toList()) {
+            // A comment cannot be continued, and a backslash alone starts no entry.
+            boolean continues = endsWithEscape(line) && !(open.isEmpty() && line.matches("(?s)[ \t\f]*([#!].*|\\\\)"));
             open.append(line).append('\n');
-            if (!goesOn(line)) {
+            if (!continues) {
                 lines.add(open.toString());
                 open.setLength(0);
             }
@@ -31,18 +33,22 @@ public final class PropertiesText {
         return lines;
     }
 
-    private static boolean goesOn(String line) {
+    private static boolean endsWithEscape(String line) {
         int backslashes = 0;
         while (backslashes < line.length() && line.charAt(line.length() - 1 - backslashes) == '\\') {
             backslashes++;
         }
-        boolean comment = line.strip().startsWith("#") || line.strip().startsWith("!");
-        return backslashes % 2 == 1 && !comment;
+        return backslashes % 2 == 1;
     }
 
     /** Returns the key of a logical line. */
     public static String key(String line) {
         String[] parts = line.strip().split("[=:\\s]", 2);
         return parts[0];
+    }
+
+    /** Returns the value of a logical line, with its escapes as written. */
+    public static String rawValue(String line) {
+        return line.strip().replaceAll("\\\\\n\\s*", "").replaceFirst("[^=:\\s]*\\s*[=:]?\\s*", "");
     }
 }

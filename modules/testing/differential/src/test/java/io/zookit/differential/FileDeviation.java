@@ -11,7 +11,7 @@ enum FileDeviation {
     PROPERTIES_WITHOUT_PREFIX,
     /** Trailing whitespace on a server line is not part of the port. */
     BLANKS_BEHIND_SERVER_LINES,
-    /** A byte-order mark is not part of the first key, and UTF-16 is supported. */
+    /** A byte-order mark is not part of the first key. */
     MARKED_ENCODINGS,
     /** The file may allow several addresses for a server. */
     SEVERAL_ADDRESSES,

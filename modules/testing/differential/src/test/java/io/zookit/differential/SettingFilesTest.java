@@ -85,8 +85,6 @@ class SettingFilesTest {
         file("tls-without-port", "dataDir=DATA\nclientPort=2181\nsecureClientPortAddress=127.0.0.1\n");
         file("tls-between-servers", LIMITS + "dataDir=DATA\nclientPort=2181\nsslQuorum=true\n" + THREE);
         file(FileDeviation.MARKED_ENCODINGS, "mark", "\ufefftickTime=2000\ndataDir=DATA\nclientPort=2181\n");
-        file("wide", "tickTime=2000\ndataDir=DATA\nclientPort=2181\n", StandardCharsets.UTF_16);
-        deviations.put("wide.cfg", FileDeviation.MARKED_ENCODINGS);
     }
 
     private void writeMembers() throws IOException {

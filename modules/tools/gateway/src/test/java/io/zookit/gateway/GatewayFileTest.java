@@ -35,7 +35,7 @@ class GatewayFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ISO-8859-1, false", "UTF-8, false", "UTF-8, true", "UTF-16LE, true"})
+    @CsvSource({"ISO-8859-1, false", "UTF-8, false", "UTF-8, true"})
     void readsTheEncodingsOfCommonEditors(Charset encoding, boolean byteOrderMark) throws IOException {
         String text = "secureClientPort=2281\r\n# f\u00fcr\r\nssl.keyStore.password=s\u00fc\u00df \r\n";
         Config config = config(write((byteOrderMark ? "\ufeff" : "") + text, encoding));

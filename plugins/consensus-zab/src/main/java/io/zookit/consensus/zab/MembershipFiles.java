@@ -1,6 +1,7 @@
 package io.zookit.consensus.zab;
 
 import io.zookit.model.Escapes;
+import io.zookit.model.TextFiles;
 import io.zookit.spi.storage.DirectorySync;
 import io.zookit.wire.PropertiesText;
 import io.zookit.zab.membership.Membership;
@@ -141,13 +142,8 @@ final class MembershipFiles {
         return keys;
     }
 
-    /** Reads a file without its byte order mark, which would otherwise become part of the first key. */
     private static String read(Path file) throws IOException {
-        String text = Files.readString(file, ENCODING);
-        if (text.indexOf('\0') >= 0) {
-            throw new IOException("the file is encoded in UTF-16; save the file as plain text");
-        }
-        return text.startsWith("\u00ef\u00bb\u00bf") ? text.substring(3) : text;
+        return TextFiles.read(Files.newInputStream(file), ENCODING);
     }
 
     private static String withoutVersion(String text) {

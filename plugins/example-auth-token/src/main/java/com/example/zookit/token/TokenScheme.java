@@ -1,5 +1,6 @@
 package com.example.zookit.token;
 
+import io.zookit.model.TextFiles;
 import io.zookit.spi.Lifecycle;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.auth.AuthExchange;
@@ -31,7 +32,7 @@ final class TokenScheme implements AuthScheme, Lifecycle {
     /** Reads the file once, so that a missing file fails server startup instead of the first login. */
     @Override
     public void start() throws IOException {
-        Files.readAllLines(file);
+        TextFiles.read(Files.newInputStream(file));
     }
 
     /**
@@ -54,7 +55,8 @@ final class TokenScheme implements AuthScheme, Lifecycle {
     private AuthStep identify(byte[] token) {
         List<TokenLine> found;
         try {
-            found = Files.readAllLines(file).stream()
+            found = TextFiles.read(Files.newInputStream(file))
+                    .lines()
                     .map(TokenLine::parse)
                     .flatMap(Optional::stream)
                     .filter(line -> line.isFor(token))

@@ -96,7 +96,7 @@ class TokenSchemeTest extends AuthSchemeContract {
                 assertThrows(AuthUnavailableException.class, () -> step(scheme(tokens.settings()), tokens, "s3cret"));
         assertEquals("cannot read " + tokens.file() + ": NoSuchFileException", missing.getMessage());
 
-        Files.write(tokens.file(), "s3cret=\u00e4".getBytes(StandardCharsets.ISO_8859_1));
+        Files.write(tokens.file(), "s3cret=\u00e4".getBytes(StandardCharsets.UTF_16));
         AuthUnavailableException notText =
                 assertThrows(AuthUnavailableException.class, () -> step(scheme(tokens.settings()), tokens, "s3cret"));
         assertFalse(notText.getMessage().contains("s3cret"), notText.getMessage());

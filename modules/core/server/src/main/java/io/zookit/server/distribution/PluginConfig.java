@@ -135,8 +135,7 @@ public record PluginConfig(Path source, Map<String, String> entries) {
     }
 
     private static String read(Path file) throws IOException {
-        return TextFiles.read(
-                Files.newInputStream(file), ISO_8859_1, text -> Escapes.matching(text, character -> character > '~'));
+        return TextFiles.read(Files.newInputStream(file), ISO_8859_1);
     }
 
     private static String withoutBlock(String text) {

@@ -82,7 +82,7 @@ class PluginConfigTest {
         Files.writeString(
                 source,
                 "  plugin.auth : world,\\\r\n  ldap\r\nauth.ldap.user ACME\\\\J\u00f6rg$1\\n2",
-                StandardCharsets.UTF_16);
+                StandardCharsets.ISO_8859_1);
         PluginConfigMain.complete(home, home, Map.of(), target, Map.of());
         assertEquals(Map.of("plugin.auth", "world,ldap", "auth.ldap.user", "ACME\\J\u00f6rg$1\n2"), copied());
     }

@@ -12,6 +12,7 @@ import io.zookit.kernel.PackagingCheck;
 import io.zookit.kernel.PluginSource;
 import io.zookit.kernel.Plugins;
 import io.zookit.kernel.Surroundings;
+import io.zookit.model.TextFiles;
 import io.zookit.spi.PluginKind;
 import io.zookit.storage.StorageOwnership;
 import java.io.IOException;
@@ -50,10 +51,8 @@ final class ImpliedConfiguration {
 
     /** Removes the lines that were added for another distribution. */
     static void removeFrom(Path file) throws IOException {
-        Files.writeString(
-                file,
-                Files.readString(file, ISO_8859_1).replaceFirst(Pattern.quote(HEADING) + "(plugin\\..*\n)*", ""),
-                ISO_8859_1);
+        String text = TextFiles.read(Files.newInputStream(file), ISO_8859_1);
+        Files.writeString(file, text.replaceFirst(Pattern.quote(HEADING) + "(plugin\\..*\n)*", ""), ISO_8859_1);
     }
 
     /** Appends the lines to a file, and returns them. */

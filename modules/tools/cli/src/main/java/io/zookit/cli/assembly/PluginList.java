@@ -1,7 +1,7 @@
 package io.zookit.cli.assembly;
 
+import io.zookit.model.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -37,17 +37,20 @@ record PluginList(Path file, List<Entry> plugins, Set<String> omitted) {
     }
 
     /** Parses a list, given the parts that it may omit. */
-    static PluginList read(Path file, Set<String> parts) throws IOException {
+    static PluginList read(Path file, Set<String> parts) {
         if (!Files.isReadable(file) || Files.isDirectory(file)) {
             throw new InvalidAssemblyException(file + " cannot be read: specify a file with one plugin per line");
         }
-        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+        List<String> lines;
+        try {
+            lines = TextFiles.read(Files.newInputStream(file)).lines().toList();
+        } catch (IOException unreadable) {
+            throw new InvalidAssemblyException(file + " cannot be read: " + unreadable.getMessage());
+        }
         Map<String, Entry> plugins = new LinkedHashMap<>();
         Set<String> omitted = new TreeSet<>();
         for (int line = 1; line <= lines.size(); line++) {
-            String text = lines.get(line - 1).replaceAll("^\uFEFF|#.*", "").strip();
+            String text = lines.get(line - 1).replaceAll("#.*", "").strip();
             String place = file + ":" + line + ": ";
             if (parts.contains(text)) {
                 omitted.add(text);

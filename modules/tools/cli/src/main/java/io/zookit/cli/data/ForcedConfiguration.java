@@ -4,6 +4,7 @@ import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.model.TextFiles;
 import io.zookit.server.repair.SetAsideDirectories;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
@@ -44,11 +45,8 @@ final class ForcedConfiguration {
     }
 
     private static String withOnlyMember(Path file, ServerLine line) throws IOException {
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-        if (text.indexOf('\0') >= 0) {
-            throw new ToolException(file + " is encoded in UTF-16. Save it as plain text");
-        }
-        return PropertiesText.logicalLines(text.replaceFirst("^\u00ef\u00bb\u00bf", "")).stream()
+        String text = TextFiles.read(Files.newInputStream(file), StandardCharsets.ISO_8859_1);
+        return PropertiesText.logicalLines(text).stream()
                         .filter(each -> !PropertiesText.isMembershipKey(PropertiesText.key(each))
                                 && !PropertiesText.key(each).equals(EnsembleKey.STANDALONE_ENABLED.key()))
                         .collect(Collectors.joining())
