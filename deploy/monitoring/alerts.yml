@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} had more than three leader elections in the last hour."
           runbook: "docs/runbook.md#leader-lost"
-      # Apache ZooKeeper and Zookit 1.1.0 have only the counter.
+      # Apache ZooKeeper has only the counter.
       - alert: ZooKeeperTreesDiffer
         expr: 'digest_differs > 0 or (digest_mismatches_count > 0 unless digest_differs)'
         for: 0m

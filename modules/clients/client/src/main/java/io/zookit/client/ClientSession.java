@@ -514,8 +514,8 @@ final class ClientSession {
     }
 
     /**
-     * Converts an error number. A refused write becomes API_ERROR, as for every other client library. Zookit servers
-     * send it to this client as OPERATION_TIMEOUT, which releases up to 1.1.0 expect.
+     * Converts an error number. A refused write becomes API_ERROR, as for every other client library. A server sends
+     * OPERATION_TIMEOUT instead if it runs 1.4.0, or has {@code limits.refuseWithOperationTimeout} set.
      */
     static ErrorCode codeOf(int number) {
         if (number == ErrorCode.OPERATION_TIMEOUT.code()) {

@@ -34,7 +34,6 @@ public final class Lock implements AutoCloseable {
      * and each library expects a different text. A contender therefore creates three znodes in one transaction: for
      * Curator's mutex, for kazoo, and for Curator's read-write lock. Each library sorts its own znode into the correct
      * position. kazoo skips the other two znodes, and Curator sorts them last because their names start with a letter.
-     * Earlier releases of this class use only the prefix and the number.
      */
     private enum Mode {
         EXCLUSIVE("write-", "lock-", "__lock__", "__WRIT__"),

@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.server.RawClient.Frame;
-import io.zookit.wire.ChangesRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,38 +30,13 @@ class RefusedWritesTest {
         DISK + "," + NO_DISK_IS_ENOUGH + ",false,-100",
         DISK + "," + NO_DISK_IS_ENOUGH + ",true,-7"
     })
-    void otherClientsReceiveTheConfiguredCodeAndAResultForEachOperation(
-            String key, String value, String timeout, int code) {
+    void clientsReceiveTheConfiguredCodeAndAResultForEachOperation(String key, String value, String timeout, int code) {
         try (TestServer server = TestServer.start(directory, key, value, "limits.refuseWithOperationTimeout", timeout);
                 RawClient client = RawClient.open(server.address())) {
             assertEquals(code, client.create("/a", "", 0).error());
             assertEquals(List.of(0, code, -2), errors(checkAndCreateTwice(client)));
             assertEquals(0, client.exists("/", false).error());
         }
-    }
-
-    @Test
-    void zookitsClientReceivesOperationTimeoutAtTheDataLimit() {
-        try (TestServer server = TestServer.start(directory, DATA, "1");
-                RawClient client = openAsZookitsClient(server)) {
-            assertEquals(-7, client.create("/a", "", 0).error());
-            assertEquals(List.of(0, -7, -2), errors(checkAndCreateTwice(client)));
-        }
-    }
-
-    @Test
-    void zookitsClientReceivesOperationTimeoutAtLowDiskSpace() {
-        try (TestServer server = TestServer.start(directory, DISK, NO_DISK_IS_ENOUGH);
-                RawClient client = openAsZookitsClient(server)) {
-            assertEquals(-7, client.create("/a", "", 0).error());
-            assertEquals(-7, checkAndCreateTwice(client).error());
-        }
-    }
-
-    private static RawClient openAsZookitsClient(TestServer server) {
-        RawClient client = RawClient.connect(server.address());
-        client.handshake(ChangesRequest.ABILITY, 0, 10_000, 0, new byte[16]);
-        return client;
     }
 
     private static Frame checkAndCreateTwice(RawClient client) {

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Streams a range of the transaction log to a learner, each transaction as a PROPOSAL and a COMMIT. An Apache ZooKeeper
- * learner or an earlier release buffers transactions until it knows that they are committed. This class therefore
+ * learner buffers transactions until it knows that they are committed. This class therefore
  * notifies the Zab state machine each time it has sent as much as a learner should buffer.
  */
 final class LogSender implements Outgoing {

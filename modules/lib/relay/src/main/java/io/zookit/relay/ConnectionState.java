@@ -201,18 +201,9 @@ final class ConnectionState {
                 && ((notice.flags() ^ flags) & ~RelayNotice.UNCONFIRMED) == 0;
     }
 
-    /** Returns which requests may be in flight ahead of a write. */
-    Request.Overlap overlap() {
-        if (pinReason != null) {
-            return Request.Overlap.ANY;
-        } else if ((flags & RelayNotice.REPLAYS_ALL_READS) != 0) {
-            return Request.Overlap.ALL_READS;
-        }
-        return memberReplaysReads() ? Request.Overlap.DATA_READS : Request.Overlap.WRITES;
-    }
-
-    boolean memberReplaysReads() {
-        return (flags & RelayNotice.REPLAYS_READS) != 0;
+    /** Returns whether the session will never leave its member, so that no request needs to be repeatable. */
+    boolean isPinned() {
+        return pinReason != null;
     }
 
     /** Returns the condition of a move that only restarts the session timeout, and needs no replay. */
@@ -227,10 +218,6 @@ final class ConnectionState {
         int moveFlags = flags | causeFlags | (reads.isEmpty() ? 0 : RelayConnect.Move.READS_BEFORE_WRITES);
         boolean hasWatches = !watches.isEmpty() || reads.stream().anyMatch(Request::setsWatch);
         return new RelayConnect.Move(cursor, attempt, moveFlags, hasWatches, requests.hasWrites(), watches.totals());
-    }
-
-    boolean hasWatches() {
-        return !watches.isEmpty();
     }
 
     /** Sends the credentials, the watches and the requests in flight to a new member. */

@@ -15,9 +15,10 @@ import java.util.Arrays;
  * A request that has no response yet.
  *
  * @param isToken whether the relay sends it on the client's behalf; the client does not get the response
- * @param overlap the weakest {@link Overlap} under which a write may be sent while this request is in flight
+ * @param isRepeatableRead whether a member can serve this request again with the state before a later write
  */
-record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken, Overlap overlap) {
+record Request(
+        byte[] frame, int xid, int opcode, Kind kind, long receivedMillis, boolean isToken, boolean isRepeatableRead) {
     // The opcodes of ClickHouse Keeper.
     static final int FILTERED_LIST = 500;
     static final int CHECK_NOT_EXISTS = 501;
@@ -47,17 +48,6 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         UNKNOWN
     }
 
-    /** The requests that may be in flight when a write is sent. */
-    enum Overlap {
-        WRITES,
-        /** Also getData and exists. */
-        DATA_READS,
-        /** Also every other read that a member can serve with the state before a later write. */
-        ALL_READS,
-        /** Any, because the session will not move. */
-        ANY
-    }
-
     static Request of(byte[] frame, long now) {
         JuteReader header = Frames.payload(frame);
         int xid = header.readInt();
@@ -67,7 +57,7 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
             throw new WireFormatException("a request has the reserved xid " + xid);
         }
         Kind kind = kindOf(opcode);
-        return new Request(frame, xid, opcode, kind, now, false, overlapOf(frame, opcode, kind));
+        return new Request(frame, xid, opcode, kind, now, false, kind == Kind.READ && isRepeatable(frame, opcode));
     }
 
     /** Returns a ping of the relay itself, whose response the client does not get. */
@@ -77,12 +67,12 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
                 .putInt(Xid.PING)
                 .putInt(OpCode.PING.code())
                 .array();
-        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now, false, Overlap.WRITES);
+        return new Request(frame, Xid.RELAY_NOTICE, OpCode.PING.code(), Kind.PING, now, false, false);
     }
 
     /** Returns an auth packet of the relay itself. */
     static Request token(byte[] body, long now) {
-        return new Request(authPacket(body), Xid.AUTH, OpCode.AUTH.code(), Kind.AUTH, now, true, Overlap.ANY);
+        return new Request(authPacket(body), Xid.AUTH, OpCode.AUTH.code(), Kind.AUTH, now, true, false);
     }
 
     static byte[] authPacket(byte[] body) {
@@ -153,16 +143,10 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
         return kind == Kind.AUTH || kind == Kind.SASL;
     }
 
-    private static Overlap overlapOf(byte[] frame, int opcode, Kind kind) {
-        if (kind != Kind.READ) {
-            return kind == Kind.WRITE || kind == Kind.PING ? Overlap.WRITES : Overlap.ANY;
-        }
+    private static boolean isRepeatable(byte[] frame, int opcode) {
         OpCode standard = OpCode.ofCode(opcode);
         boolean repeatable = standard == null ? opcode != ChangesRequest.NUMBER : RelayConnect.isRepeatable(standard);
-        if (!repeatable || hasServerPath(frame)) {
-            return Overlap.ANY;
-        }
-        return standard == OpCode.GET_DATA || standard == OpCode.EXISTS ? Overlap.DATA_READS : Overlap.ALL_READS;
+        return repeatable && !hasServerPath(frame);
     }
 
     /** Searches for a string that starts with the server's path, so that the parts of a multiRead need not be decoded. */
@@ -182,7 +166,7 @@ record Request(byte[] frame, int xid, int opcode, Kind kind, long receivedMillis
 
     /** Returns whether a repeatable read may set a watch. */
     boolean setsWatch() {
-        if (overlap == Overlap.DATA_READS || is(OpCode.GET_CHILDREN) || is(OpCode.GET_CHILDREN2)) {
+        if (is(OpCode.GET_DATA) || is(OpCode.EXISTS) || is(OpCode.GET_CHILDREN) || is(OpCode.GET_CHILDREN2)) {
             // The watch flag is the last byte of these requests.
             return frame[frame.length - 1] != 0;
         }

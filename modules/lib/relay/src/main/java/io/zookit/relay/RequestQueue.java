@@ -2,7 +2,6 @@ package io.zookit.relay;
 
 import io.zookit.model.OpCode;
 import io.zookit.relay.Request.Kind;
-import io.zookit.relay.Request.Overlap;
 import io.zookit.wire.RelayConnect;
 import io.zookit.wire.WireFormatException;
 import io.zookit.wire.Xid;
@@ -32,10 +31,9 @@ final class RequestQueue {
 
     private boolean hasSent;
 
-    // The numbers of requests in flight by their overlap, and the latest write among them.
+    // The numbers of requests in flight by their kind, and the latest write among them.
     private int writes;
-    private int dataReads;
-    private int otherReads;
+    private int repeatableReads;
     private int lastWriteCxid;
 
     /** Adds a request. As on a member, a ping overtakes requests that have waited for an eighth of the session timeout. */
@@ -78,11 +76,11 @@ final class RequestQueue {
      * @param readsOnly whether only a read or a ping may be sent
      */
     @Nullable
-    Request nextToSend(Overlap overlap, boolean readsOnly) {
+    Request nextToSend(boolean pinned, boolean readsOnly) {
         Request next = held.peek();
         if (next == null
                 || (readsOnly && next.kind() != Kind.READ && next.kind() != Kind.PING)
-                || !maySend(next, overlap)) {
+                || !maySend(next, pinned)) {
             return null;
         }
         (next.kind() == Kind.PING ? pings : inFlight).add(held.remove());
@@ -95,11 +93,10 @@ final class RequestQueue {
 
     private void updateCounts(Request request, int change) {
         writes += request.kind() == Kind.WRITE ? change : 0;
-        dataReads += request.overlap() == Overlap.DATA_READS ? change : 0;
-        otherReads += request.overlap() == Overlap.ALL_READS ? change : 0;
+        repeatableReads += request.isRepeatableRead() ? change : 0;
     }
 
-    private boolean maySend(Request next, Overlap overlap) {
+    private boolean maySend(Request next, boolean pinned) {
         Request last = inFlight.peekLast();
         if (last == null || next.kind() == Kind.PING) {
             return true;
@@ -108,14 +105,13 @@ final class RequestQueue {
             // A resent request must have the identities that it had the first time.
             return false;
         }
-        if (next.kind() != Kind.WRITE || overlap == Overlap.ANY) {
+        if (next.kind() != Kind.WRITE || pinned) {
             return true;
         }
         // A resent read must not see a later write, and a cxid must identify one write.
-        int repeatable = (overlap == Overlap.WRITES ? 0 : dataReads) + (overlap == Overlap.ALL_READS ? otherReads : 0);
-        boolean areAllReadsRepeatable = inFlight.size() == writes + repeatable;
+        boolean areAllReadsRepeatable = inFlight.size() == writes + repeatableReads;
         return areAllReadsRepeatable
-                && repeatable <= READS_BEFORE_A_WRITE_MAX
+                && repeatableReads <= READS_BEFORE_A_WRITE_MAX
                 && (writes == 0 || RelayConnect.cxid(next.xid()) > lastWriteCxid);
     }
 

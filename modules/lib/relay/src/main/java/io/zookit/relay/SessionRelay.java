@@ -68,7 +68,7 @@ public final class SessionRelay<M> {
     /** How much the candidate's heartbeat interval exceeds that of the options. */
     private int candidateSlackMillis;
 
-    /** Whether a CLOSE is no reason to give up: the member is leaving, or may be fenced by an attempt of this relay. */
+    /** Whether the member has sent LEAVE, so that its CLOSE is no reason to give up. */
     private boolean expectsClose;
 
     /** @param client the client for which a gateway connects, or {@code null} if the caller is the client */
@@ -574,12 +574,6 @@ public final class SessionRelay<M> {
     /** Schedules the next attempt, and then catches up with the member, which may make that attempt unnecessary. */
     private void attemptFailed(MoveCause reason, long now) {
         effects.cancel(reason);
-        // The attempt may still take effect. Members that replay reads then send LEAVE, and earlier builds CLOSE.
-        // A renewal that has taken effect is complete, so it may end with that CLOSE.
-        expectsClose |= search.is(Step.HANDSHAKING)
-                && !isRenewing()
-                && reason != MoveCause.REFUSED
-                && !stream.state().memberReplaysReads();
         boolean recovered =
                 usesMemberDuringMove() && move().cause() == MoveCause.UNRESPONSIVE && silence.wasAliveRecently(now);
         search.backOff(reason, now);
@@ -698,16 +692,6 @@ public final class SessionRelay<M> {
     /** Returns whether a planned move could start now. */
     public boolean isMovable() {
         return phase == Phase.SERVING && !search.isActive() && stream.state().obstacle() == null;
-    }
-
-    /** Returns whether the session is leaving a member that still serves it, because of {@link #move(Object, long)}. */
-    public boolean isMovingVoluntarily() {
-        return isServing() && search.hasMove() && move().cause() == MoveCause.REQUESTED;
-    }
-
-    /** Returns whether a move would have to restore watches. */
-    public boolean hasWatches() {
-        return stream.state().hasWatches();
     }
 
     /** Returns whether the failure of the member would disconnect the client. */

@@ -53,7 +53,7 @@ final class SessionStream {
     /** Sends the requests that may be in flight together. With {@code readsOnly}, stops at anything but a read or a ping. */
     void sendRequests(boolean readsOnly) {
         Request next;
-        while ((next = requests.nextToSend(state.overlap(), readsOnly)) != null) {
+        while ((next = requests.nextToSend(state.isPinned(), readsOnly)) != null) {
             state.sent(next);
             effects.sendToMember(next.frame());
         }

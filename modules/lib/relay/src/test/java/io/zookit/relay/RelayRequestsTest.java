@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.wire.RelayConnect;
-import io.zookit.wire.RelayNotice;
 import io.zookit.wire.RelayNotice.Kind;
 import io.zookit.wire.RetainedCredentials;
 import io.zookit.wire.Xid;
@@ -65,7 +64,7 @@ class RelayRequestsTest extends RelayFixture {
 
     @Test
     void aBoundSessionHoldsNoWriteBack() {
-        client(1, OpCode.SYNC);
+        client(1, OpCode.EXISTS, "/zookeeper/config", false);
         client(2, OpCode.SET_DATA);
         assertTrue(relay.hasHeldRequests());
         relay.releaseRetained("short of memory");
@@ -75,7 +74,6 @@ class RelayRequestsTest extends RelayFixture {
 
     @Test
     void aWriteFollowsAtMost512RepeatableReads() {
-        replayReads();
         for (int xid = 1; xid <= 513; xid++) {
             client(xid, OpCode.EXISTS, "/a", false);
         }
@@ -100,24 +98,16 @@ class RelayRequestsTest extends RelayFixture {
                 "CHECK_WATCHES",
                 "REMOVE_WATCHES"
             })
-    void aWriteFollowsAnyReadIfTheMemberCanRepeatIt(OpCode read) {
-        replayReads();
+    void aWriteFollowsAnyRepeatableRead(OpCode read) {
         client(1, read, "/app/zookeeper", false);
         client(2, OpCode.SET_DATA);
-        assertXids(toMember, 1);
 
-        flags |= RelayNotice.REPLAYS_ALL_READS;
-        notice(Kind.HEARTBEAT, 10);
-        client(3, OpCode.SET_DATA);
-
-        assertXids(toMember, 2, 3);
+        assertXids(toMember, 1, 2);
         assertTrue(crash().move().has(RelayConnect.Move.READS_BEFORE_WRITES));
     }
 
     @Test
     void aWriteWaitsBehindAMultiReadOfTheServersOwnZnodes() {
-        flags |= RelayNotice.REPLAYS_ALL_READS;
-        replayReads();
         client(
                 1,
                 OpCode.MULTI_READ,
@@ -133,11 +123,6 @@ class RelayRequestsTest extends RelayFixture {
                 false);
         client(2, OpCode.SET_DATA);
         assertXids(toMember, 1);
-    }
-
-    private void replayReads() {
-        flags |= RelayNotice.REPLAYS_READS;
-        notice(Kind.HEARTBEAT, 10);
     }
 
     @Test

@@ -129,9 +129,7 @@ class RelayStatusTest extends RelayFixture {
     }
 
     @Test
-    void aMemberThatReplaysReadsMeansItsCloseEvenAfterAnAbandonedAttempt() {
-        flags |= RelayNotice.REPLAYS_READS;
-        notice(Kind.HEARTBEAT, 10);
+    void aMemberMeansItsCloseEvenAfterAnAbandonedAttempt() {
         relay.move(null, now);
         relay.candidateConnected(now);
         relay.candidateClosed(now);

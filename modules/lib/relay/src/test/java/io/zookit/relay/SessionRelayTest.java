@@ -27,7 +27,7 @@ class SessionRelayTest extends RelayFixture {
         client(1, OpCode.SET_DATA);
         client(Xid.PING, OpCode.PING);
         client(2, OpCode.DELETE);
-        client(3, OpCode.SYNC);
+        client(3, OpCode.EXISTS, "/zookeeper/config", false);
         client(4, OpCode.CREATE);
         assertXids(toMember, 1, Xid.PING, 2, 3);
         assertEquals(moveWithoutWatches(/* cursor= */ 10, /* attempt= */ 1, /* hasWrites= */ true), crash().move());
@@ -324,16 +324,6 @@ class SessionRelayTest extends RelayFixture {
     }
 
     @Test
-    void anEarlierBuildThatIsFencedByAnAbandonedAttemptDoesNotEndTheSession() {
-        relay.move(null, now);
-        relay.candidateConnected(now);
-        relay.candidateClosed(now);
-        notice(Kind.CLOSE, 0);
-        assertEquals(2, accept().move().attempt());
-        assertEquals(List.of(), closes);
-    }
-
-    @Test
     void withoutAMemberAPermanentRefusalEndsTheSearchEarly() {
         relay.memberClosed(now);
         refuse(Kind.LEAVE, RelayNotice.PERMANENT);
@@ -355,8 +345,6 @@ class SessionRelayTest extends RelayFixture {
 
     @Test
     void sendsAWriteBehindReadsThatAMemberCanRepeat() {
-        flags |= RelayNotice.REPLAYS_READS;
-        notice(Kind.HEARTBEAT, 10);
         client(1, OpCode.GET_DATA, "/a", false);
         client(2, OpCode.SET_DATA);
         client(3, OpCode.EXISTS, "/b", true);
@@ -466,7 +454,7 @@ class SessionRelayTest extends RelayFixture {
 
     @Test
     void pingsForABusyClientWhoseRequestsAreHeld() {
-        client(1, OpCode.GET_CHILDREN, "/", false);
+        client(1, OpCode.GET_CHILDREN, "/zookeeper/config", false);
         client(2, OpCode.DELETE, "/a", -1);
         now = TIMEOUT / 4;
         client(3, OpCode.EXISTS, "/", false);

@@ -168,8 +168,7 @@ public final class SessionQueries {
         boolean local = session.flag("local");
         List<Long> responsible = local ? List.of(session.id("member")) : round.leaders();
         if (!local && round.hasIncapableLeader()) {
-            throw new QueryException(
-                    "The leader runs Apache ZooKeeper or an earlier build, which cannot close a session.");
+            throw new QueryException("The leader runs Apache ZooKeeper, which cannot close a session.");
         } else if (responsible.isEmpty()) {
             return Progress.PENDING;
         }

@@ -50,7 +50,7 @@ public final class ControlRequest {
 
     /**
      * The bit of an action that is meant for one member, whose server id follows the argument as a long. Any other
-     * server responds with {@code BadArguments} and does nothing. Earlier builds respond with {@code Unimplemented}.
+     * server responds with {@code BadArguments} and does nothing.
      * Without the bit, a request acts on whichever server a gateway or a load balancer has chosen.
      */
     public static final int NAMES_MEMBER = 1 << 8;

@@ -96,7 +96,7 @@ public record RelayConnect(
         return CXID_MARK | (xid & CXID_MASK);
     }
 
-    /** Returns whether a member with {@link RelayNotice#REPLAYS_ALL_READS} can serve a read with the state before a later write. */
+    /** Returns whether a member can serve a read with the state before a later write. */
     public static boolean isRepeatable(OpCode read) {
         return switch (read) {
             case EXISTS,
@@ -194,11 +194,7 @@ public record RelayConnect(
         return move;
     }
 
-    /** Relays up to 1.1.0 omit these fields. */
     private static WatchTotals readWatches(JuteReader reader) {
-        if (reader.remaining() < 3 * Integer.BYTES) {
-            return WatchTotals.NONE;
-        }
         WatchTotals totals = new WatchTotals(reader.readInt(), reader.readInt(), reader.readInt());
         require(totals.count() >= 0 && totals.paths() >= 0 && totals.pathChars() >= 0, "size of the watches");
         return totals;

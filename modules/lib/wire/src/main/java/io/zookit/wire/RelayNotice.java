@@ -19,7 +19,7 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
     /** The flag of a connection that uses the extended form of multiRead. */
     public static final int EXTENDED_MULTI_READ = 2;
 
-    /** The flag of a member that can respond to a resent getData or exists with the state before a later write. */
+    /** Every member sets this flag and {@link #REPLAYS_ALL_READS}. A relay of 1.4.0 sends a write behind reads only if it sees them. */
     public static final int REPLAYS_READS = 4;
 
     /** The flag of a member whose leader has not confirmed its lease renewals for a while. */
@@ -28,7 +28,7 @@ public record RelayNotice(Kind kind, long zxid, int flags, byte[] data) {
     /** The flag of a LEAVE that this member would also send for any later attempt from the same cursor. */
     public static final int PERMANENT = 16;
 
-    /** Extends {@link #REPLAYS_READS} to each {@linkplain RelayConnect#isRepeatable repeatable} read, and to those of protocol extensions. */
+    /** See {@link #REPLAYS_READS}. */
     public static final int REPLAYS_ALL_READS = 32;
 
     /** The type of a notice. */

@@ -31,7 +31,6 @@ final class MemberMonitor {
      * @param address the address of that name at which the member is reached; unresolved if the name has none
      * @param serving whether it accepts sessions
      * @param plain whether it is known to lack gateway support
-     * @param checksWatches whether it refuses a move for whose watches it has no room
      * @param diskFull whether it rejects writes for lack of disk space
      * @param text the state for log messages
      */
@@ -41,7 +40,6 @@ final class MemberMonitor {
             InetSocketAddress address,
             boolean serving,
             boolean plain,
-            boolean checksWatches,
             boolean diskFull,
             String text) {}
 
@@ -145,15 +143,6 @@ final class MemberMonitor {
         String name = collector.isShared(endpoint) && !options.discovery() ? endpoint.toString() : member.name();
         Long diskBytes = member.report().number(MemberStatus.Field.DISK_HEADROOM_BYTES);
         boolean diskFull = diskBytes != null && diskBytes <= 0;
-        boolean checksWatches = member.report().text(MemberStatus.Field.RELAY_WATCH_CHECK) != null;
-        return new Report(
-                name,
-                servers.listed(endpoint),
-                network.address(endpoint),
-                serving,
-                plain,
-                checksWatches,
-                diskFull,
-                text);
+        return new Report(name, servers.listed(endpoint), network.address(endpoint), serving, plain, diskFull, text);
     }
 }

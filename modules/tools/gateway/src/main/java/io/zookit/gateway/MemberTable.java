@@ -134,7 +134,7 @@ final class MemberTable {
     }
 
     /** Returns whether a session should leave a working member, because that member was removed or the session's home is back. */
-    boolean shouldLeave(int connectionNumber, Member current, Predicate<Member> eligible, long now) {
+    boolean shouldLeave(int connectionNumber, Member current, long now) {
         if (serving(false) == 0) {
             return false;
         }
@@ -146,15 +146,14 @@ final class MemberTable {
         return serving(true) == 0
                 && current != home
                 && home.goodReports >= 2
-                && eligible.test(home)
                 && !home.report.diskFull()
                 && !home.isSuspected(now);
     }
 
     /** Returns the member for a session that {@link #shouldLeave}, or empty if the move would have to wait for other handshakes. */
-    Optional<Member> destination(int connectionNumber, Member current, Predicate<Member> eligible, long now) {
+    Optional<Member> destination(int connectionNumber, Member current, long now) {
         boolean removed = !members.contains(current);
-        return choose(connectionNumber, false, eligible.and(member -> removed || member == home(connectionNumber)), now)
+        return choose(connectionNumber, false, member -> removed || member == home(connectionNumber), now)
                 .filter(member -> !member.handshakes.isFull());
     }
 

@@ -144,7 +144,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
             rebalancePlanned = shouldLeave(now);
             if (rebalancePlanned) {
                 gateway.members()
-                        .destination(connectionNumber, link().member(), this::canTakeSession, now)
+                        .destination(connectionNumber, link().member(), now)
                         .ifPresent(target -> startRebalance(target, now));
             }
         }
@@ -328,7 +328,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         return now >= nextRebalanceMillis
                 && relay.isMovable()
                 && !client.isSlow()
-                && gateway.members().shouldLeave(connectionNumber, link().member(), this::canTakeSession, now);
+                && gateway.members().shouldLeave(connectionNumber, link().member(), now);
     }
 
     @Override
@@ -336,14 +336,6 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
         if (link != null && link.member() == member) {
             relay.sharedSilence(silent, gateway.nowMillis());
         }
-    }
-
-    /**
-     * Returns whether the session can move to a member without risking its watches. A member that does not check the watches first may fence the
-     * working connection, and then fail to restore them.
-     */
-    private boolean canTakeSession(Member target) {
-        return target.report().checksWatches() || !relay.hasWatches();
     }
 
     @Override
@@ -451,7 +443,7 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
     @Override
     public @Nullable Member connect(Predicate<Member> eligible) {
         Member member = gateway.members()
-                .choose(connectionNumber, false, eligible.and(this::isStillSuitable), gateway.nowMillis())
+                .choose(connectionNumber, false, eligible, gateway.nowMillis())
                 .orElse(null);
         if (member == null
                 || (client.isGone()
@@ -465,14 +457,6 @@ final class RelayedSession implements Upstream, RelayEffects<Member> {
                 renewedMillis + relay.timeoutMillis(),
                 isMove ? renewedMillis + readTimeoutMillis(relay.timeoutMillis()) : Long.MAX_VALUE);
         return member;
-    }
-
-    /**
-     * Returns whether the target of a rebalancing can still take the session. The requests that were in flight when a rebalancing began may have set
-     * watches.
-     */
-    private boolean isStillSuitable(Member member) {
-        return !relay.isMovingVoluntarily() || member != rebalanceTarget || canTakeSession(member);
     }
 
     @Override

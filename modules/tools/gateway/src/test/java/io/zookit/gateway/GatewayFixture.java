@@ -67,19 +67,8 @@ final class GatewayFixture implements Transport {
     }
 
     static MemberMonitor.Report serving(int id, boolean plain) {
-        return serving(id, plain, !plain);
-    }
-
-    static MemberMonitor.Report serving(int id, boolean plain, boolean checksWatches) {
         return new MemberMonitor.Report(
-                "server " + id,
-                new Endpoint("localhost", id),
-                loopback(id),
-                true,
-                plain,
-                checksWatches,
-                false,
-                "serving");
+                "server " + id, new Endpoint("localhost", id), loopback(id), true, plain, false, "serving");
     }
 
     private static InetSocketAddress loopback(int port) {
@@ -171,12 +160,7 @@ final class GatewayFixture implements Transport {
 
     static byte[] heartbeat(int flags) {
         JuteWriter writer = new JuteWriter(64);
-        new RelayNotice(
-                        RelayNotice.Kind.HEARTBEAT,
-                        0,
-                        flags | RelayNotice.MOVABLE | RelayNotice.REPLAYS_READS,
-                        new byte[0])
-                .write(writer);
+        new RelayNotice(RelayNotice.Kind.HEARTBEAT, 0, flags | RelayNotice.MOVABLE, new byte[0]).write(writer);
         return writer.toByteArray();
     }
 

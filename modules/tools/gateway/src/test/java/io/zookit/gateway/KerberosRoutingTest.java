@@ -22,7 +22,6 @@ class KerberosRoutingTest {
                         InetSocketAddress.createUnresolved(host, 1),
                         true,
                         false,
-                        true,
                         false,
                         ""))
                 .toList());

@@ -20,7 +20,7 @@ class MemberTableTest {
 
     private static Report serving(int id, boolean plain) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), id);
-        return new Report("server " + id, new Endpoint("localhost", id), address, true, plain, true, false, "serving");
+        return new Report("server " + id, new Endpoint("localhost", id), address, true, plain, false, "serving");
     }
 
     @Test
@@ -32,9 +32,9 @@ class MemberTableTest {
         assertNotEquals(home, other);
 
         table.update(HEALTHY);
-        assertFalse(table.shouldLeave(0, other, member -> true, 0));
+        assertFalse(table.shouldLeave(0, other, 0));
         table.update(HEALTHY);
-        assertTrue(table.shouldLeave(0, other, member -> true, 0));
+        assertTrue(table.shouldLeave(0, other, 0));
         assertEquals(home, table.choose(0, false, any -> true, 10_000).orElseThrow());
     }
 
@@ -49,20 +49,20 @@ class MemberTableTest {
 
         Member other = table.choose(0, false, any -> true, 10_000).orElseThrow();
         assertNotEquals(home, other);
-        assertFalse(table.shouldLeave(0, other, member -> true, 10_000));
-        assertTrue(table.shouldLeave(0, other, member -> true, 60_000));
+        assertFalse(table.shouldLeave(0, other, 10_000));
+        assertTrue(table.shouldLeave(0, other, 60_000));
     }
 
     @Test
     void aSessionReturnsToItsHomeOnlyWhenThatHasDiskSpace() {
         Report home = serving(1, false);
-        Report full = new Report(home.name(), home.endpoint(), home.address(), true, false, true, true, "serving");
+        Report full = new Report(home.name(), home.endpoint(), home.address(), true, false, true, "serving");
         table.update(HEALTHY);
         table.update(List.of(full, serving(2, false), serving(3, false)));
-        assertFalse(table.shouldLeave(0, table.all().get(1), member -> true, 0));
+        assertFalse(table.shouldLeave(0, table.all().get(1), 0));
 
         table.update(HEALTHY);
-        assertTrue(table.shouldLeave(0, table.all().get(1), member -> true, 0));
+        assertTrue(table.shouldLeave(0, table.all().get(1), 0));
     }
 
     @Test
@@ -83,7 +83,7 @@ class MemberTableTest {
 
         assertFalse(
                 table.choose(2, false, any -> true, 0).orElseThrow().report().plain());
-        assertFalse(table.shouldLeave(0, table.all().get(1), member -> true, 0));
+        assertFalse(table.shouldLeave(0, table.all().get(1), 0));
     }
 
     @Test
@@ -92,8 +92,8 @@ class MemberTableTest {
         Member removed = table.all().get(2);
 
         table.update(HEALTHY.subList(0, 2));
-        assertTrue(table.shouldLeave(2, removed, member -> true, 0));
+        assertTrue(table.shouldLeave(2, removed, 0));
         table.update(List.of());
-        assertFalse(table.shouldLeave(2, removed, member -> true, 0));
+        assertFalse(table.shouldLeave(2, removed, 0));
     }
 }

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.gateway.GatewayFixture.Session;
 import io.zookit.model.OpCode;
 import io.zookit.wire.Xid;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -172,28 +171,5 @@ class SlowGatewayClientsTest {
         }
         assertEquals(1 + 4, fixture.links.size(), "after 0, 5, 15 and 35 s");
         assertFalse(session.client().closed || session.member().closed);
-    }
-
-    @Test
-    void watchesAreRebalancedOnlyToAMemberThatChecksThemFirst() {
-        Session watching = fixture.openSession();
-        Session other = fixture.openSession();
-        fixture.gateway.update(List.of(GatewayFixture.serving(2, false, false)));
-        byte[] watchRoot = GatewayFixture.request(1, OpCode.EXISTS, 6);
-        ByteBuffer.wrap(watchRoot).position(12).putInt(1).put((byte) '/').put((byte) 1);
-        watching.client().write(watchRoot);
-        watching.member().write(GatewayFixture.response(1, 68));
-        assertEquals(2, fixture.links.size(), "the watch was set after the move had begun");
-        other.client().write(ping());
-        assertEquals(3, fixture.links.size());
-        fixture.links.get(2).write(GatewayFixture.refusal());
-
-        fixture.pass(5_000);
-        fixture.gateway.update(List.of(GatewayFixture.serving(2, false, false)));
-        watching.client().write(ping());
-        assertEquals(3, fixture.links.size());
-        fixture.report(2);
-        watching.client().write(ping());
-        assertEquals(4, fixture.links.size());
     }
 }

@@ -76,14 +76,14 @@ public final class MemberMailbox implements TimedTask {
         if (!server.role().serves()) {
             return "server " + serverId + " has no leader";
         } else if (!channel.leaderAccepts(TYPE)) {
-            return "the leader does not relay queries; it runs Apache ZooKeeper or an earlier build. Use this member's own address";
+            return "the leader does not relay queries; it runs Apache ZooKeeper. Use this member's own address";
         } else if (member == null) {
             return "it is not a member";
         } else if (!member.connected()) {
             // The leader does not know the observers of an observer master.
             return member.voter() ? "it is not connected to the leader" : null;
         }
-        return member.attributes().isEmpty() ? "it runs Apache ZooKeeper or an earlier build" : null;
+        return member.attributes().isEmpty() ? "it runs Apache ZooKeeper" : null;
     }
 
     /** Sends a message, or fetches this member's oldest one if the message is {@code null}. */

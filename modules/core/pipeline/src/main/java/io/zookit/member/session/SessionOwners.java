@@ -278,12 +278,10 @@ public final class SessionOwners {
 
     /**
      * Proposes a move. If the client has negotiated a longer timeout than the log records, first creates the session
-     * again with that timeout, so that the next leader honors it. An additional move precedes that creation, because
-     * earlier Zookit versions lose track of a session's connection when they apply a creation.
+     * again with that timeout, so that the next leader honors it.
      */
     private void proposeMove(long sessionId, int timeoutMillis, int token) {
         if (timeoutMillis > Objects.requireNonNull(find(sessionId)).loggedTimeoutMillis()) {
-            propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), MoveRecords.MOVED);
             propose.propose(propose.nextHeader(sessionId, MoveRecords.NO_TOKEN), new Txn.CreateSession(timeoutMillis));
         }
         propose.propose(propose.nextHeader(sessionId, token), MoveRecords.MOVED);

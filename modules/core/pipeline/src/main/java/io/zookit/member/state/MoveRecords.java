@@ -7,7 +7,7 @@ import io.zookit.pipeline.connection.Closure;
 
 /**
  * Encodes the transaction that is logged when a client reconnects and its session moves to the new connection. A move
- * is logged as an error transaction, so Apache ZooKeeper and older Zookit versions replicate, store and replay it
+ * is logged as an error transaction, so Apache ZooKeeper replicates, stores and replays it
  * without effect. Its error is SESSION_MOVED, or SESSION_EXPIRED if the session has ended. Its cxid is a negative token
  * that identifies the connect request; clients number their requests with positive values.
  *

@@ -28,9 +28,6 @@ public final class PeerHistories {
     /** The voters whose last notification had no origin, like every notification of Apache ZooKeeper. */
     private final Set<Long> withoutOrigin = new TreeSet<>();
 
-    /** The last zxid that each voter reported when it was offered the stored snapshot. */
-    private final Map<Long, Long> snapshotOffers = new TreeMap<>();
-
     /** The current epoch of the history for which each voter last voted. */
     private final Map<Long, Long> votedEpochs = new TreeMap<>();
 
@@ -148,17 +145,8 @@ public final class PeerHistories {
                 > storage.epochs().current();
     }
 
-    /**
-     * Returns whether to offer a diverged voter the stored snapshot and the log after it, instead of TRUNC. Apache
-     * ZooKeeper applies both in memory, and saves the result at NEWLEADER. The first Zookit release looks the same to a
-     * leader, but refuses a snapshot that is older than its state, which may cause an election. The result is therefore
-     * false if the previous offer did not change the voter's log.
-     */
-    boolean tryOfferSnapshot(long serverId, long lastZxid) {
-        if (!withoutOrigin.contains(serverId) || snapshotOffers.remove(serverId, lastZxid)) {
-            return false;
-        }
-        snapshotOffers.put(serverId, lastZxid);
-        return true;
+    /** Returns whether the last notification of a voter had no origin, which means that it runs Apache ZooKeeper. */
+    boolean runsApache(long serverId) {
+        return withoutOrigin.contains(serverId);
     }
 }

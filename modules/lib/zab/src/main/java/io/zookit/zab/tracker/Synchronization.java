@@ -110,10 +110,11 @@ public final class Synchronization {
     /**
      * Sends the stored snapshot, however old, to a diverged voter that the quorum may need. The snapshot may lack
      * transactions that the voter has acknowledged. That is safe, because a quorum without this voter has started a
-     * later epoch with them. A voter that reports an origin runs Zookit, and is truncated instead.
+     * later epoch with them. Apache ZooKeeper applies the snapshot and the log after it in memory, and saves the result
+     * at NEWLEADER. A voter that runs Zookit is truncated instead.
      */
     private boolean offerStoredSnapshot(Learner learner) {
-        if (!peers.tryOfferSnapshot(learner.serverId(), learner.lastZxid())) {
+        if (!peers.runsApache(learner.serverId())) {
             return false;
         }
         learner.startSync(true);

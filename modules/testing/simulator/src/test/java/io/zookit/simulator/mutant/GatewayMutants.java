@@ -77,7 +77,11 @@ public final class GatewayMutants {
                             "stream.state().notice(notice); clientActive(now);"))),
             Map.entry(
                     Mutant.RELAY_SERIALIZES_WRITES_BEHIND_READS,
-                    List.of(new Edit("relay", "ConnectionState", "Overlap.ALL_READS", "Overlap.DATA_READS"))),
+                    List.of(new Edit(
+                            "relay",
+                            "Request",
+                            "repeatable && !hasServerPath(frame)",
+                            "!hasServerPath(frame) && (standard == OpCode.GET_DATA || standard == OpCode.EXISTS)"))),
             Map.entry(
                     Mutant.RELAY_GIVES_UP_A_USABLE_CONNECTION,
                     List.of(new Edit("relay", "SessionRelay", "hasMember() && !deferred.isClosed()", "false"))));

@@ -74,7 +74,7 @@ public final class PositionRules implements Supplier<List<String>> {
 
     private DataRepair open(SimulatedDisk disk) {
         SimulatedStorageLocation location = new SimulatedStorageLocation(disk, () -> storage(disk), () -> true);
-        DataRepair repair = new DataRepair(location.newStorage(), location, new IntegrityOptions(3, true, true));
+        DataRepair repair = new DataRepair(location.newStorage(), location, new IntegrityOptions(3, true));
         repair.open();
         var unused =
                 repair.recover(() -> new StateReader(repair.storage(), skipped -> {}).replay((zxid, record) -> {}));

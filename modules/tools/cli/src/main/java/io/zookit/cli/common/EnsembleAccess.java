@@ -137,7 +137,7 @@ public final class EnsembleAccess {
     }
 
     /** Returns whether a member has created a client's session. A session id contains the low byte of the server id. */
-    public static boolean wasOpenedBy(Client client, long serverId) {
+    private static boolean wasOpenedBy(Client client, long serverId) {
         return client.sessionId() >>> SERVER_SHIFT == (serverId & 0xff);
     }
 

@@ -106,8 +106,7 @@ record ResyncTarget(
         return ids.isEmpty()
                 ? ""
                 : " The servers " + ids
-                        + " report no digest. That requires digest.enabled. Members older than 1.0.0 also need memb in"
-                        + " 4lw.commands.whitelist if clients must authenticate or may not read /zookeeper/config."
+                        + " report no digest. That requires digest.enabled."
                         + " A corrupt member with repair.auto=true needs neither.";
     }
 

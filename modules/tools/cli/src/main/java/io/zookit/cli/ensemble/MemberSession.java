@@ -75,10 +75,6 @@ final class MemberSession implements AutoCloseable {
         return named.apply(id).exceptionallyCompose(failure -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             ErrorCode code = cause instanceof ClientException refused ? refused.code() : null;
-            // A member older than 1.0.0 cannot check the name, but the id of this new session shows where it is.
-            if (code == ErrorCode.UNIMPLEMENTED && EnsembleAccess.wasOpenedBy(client, id)) {
-                return unnamed.get();
-            }
             boolean elsewhere = code == ErrorCode.UNIMPLEMENTED || code == ErrorCode.BAD_ARGUMENTS;
             return CompletableFuture.failedFuture(elsewhere ? wrongMember(id) : failure);
         });

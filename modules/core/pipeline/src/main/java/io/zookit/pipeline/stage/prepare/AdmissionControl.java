@@ -189,9 +189,7 @@ public final class AdmissionControl {
     private Refusal diskFull(ClientConnection connection, WriteRequest<?> write) {
         Session<ClientConnection> session = connection.session();
         boolean canMove = hasOtherServers && session != null && !session.isLocal();
-        Refusal refusal = connection.isZookitClient()
-                ? new Refusal(write.code(), CapacityError.RETRIED)
-                : write.growthRefusal(capacityError);
+        Refusal refusal = write.growthRefusal(capacityError);
         return canMove ? refusal.andClose() : refusal;
     }
 

@@ -3,7 +3,6 @@ package io.zookit.pipeline.stage.reply;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.audit.AuditedWrites;
-import io.zookit.operation.CapacityError;
 import io.zookit.operation.ReadRequest;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
@@ -249,10 +248,9 @@ public final class ResponseSequencer {
     /** Writes the response body of an applied write, and returns its error code. */
     public static ErrorCode writeResponse(
             ClientConnection connection, WriteRequest<?> request, Txn txn, Outcome outcome, JuteWriter writer) {
-        Outcome reported = connection.isZookitClient() ? CapacityError.asRetried(outcome) : outcome;
-        if (reported.error() == ErrorCode.OK) {
-            request.writeResponse(txn, reported, writer);
+        if (outcome.error() == ErrorCode.OK) {
+            request.writeResponse(txn, outcome, writer);
         }
-        return reported.error();
+        return outcome.error();
     }
 }
