@@ -116,17 +116,16 @@ become_super() {
   export ZK_AUTH JVMFLAGS="" CLIENT_JVMFLAGS="$1 $tls ${CLIENT_JVMFLAGS:-}"
 }
 
-# Runs "zkTool.sh COMMAND..." against this server; the last argument is the command's operand, or empty.
+# Runs "zkTool.sh COMMAND..." against this server.
 tool() (
-  operand="${*: -1}"
   become_super "-Xmx32m -XX:TieredStopAtLevel=1"
-  timeout 60 "$bin/zkTool.sh" "${@:1:$#-1}" --timeout 10 "$server" ${operand:+"$operand"}
+  timeout 60 "$bin/zkTool.sh" "$@" --timeout 10 --server "$server"
 )
 
 # The tool shares the container's memory with the server.
 restore() {
   become_super "-Xmx$((${ZK_SERVER_HEAP:-1000} / 4 + 32))m"
-  exec "$bin/zkTool.sh" restore - "$server" "$@"
+  exec "$bin/zkTool.sh" restore - --server "$server" "$@"
 }
 
 # Prints ZOO_SUPER_PASSWORD without what editors add to the file of a Secret: a byte order mark and final line breaks. The chart's backup.sh reads
@@ -375,7 +374,7 @@ leave() {
   elif [ "$ordinal" -ge "$size" ]; then
     leave_for_good
   elif [ "$(mode)" = leader ]; then
-    tool move-leader "" || echo "server $id stops as the leader; the others elect a new one" >&2
+    tool move-leader || echo "server $id stops as the leader; the others elect a new one" >&2
   fi
 }
 

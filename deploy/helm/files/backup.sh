@@ -46,7 +46,7 @@ take() {
   if [ -n "${BACKUP_TLS_DIRECTORY:-}" ] && [ ! -s "$BACKUP_TLS_DIRECTORY/ca.crt" ]; then
     export CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.ssl.trustStore.location=$BACKUP_TLS_DIRECTORY/tls.crt"
   fi
-  zkTool.sh backup "$1" "$staged"
+  zkTool.sh backup --server "$1" "$staged"
   summary="$(zkTool.sh verify "$staged")" || { echo "$summary" >&2; exit 1; }
   echo "$summary"
   case "$summary" in

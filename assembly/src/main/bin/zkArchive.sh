@@ -134,7 +134,7 @@ client="$ZOOKEEPER_PREFIX/client-classes.jsa"
 tool="$ZOOKEEPER_PREFIX/tool-classes.jsa"
 rm -f "$client.new" "$tool.new"
 run_tool() {
-  JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status "127.0.0.1:$port" > /dev/null 2>&1
+  JVMFLAGS="" CLIENT_JVMFLAGS="$1" "$ZOOBINDIR/zkTool.sh" --config "$work" status --server "127.0.0.1:$port" > /dev/null 2>&1
 }
 run_tool "-XX:DumpLoadedClassList=$new.tool"
 JVMFLAGS="" CLIENT_JVMFLAGS="-XX:ArchiveClassesAtExit=$client.new -Xlog:cds=off -Xlog:cds+dynamic=off" \

@@ -12,7 +12,7 @@
 #   application NAME   issues a client certificate, after running protect if you have not
 #   member HOST        creates the directory of an additional member
 #   renew [NAME...]    renews the certificates of these directories of DIR, or of all, and the revocation list
-#   revoke NAME...     revokes every certificate that was issued for a directory; NAME can also be a certificate's file. Alias: withdraw
+#   revoke NAME...     revokes every certificate that was issued for a directory; NAME can also be a certificate's file
 #
 # See docs/operate/secure-setup.md. Exit codes: 0 success, 1 failure, 2 invalid invocation.
 
@@ -514,8 +514,8 @@ case "${words[0]}:${#words[@]}" in
   application:2) application "${words[1]}" ;;
   member:2) member "${words[1]}" ;;
   renew:*) renew "${words[@]:1}" ;;
-  revoke:1 | withdraw:1) fail 2 "Specify the directory or the certificate to revoke." ;;
-  revoke:* | withdraw:*) revoke "${words[@]:1}" ;;
+  revoke:1) fail 2 "Specify the directory or the certificate to revoke." ;;
+  revoke:*) revoke "${words[@]:1}" ;;
   *) fail 2 "Usage: zkSetup.sh {ensemble [--in-place] HOST...|protect|application NAME|member HOST|renew [NAME...]|revoke NAME...} [--dir DIR]" ;;
 esac
 output=""

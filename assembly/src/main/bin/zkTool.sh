@@ -30,7 +30,7 @@ for argument; do
 done
 [ "$1" != check-config ] || [ ${#configurations[@]} -gt 0 ] || configurations=("$ZOOCFG")
 unread_environment=""
-case "$1" in check-config | doctor) add_debian_properties ;; esac
+[ "$1" != check-config ] || add_debian_properties
 [ "$1" = shadow ] || name_unread_environment "${configurations[@]}"
 [ "$1" != check-config ] || require_settings
 java_command=("$JAVA")
@@ -115,7 +115,7 @@ check_server_options() {
   fi
 }
 [ "$1" != check-config ] || check_server_options
-if [ "$1" = check-config ] || [ "$1" = doctor ]; then
+if [ "$1" = check-config ]; then
   flags=(${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false})
   read_flags_and_files "$SERVER_JVMFLAGS"
   for flag in "${user_flags[@]}"; do

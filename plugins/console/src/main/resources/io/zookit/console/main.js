@@ -71,8 +71,7 @@ function decoded(part) {
 /** The view, its subject and its filter are in the URL's fragment, which browsers do not send to servers. */
 function place() {
   const [, name, path = '', query] = /^(?:#\/?)?([a-z]*)(?:(\/.*)|\?(.*))?/.exec(location.hash);
-  // Earlier releases had the sessions of the ensemble below "diagnostics".
-  const view = [...TABS, ...ZNODE_VIEWS].includes(name) ? name : name === 'diagnostics' ? 'sessions' : TABS[0];
+  const view = [...TABS, ...ZNODE_VIEWS].includes(name) ? name : TABS[0];
   return {
     view,
     tab: ZNODE_VIEWS.includes(view) ? 'znodes' : view,

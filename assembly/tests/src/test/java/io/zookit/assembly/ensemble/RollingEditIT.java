@@ -23,7 +23,7 @@ class RollingEditIT {
             ensemble.observer(3).start(1);
             edited.process().awaitLine(remedy);
             ensemble.awaitAll();
-            ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+            ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
                     .expect(1, "tolerates 1 more failure", remedy);
 
             ToolRun.tool(
@@ -52,7 +52,7 @@ class RollingEditIT {
             added.startAgain();
             ensemble.awaitServes(2);
             ensemble.awaitAll();
-            ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+            ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
                     .expect(0, "2 of 2 voters");
         }
     }
@@ -69,7 +69,7 @@ class RollingEditIT {
             first.end();
             first.start(without(ensemble.lines(first), ensemble.member(2)));
             first.process().awaitLine("no_previous_quorum");
-            ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+            ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
                     .expect(2, "no quorum of the previous voters", "stored-membership --replace \"$CONFIG\"");
         }
     }

@@ -70,7 +70,7 @@ class GatewayNamesIT {
 
             resolveTo(10, 13);
             String flags = environment.get("GATEWAY_JVMFLAGS") + " -D" + String.join(" -D", tls);
-            ToolRun.tool(directory, Map.of("CLIENT_JVMFLAGS", flags), "status", NAME + ":" + port)
+            ToolRun.tool(directory, Map.of("CLIENT_JVMFLAGS", flags), "status", "--server", NAME + ":" + port)
                     .expect(1, "2 of 3 voters are serving");
         }
     }

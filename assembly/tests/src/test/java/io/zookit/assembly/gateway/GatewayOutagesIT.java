@@ -104,7 +104,7 @@ class GatewayOutagesIT {
                 Files.writeString(directory.resolve("secret"), UUID.randomUUID().toString());
         try (Ensemble ensemble = Ensemble.ofOurs(directory, 3).with("session.secretFile=" + secret)) {
             for (Member member : ensemble.members()) {
-                ensemble.start(member.id(), "session.secretUse=take");
+                ensemble.start(member.id(), "session.secretUse=accept");
             }
             ensemble.awaitAll();
             try (GatewayProcess gateway = gateway(Distribution.built(), ensemble);
@@ -112,7 +112,7 @@ class GatewayOutagesIT {
                 byte[] before = client.zk().getSessionPasswd().clone();
                 for (Member member : ensemble.members()) {
                     member.end();
-                    ensemble.start(member.id(), "session.secretUse=make");
+                    ensemble.start(member.id(), "session.secretUse=issue");
                     ensemble.awaitAll();
                     assertHolds(client, "/lock");
                 }

@@ -65,9 +65,9 @@ class PackageIT {
     }
 
     @Test
-    void upgradesRelease120WithItsDataAndDropIns() throws Exception {
+    void upgradesThePreviousReleaseWithItsDataAndDropIns() throws Exception {
         try (PackageScenario host = new PackageScenario(directory)) {
-            Files.copy(Release.BUILD_7.debianPackage(), host.guest().share().resolve("previous.deb"));
+            Files.copy(Release.previous().debianPackage(), host.guest().share().resolve("previous.deb"));
             host.step("a drop-in calls the script", """
                     install_package previous
                     override ExecStart= 'ExecStart=/opt/zookit/bin/zkServer.sh --config /etc/zookit start-foreground'
@@ -90,24 +90,23 @@ class PackageIT {
                     cp /share/zoo.cfg /etc/zookit
                     dpkg --configure zookit
                     """);
+            // The unit of releases up to 1.2.0 had a private /tmp, which the drop-in imitates.
             String inPrivateTmp = """
                     reset_service
                     install_package previous
                     sed -i 's|^dataDir=.*|dataDir=/tmp/zookeeper|' /etc/zookit/zoo.cfg
-                    override ExecStart= "ExecStart=env -u NOTIFY_SOCKET /opt/zookit/bin/zkServer.sh start-foreground"
+                    override PrivateTmp=yes
                     systemctl start zookit
                     client 'zk.create("/private")'
+                    rm /etc/systemd/system/zookit.service.d/override.conf
                     old="$(systemctl show --value --property MainPID zookit)"
                     install_package current
                     """;
-            host.step(
-                    "the data is in the private /tmp, and a wrapper prevents the notification",
-                    inPrivateTmp + """
+            host.step("the data is in the private /tmp", inPrivateTmp + """
                     fails unit_has MainPID "$old"
                     unit_has ActiveState active
                     client 'zk.get("/private")'
-                    """,
-                    "ExecStart is overridden");
+                    """, "a reboot may delete the data in");
             host.step(
                     "the host's /tmp has that directory too", """
                     systemctl stop zookit

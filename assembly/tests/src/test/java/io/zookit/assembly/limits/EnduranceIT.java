@@ -71,7 +71,7 @@ class EnduranceIT {
             ensemble.set("SERVER_JVMFLAGS", ResourceUsage.JVM_OPTION);
             ensemble.startDaemons();
             run(ensemble, workload);
-            ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
+            ensemble.await("zkTool.sh status --server $SERVERS", 0, "HEALTHY");
         }
         assertEquals(List.of(), growingResources(), table::toString);
     }
@@ -90,10 +90,10 @@ class EnduranceIT {
                     load.awaitRequests(workload.requestsPerPhase());
                     freezeLeader(ensemble, load, workload.requestsPerPhase() / 5);
                 }
-                ensemble.await("zkTool.sh status $SERVERS", 0, "HEALTHY");
+                ensemble.await("zkTool.sh status --server $SERVERS", 0, "HEALTHY");
                 int next = SecureEnsemble.IDS.get(round % SecureEnsemble.IDS.size());
                 if (leader(ensemble) != next) {
-                    ensemble.run("zkTool.sh move-leader $SERVERS $ID", next);
+                    ensemble.run("zkTool.sh move-leader --server $SERVERS $ID", next);
                 }
                 load.awaitRequests(workload.requestsPerPhase());
                 load.pause();

@@ -231,7 +231,6 @@ class ApacheDataIT {
             assertTrue(refused.text().contains("zkTool.sh convert"), refused.text());
         }
         String file = home.resolve("zoo.cfg").toString();
-        tool("doctor", file).expect(1, "would serve an empty tree");
         tool("check-config", file).expect(2, "would serve an empty tree");
     }
 

@@ -57,7 +57,7 @@ class UsageIT {
                 client.zk().getData("/app", true, null);
                 client.zk().create("/app/x-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
             }
-            try (Running top = top(address, "--all")) {
+            try (Running top = top("--server", address, "--all")) {
                 assertEquals(0, top.exitCode(), top::text);
                 String text = top.text();
                 for (String line : List.of(
@@ -71,13 +71,13 @@ class UsageIT {
                     assertTrue(Pattern.compile(line).matcher(text).find(), () -> line + "\nin\n" + text);
                 }
             }
-            try (Running top = top(address, "--json", "--count", "1")) {
+            try (Running top = top("--server", address, "--json", "--count", "1")) {
                 assertEquals(0, top.exitCode(), top::text);
                 assertEquals(
                         HttpPage.get(port, "/commands/top?count=1").body().replaceAll("[0-9.]+", "N"),
                         top.text().replaceAll("[0-9.]+", "N"));
             }
-            try (Running anonymous = top("127.0.0.1:" + server.clientPort())) {
+            try (Running anonymous = top("--server", "127.0.0.1:" + server.clientPort())) {
                 assertEquals(3, anonymous.exitCode(), anonymous::text);
                 assertTrue(anonymous.text().contains("Permission denied"), anonymous::text);
             }

@@ -118,19 +118,20 @@ class AuthorizationIT {
             ToolRun backup = tool(
                     "alice:guess",
                     "backup",
+                    "--server",
                     server.connectString(),
                     directory.resolve("denied.zkb").toString());
             assertTrue(backup.exitCode() != 0 && backup.text().contains("permission denied"), backup.text());
 
             policy("/ r nonsense");
-            tool(SUPER, "reload", server.connectString()).expect(2, "policy.txt, line 2: expected");
+            tool(SUPER, "reload", "--server", server.connectString()).expect(2, "policy.txt, line 2: expected");
             ToolRun check =
                     tool("", "check-config", directory.resolve("zoo.cfg").toString());
             assertTrue(check.exitCode() != 0 && check.text().contains("policy.txt, line 2: expected"), check.text());
 
             // From now on Alice has no permission outside her subtree.
             policy();
-            tool(SUPER, "reload", server.connectString()).expect(0, "the policy of authorization/file");
+            tool(SUPER, "reload", "--server", server.connectString()).expect(0, "the policy of authorization/file");
             assertEquals(403, status(admin, "/commands/snapshot", ALICE));
             assertEquals(200, status(admin, "/history/changes?path=/a", SUPER));
             alice.zk().delete("/a/b", -1);

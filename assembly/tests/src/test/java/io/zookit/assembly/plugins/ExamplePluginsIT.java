@@ -276,6 +276,7 @@ class ExamplePluginsIT {
                                 directory,
                                 Map.of("ZK_TOKEN_FILE", token.toString()),
                                 "backup",
+                                "--server",
                                 ensemble.connectString(),
                                 "tokens.zkb")
                         .expect(0);
@@ -339,7 +340,7 @@ class ExamplePluginsIT {
                 tool("undelete", PATH, "--yes", "--data", config).expect(0);
                 assertEquals(SECRET, Client.text(client.zk().getData(PATH, false, null)));
             }
-            tool("backup", server.connectString(), "all.zkb").expect(0);
+            tool("backup", "--server", server.connectString(), "all.zkb").expect(0);
             assertFalse(tool("check-config", config).expect(0).text().contains("limits.dataBytes"));
         }
         tool("verify", config).expect(0, "state: valid");

@@ -101,10 +101,10 @@ class OptionalPartsIT {
     @Test
     void diagnosticsCommandsNameTheOmittedModule() throws Exception {
         String address = "127.0.0.1:" + server.clientPort();
-        tool(classic, "top", address).expect(1, NO_DIAGNOSTICS);
-        tool(classic, "slow", address).expect(1, NO_DIAGNOSTICS);
-        tool(classic, "session", "close", address, "0x1").expect(1, NO_DIAGNOSTICS);
-        tool(classic, "owner", address, "/").expect(1, NO_DIAGNOSTICS);
+        tool(classic, "top", "--server", address).expect(1, NO_DIAGNOSTICS);
+        tool(classic, "slow", "--server", address).expect(1, NO_DIAGNOSTICS);
+        tool(classic, "session", "close", "--server", address, "0x1").expect(1, NO_DIAGNOSTICS);
+        tool(classic, "owner", "--server", address, "/").expect(1, NO_DIAGNOSTICS);
         HttpPage top = HttpPage.get(adminPort, "/commands/top");
         assertTrue(top.body().contains(NO_DIAGNOSTICS), top::body);
     }
@@ -216,7 +216,7 @@ class OptionalPartsIT {
             for (String word : List.of("srvr", "mntr", "conf")) {
                 assertFalse(FourLetterWords.send(standalone.clientPort(), word).isEmpty(), word);
             }
-            tool(Distribution.built(), "reload", "127.0.0.1:" + standalone.clientPort())
+            tool(Distribution.built(), "reload", "--server", "127.0.0.1:" + standalone.clientPort())
                     .expect(0);
         }
         List<String> loaded = Files.readAllLines(log);

@@ -173,7 +173,8 @@ class PluginRolloutIT {
     }
 
     private ToolRun status(String... options) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("status", "--timeout=20s", ensemble.connectString()));
+        List<String> arguments =
+                new ArrayList<>(List.of("status", "--timeout=20s", "--server", ensemble.connectString()));
         arguments.addAll(List.of(options));
         return ToolRun.tool(directory, Map.of(), arguments.toArray(String[]::new));
     }

@@ -252,7 +252,7 @@ class SetupScriptIT {
         verify("first").expect(0);
 
         shell("zkSetup.sh revoke typo operator").expect(1, "no certificate for typo");
-        shell("zkSetup.sh withdraw first/tls.crt; zkSetup.sh renew").expect(0);
+        shell("zkSetup.sh revoke first/tls.crt; zkSetup.sh renew").expect(0);
         shell("cmp ensemble/{operator,server-1/conf/tls}/ca.crl").expect(0);
         verify("first").expect(2, "revoked");
         verify("ensemble/operator").expect(2, "revoked");

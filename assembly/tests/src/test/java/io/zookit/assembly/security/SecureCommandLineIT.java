@@ -85,9 +85,16 @@ class SecureCommandLineIT {
             assertContains(run(0, "", "zkServer.sh", "status", configuration), "Mode: standalone");
             assertContains(run(0, flags, "zkServer.sh", "status", configuration), "Mode: standalone");
             assertContains(
-                    run(0, flags, "zkTool.sh", "backup", server.connectString(), directory.resolve("b") + ""),
+                    run(
+                            0,
+                            flags,
+                            "zkTool.sh",
+                            "backup",
+                            "--server",
+                            server.connectString(),
+                            directory.resolve("b") + ""),
                     " znodes, ");
-            assertContains(run(0, flags, "zkTool.sh", "top", "https://127.0.0.1:" + admin), "/a");
+            assertContains(run(0, flags, "zkTool.sh", "top", "--server", "https://127.0.0.1:" + admin), "/a");
 
             String stranger = flags.replace(
                     own.toString(), new Keys(directory.resolve("elsewhere")).secret("app", keys.issue("app")) + "");

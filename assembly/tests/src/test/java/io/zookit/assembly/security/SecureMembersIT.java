@@ -170,8 +170,9 @@ class SecureMembersIT {
             ensemble.giveToServer(directory);
             ensemble.restart(2, "ssl.crl=true", "ssl.trustStore.location=" + store);
 
-            ensemble.await("zkTool.sh status $SERVERS", 1, "all clients are rejected");
-            ensemble.await("zkTool.sh status " + ensemble.address(2), 3, "Run zkTool.sh check-config on its host");
+            ensemble.await("zkTool.sh status --server $SERVERS", 1, "all clients are rejected");
+            ensemble.await(
+                    "zkTool.sh status --server " + ensemble.address(2), 3, "Run zkTool.sh check-config on its host");
         }
     }
 

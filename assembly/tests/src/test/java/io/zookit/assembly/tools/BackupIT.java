@@ -76,7 +76,7 @@ class BackupIT {
             OrderedWriter writer = BackupTransactions.start(other.zk());
             for (int i = 0; i < BACKUPS; i++) {
                 long before = writer.lastAcknowledged();
-                tool(0, "backup", servers, "backup-" + i);
+                tool(0, "backup", "--server", servers, "backup-" + i);
                 assertTrue(writer.lastAcknowledged() > before, "clients wrote meanwhile");
             }
             writer.stop();
@@ -84,7 +84,7 @@ class BackupIT {
         try (Member target = Member.standalone(DISTRIBUTION, directory.resolve("to"));
                 Client client = Client.connect(target)) {
             for (int i = 0; i < BACKUPS; i++) {
-                tool(0, "restore", "backup-" + i, target.connectString() + "/copy-" + i);
+                tool(0, "restore", "backup-" + i, "--server", target.connectString() + "/copy-" + i);
                 Map<String, String> copy = new TreeMap<>();
                 read(client.zk(), "/copy-" + i, "/copy-" + i, copy, false);
                 moments.add(BackupTransactions.check(copy));
@@ -123,7 +123,8 @@ class BackupIT {
                 client.zk().delete(job, -1);
             }
             read(client.zk(), "/", "", expected, true);
-            String taken = tool(0, "backup", server.connectString(), "nightly").text();
+            String taken = tool(0, "backup", "--server", server.connectString(), "nightly")
+                    .text();
             content = taken.replaceFirst("(?s).* as of (.* znodes).*", "$1");
             next = client.zk().create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
         }
@@ -132,7 +133,7 @@ class BackupIT {
         try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("to"), TTL);
                 Client client = Client.connect(server)) {
             Znodes.authenticate(client.zk());
-            tool(0, "restore", "nightly", server.connectString(), "--counter-margin=0");
+            tool(0, "restore", "nightly", "--server", server.connectString(), "--counter-margin=0");
             Map<String, String> restored = new TreeMap<>();
             read(client.zk(), "/", "", restored, true);
             assertEquals(expected, restored);
@@ -145,7 +146,8 @@ class BackupIT {
 
     private void checkWhatExistsStays(Member server, ZooKeeper client) throws Exception {
         client.setData("/queue", Client.bytes("newer"), -1);
-        String refused = tool(3, "restore", "nightly", server.connectString()).text();
+        String refused = tool(3, "restore", "nightly", "--server", server.connectString())
+                .text();
         assertTrue(refused.contains("exist already") && refused.contains("nothing was written"), refused);
         assertEquals("newer", Client.text(client.getData("/queue", false, null)));
 
@@ -153,6 +155,7 @@ class BackupIT {
                 0,
                 "restore",
                 "nightly",
+                "--server",
                 server.connectString(),
                 "--path",
                 "/old/tree",
@@ -164,7 +167,7 @@ class BackupIT {
         assertEquals(List.of("container"), client.getChildren("/old/tree/app", false));
         assertNotNull(client.exists("/old/tree/app/container/child", false));
 
-        tool(0, "restore", "nightly", server.connectString(), "--overwrite");
+        tool(0, "restore", "nightly", "--server", server.connectString(), "--overwrite");
         assertNull(client.getData("/queue", false, null));
     }
 
@@ -178,7 +181,7 @@ class BackupIT {
             zk.setData("/numbers", null, -1);
             zk.create("/queue", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
             zk.create("/queue/job-0000000030", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            tool(0, "backup", server.connectString(), "numbers");
+            tool(0, "backup", "--server", server.connectString(), "numbers");
         }
     }
 
@@ -197,7 +200,8 @@ class BackupIT {
         try (Ensemble ensemble =
                 Ensemble.ofOurs(directory.resolve("ensemble"), 3).startAll()) {
             String follower = ensemble.awaitFollower().connectString();
-            String restored = tool(0, "restore", "numbers", follower).text();
+            String restored =
+                    tool(0, "restore", "numbers", "--server", follower).text();
             assertFalse(restored.contains("warning"), restored);
             try (Client client = ensemble.client()) {
                 assertContinues(client.zk(), 1_000, 1_000_002, "/queue/job-0001000031");
@@ -210,6 +214,7 @@ class BackupIT {
                     0,
                     "restore",
                     "numbers",
+                    "--server",
                     server.connectString(),
                     "--epoch-margin",
                     "7",
@@ -229,8 +234,8 @@ class BackupIT {
         backUpNumbers();
         try (ApacheProcess server = ApacheProcess.start(directory.resolve("to"));
                 Client client = Client.connect(server.connectString())) {
-            String restored =
-                    tool(1, "restore", "numbers", server.connectString()).text();
+            String restored = tool(1, "restore", "numbers", "--server", server.connectString())
+                    .text();
             assertTrue(restored.contains("warning: The epoch was not raised"), restored);
             assertTrue(restored.contains("warning: 1 znode did not get the backup's data version"), restored);
             assertTrue(restored.contains("Only Zookit servers can add it"), restored);
@@ -239,6 +244,7 @@ class BackupIT {
                     0,
                     "restore",
                     "numbers",
+                    "--server",
                     server.connectString(),
                     "--overwrite",
                     "--epoch-margin=0",
@@ -251,14 +257,14 @@ class BackupIT {
         try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("server"));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            tool(0, "backup", server.connectString(), "nightly", "--path", "/app");
+            tool(0, "backup", "--server", server.connectString(), "nightly", "--path", "/app");
             client.zk().delete("/app", -1);
             byte[] bytes = Files.readAllBytes(directory.resolve("nightly"));
             bytes[bytes.length / 2] ^= 1;
             Files.write(directory.resolve("nightly"), bytes);
             String found = tool(1, "verify", "nightly").text();
             assertTrue(found.contains("INVALID: nightly: is corrupt"), found);
-            tool(3, "restore", "nightly", server.connectString());
+            tool(3, "restore", "nightly", "--server", server.connectString());
             assertNull(client.zk().exists("/app", false));
         }
     }
@@ -268,12 +274,12 @@ class BackupIT {
         String[] enforced = {"enforce.auth.enabled=true", "enforce.auth.schemes=digest"};
         try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("server"), enforced)) {
             String reason = "requires authentication";
-            String refused = toolOf("ip:", 3, "backup", server.connectString(), "nightly")
+            String refused = toolOf("ip:", 3, "backup", "--server", server.connectString(), "nightly")
                     .text();
             assertTrue(refused.contains(reason) && refused.contains("--auth"), refused);
             assertFalse(Files.exists(directory.resolve("nightly")));
-            tool(0, "backup", server.connectString(), "nightly");
-            refused = toolOf("ip:", 3, "restore", "nightly", server.connectString())
+            tool(0, "backup", "--server", server.connectString(), "nightly");
+            refused = toolOf("ip:", 3, "restore", "nightly", "--server", server.connectString())
                     .text();
             assertTrue(refused.contains(reason), refused);
         }

@@ -39,18 +39,18 @@ class BackupPipeIT {
         try (Member server = Member.standalone(Distribution.built(), directory.resolve("server"));
                 Client client = Client.connect(server)) {
             client.zk().create("/app", Client.bytes("value"), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            shell(server, "$TOOL backup $SERVER -").expect(3, "Set TMPDIR");
+            shell(server, "$TOOL backup --server $SERVER -").expect(3, "Set TMPDIR");
             Path temporary = Files.createDirectory(directory.resolve("tmp"));
 
-            shell(server, "$TOOL backup $SERVER - | tee saved | $TOOL restore - $SERVER --path /copy")
+            shell(server, "$TOOL backup --server $SERVER - | tee saved | $TOOL restore - --server $SERVER --path /copy")
                     .expect(0, "2 znodes created");
 
             assertEquals("value", Client.text(client.zk().getData("/copy/app", false, null)));
             shell(server, "$TOOL verify - < saved").expect(0, "backup: valid");
-            shell(server, "head -c 100 saved | $TOOL restore - $SERVER --path /cut")
+            shell(server, "head -c 100 saved | $TOOL restore - --server $SERVER --path /cut")
                     .expect(3, "truncated");
             assertNull(client.zk().exists("/cut", false));
-            shell(server, "$TOOL backup $SERVER - 1< saved").expect(3, "incomplete");
+            shell(server, "$TOOL backup --server $SERVER - 1< saved").expect(3, "incomplete");
             assertEquals(List.of(), Distribution.list(temporary));
         }
     }

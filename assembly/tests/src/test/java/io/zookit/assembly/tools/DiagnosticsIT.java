@@ -85,7 +85,7 @@ class DiagnosticsIT {
             assertMatches(
                     "holder +" + id + " +connected +2 .*digest:stuck.*\nwaiter .* 3 .*digest:patient",
                     run(manual.next("Stuck lock")));
-            ensemble.shell("ZK_AUTH=digest:stuck:password zkTool.sh session close $SERVERS $SESSION")
+            ensemble.shell("ZK_AUTH=digest:stuck:password zkTool.sh session close --server $SERVERS $SESSION")
                     .expect(3, "Permission denied");
             run("grep -r operation=operatorRequest $ZOO_LOG_DIR").expect(0, "stuck");
             run(manual.next("Stuck lock")).expect(0, "/shop/lock/_c_", "Closed session " + id);
@@ -161,7 +161,7 @@ class DiagnosticsIT {
         String operator = "ZK_AUTH=digest:operator:password zkTool.sh ";
         run("zkCli.sh -server $SERVERS setAcl /zookeeper/config world:anyone:r,digest:"
                 + DigestAuthenticationProvider.generateDigest("operator:password") + ":rw");
-        run(operator + "slow $SERVERS");
+        run(operator + "slow --server $SERVERS");
 
         ensemble.shell(operator + "read /shop --server $SERVERS").expect(3, "bypasses all ACLs");
         // A server's own files serve only its own ensemble.
@@ -186,10 +186,11 @@ class DiagnosticsIT {
 
         assertMatches(
                 "(\n[123] .* MiB .*){3}",
-                ensemble.shell(withoutVariables + "zkTool.sh " + options + " status --timeout 20 $SERVERS"));
+                ensemble.shell(withoutVariables + "zkTool.sh " + options + " status --timeout 20 --server $SERVERS"));
         run(withoutVariables + "zkCli.sh -server $SERVERS " + options + " whoami")
                 .expect(0, "CN=operator");
-        run(withoutVariables + "zkTool.sh session list $SERVERS " + options).expect(0, "x509:CN=operator");
+        run(withoutVariables + "zkTool.sh session list --server $SERVERS " + options)
+                .expect(0, "x509:CN=operator");
     }
 
     @Test

@@ -263,7 +263,7 @@ class HistoryIT {
         assertTrue(last.contains("delete /load/7") && last.contains("2 changes"), last);
         try (Member server = Member.standalone(DISTRIBUTION, directory.resolve("to"));
                 Client client = Client.connect(server)) {
-            tool(0, "restore", "load.zkb", server.connectString());
+            tool(0, "restore", "load.zkb", "--server", server.connectString());
             Stat stat = new Stat();
             assertEquals("" + (children - 1), Client.text(client.zk().getData("/load", false, stat)));
             assertEquals(children, stat.getNumChildren());
@@ -374,11 +374,11 @@ class HistoryIT {
 
                 disk.setSyncMillis(member, SlowDisk.NORMAL_MILLIS);
                 Waiting.until(
-                        () -> ToolRun.tool(directory, Map.of(), "status", ensemble.connectString())
+                        () -> ToolRun.tool(directory, Map.of(), "status", "--server", ensemble.connectString())
                                         .exitCode()
                                 == 0,
                         ensemble::text);
-                tool(0, "drain", ensemble.connectString(), 3);
+                tool(0, "drain", "--server", ensemble.connectString(), 3);
                 assertTrue(http(200, port, "POST", "undelete?path=/app", ADMIN).contains("\"complete\" : true"));
                 tool(0, "undelete", "/app", "--data", member.configuration(), "--yes");
                 zk.sync("/");

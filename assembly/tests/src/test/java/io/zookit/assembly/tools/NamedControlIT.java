@@ -73,11 +73,14 @@ class NamedControlIT {
                 GatewayProcess gateway = new GatewayProcess(directory, ensemble.connectString(), List.of())) {
             assertEquals(
                     List.of(ensemble.connectString().split(",")),
-                    column(tool("status", gateway.connectString(), "--json").json(), "address"));
+                    column(
+                            tool("status", "--server", gateway.connectString(), "--json")
+                                    .json(),
+                            "address"));
             // The gateway sends four-letter commands to this member.
-            tool("drain", gateway.connectString(), "1").expect(0, "Server 1 is drained");
+            tool("drain", "--server", gateway.connectString(), "1").expect(0, "Server 1 is drained");
             assertEquals(List.of(1), drained(ensemble));
-            tool("drain", "--undo", gateway.connectString(), "1").expect(0);
+            tool("drain", "--undo", "--server", gateway.connectString(), "1").expect(0);
             assertEquals(List.of(), drained(ensemble));
 
             try (var admin = io.zookit.client.Client.connect(
@@ -101,12 +104,12 @@ class NamedControlIT {
             ensemble.startAll();
             String others = "," + ensemble.connectStringWithout(ensemble.member(1));
             try (Balancer balancer = new Balancer(ensemble.member(1), ensemble.member(3))) {
-                tool("drain", balancer.address() + others, "1").expect(1, ELSEWHERE);
-                tool("reload", balancer.address() + others, "1").expect(2, ELSEWHERE);
+                tool("drain", "--server", balancer.address() + others, "1").expect(1, ELSEWHERE);
+                tool("reload", "--server", balancer.address() + others, "1").expect(2, ELSEWHERE);
             }
             assertEquals(List.of(), drained(ensemble));
 
-            tool("drain", ensemble.connectString(), "2").expect(0, "Server 2 is drained");
+            tool("drain", "--server", ensemble.connectString(), "2").expect(0, "Server 2 is drained");
             assertEquals(List.of(2), drained(ensemble));
         }
     }

@@ -198,7 +198,6 @@ class OnlineCommandsIT {
                                 directory.resolve("ensemble/ca/ca.crt").toString()));
         runAll(local, List.of(), application, true);
         ToolRun.tool(directory, local, "check-config").expect(0, "a server would start with it");
-        ToolRun.tool(directory, local, "doctor", "etc-1/zoo.cfg").expect(0, "no problems found");
         ToolRun.tool(directory, local, "takeover", "--back").expect(1, "cannot read the storage");
     }
 

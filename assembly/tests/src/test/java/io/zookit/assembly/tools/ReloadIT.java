@@ -110,11 +110,13 @@ class ReloadIT {
     void aStandaloneServerReplacesItsSuperuser() throws Exception {
         try (Member server = Member.standalone(Distribution.built(), directory, superuser(SUPER), "skipACL=yes")) {
             set(directory.resolve("zoo.cfg"), superuser("super:new"));
-            ToolRun.tool(directory, Map.of(), "reload", server.connectString()).expect(2, "Permission denied");
-            ToolRun run = tool("reload", server.connectString()).expect(0, "applied: " + DIGEST_KEY);
+            ToolRun.tool(directory, Map.of(), "reload", "--server", server.connectString())
+                    .expect(2, "Permission denied");
+            ToolRun run = tool("reload", "--server", server.connectString()).expect(0, "applied: " + DIGEST_KEY);
             assertFalse(run.text().contains("super:"), run::text);
-            tool("reload", server.connectString()).expect(2, "Permission denied");
-            tool("reload", server.connectString(), "--auth", "digest:super:new").expect(0, "no changes");
+            tool("reload", "--server", server.connectString()).expect(2, "Permission denied");
+            tool("reload", "--server", server.connectString(), "--auth", "digest:super:new")
+                    .expect(0, "no changes");
         }
     }
 
@@ -127,22 +129,24 @@ class ReloadIT {
             for (Member member : ensemble.members()) {
                 set(member.configuration(), "maxClientCnxns=" + (member.id() == 3 ? "many" : "50"));
             }
-            tool("reload", servers).expect(2, "server 1: valid", "server 3: not reloaded", "Nothing was changed.");
+            tool("reload", "--server", servers)
+                    .expect(2, "server 1: valid", "server 3: not reloaded", "Nothing was changed.");
             assertTrue(ensemble.member(1).word("conf").contains("maxClientCnxns=0"));
 
             set(ensemble.member(3).configuration(), "maxClientCnxns=50");
-            tool("reload", servers, "--dry-run").expect(0, "would apply", "Validated 3 of 3");
-            tool("reload", servers, "2").expect(0, "server 2: reloaded", "Reloaded 1 of 1");
-            tool("reload", servers, "9").expect(2, "not a member");
-            tool("reload", servers).expect(0, "server 1: reloaded", "server 2: no changes", "Reloaded 3 of 3");
+            tool("reload", "--server", servers, "--dry-run").expect(0, "would apply", "Validated 3 of 3");
+            tool("reload", "--server", servers, "2").expect(0, "server 2: reloaded", "Reloaded 1 of 1");
+            tool("reload", "--server", servers, "9").expect(2, "not a member");
+            tool("reload", "--server", servers)
+                    .expect(0, "server 1: reloaded", "server 2: no changes", "Reloaded 3 of 3");
             assertTrue(ensemble.member(3).word("conf").contains("maxClientCnxns=50"));
 
             // A reconfiguration rewrites the files, which must not count as a change.
-            tool("member", "remove", servers, "3").expect(0);
+            tool("member", "remove", "--server", servers, "3").expect(0);
             ensemble.member(3).kill();
             Waiting.until(
                     () -> ensemble.member(1).serves() && ensemble.member(2).serves(), ensemble::text);
-            tool("reload", servers).expect(0, "server 1: no changes", "Reloaded 2 of 2");
+            tool("reload", "--server", servers).expect(0, "server 1: no changes", "Reloaded 2 of 2");
         }
     }
 
@@ -200,7 +204,8 @@ class ReloadIT {
                 client.zk().create("/large", new byte[510_000], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 set(ensemble.member(2).configuration(), "limits.dataBytes=500000");
                 set(ensemble.member(3).configuration(), "limits.dataBytes=500000");
-                tool("reload", ensemble.connectString()).expect(1, "server 1: not reloaded", "Reloaded 2 of 3");
+                tool("reload", "--server", ensemble.connectString())
+                        .expect(1, "server 1: not reloaded", "Reloaded 2 of 3");
                 Waiting.until(() -> !mayCreate(client), ensemble::text);
                 var create = own.create("/own", null, io.zookit.model.CreateMode.PERSISTENT);
                 var refused = assertThrows(ClientException.class, () -> io.zookit.client.Client.await(create));
@@ -209,7 +214,8 @@ class ReloadIT {
                 set(ensemble.member(2).configuration(), "limits.dataBytes=0");
                 set(ensemble.member(3).configuration(), "limits.dataBytes=0");
                 ensemble.member(1).kill();
-                tool("reload", ensemble.connectString()).expect(1, "Cannot connect to server 1", "500000 -> 0");
+                tool("reload", "--server", ensemble.connectString())
+                        .expect(1, "Cannot connect to server 1", "500000 -> 0");
             }
             try (Client client = Client.connect(ensemble.member(2).connectString())) {
                 Waiting.until(() -> mayCreate(client), ensemble::text);

@@ -144,8 +144,8 @@ class RunbookIT {
     }
 
     private void credentials() throws Exception {
-        ensemble.shell("zkTool.sh drain $SERVERS 1").expect(1, "docs/runbook.md");
-        ensemble.await("env -u ZK_AUTH zkTool.sh status $SERVERS", 0, "HEALTHY");
+        ensemble.shell("zkTool.sh drain --server $SERVERS 1").expect(1, "docs/runbook.md");
+        ensemble.await("env -u ZK_AUTH zkTool.sh status --server $SERVERS", 0, "HEALTHY");
         String define = manual.next("Credentials");
         String restart = manual.next("Credentials");
         for (int id : SecureEnsemble.IDS) {
@@ -300,13 +300,14 @@ class RunbookIT {
         run("zkServer.sh start $CONFIG", 1);
         ensemble.await("grep -r 'Conflicting data' $ZOO_LOG_DIR", 0, "another history");
         awaitStatus(1, "Server 1 is running but has no leader");
-        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG $SERVERS; zkServer.sh start $CONFIG", 1);
+        run("zkServer.sh stop $CONFIG; zkTool.sh resync $CONFIG --server $SERVERS; zkServer.sh start $CONFIG", 1);
         awaitStatus(0, "HEALTHY");
     }
 
     private void leaderLost() throws Exception {
-        int leader = (Integer)
-                ensemble.shell("zkTool.sh status --json $SERVERS").json().get("leader");
+        int leader = (Integer) ensemble.shell("zkTool.sh status --json --server $SERVERS")
+                .json()
+                .get("leader");
         ensemble.kill(leader);
         awaitStatus(1, "Server " + leader + " is down");
         run(manual.next("Leader lost"), leader);

@@ -49,7 +49,7 @@ class SessionCommandIT {
             assertEquals(
                     abandoned + 2,
                     Documents.list(
-                                    tool("session", "list", "--json", address)
+                                    tool("session", "list", "--json", "--server", address)
                                             .expect(0)
                                             .json(),
                                     "sessions")
@@ -57,17 +57,18 @@ class SessionCommandIT {
 
             String script =
                     Distribution.built().directory().resolve("bin/zkTool.sh").toString();
-            try (Running close =
-                    Running.start(directory, credentials(), List.of(script, "session", "close", address, id(client)))) {
+            try (Running close = Running.start(
+                    directory, credentials(), List.of(script, "session", "close", "--server", address, id(client)))) {
                 close.awaitLine("no longer served");
                 client.await(KeeperState.Disconnected);
-                tool("owner", address + "/lock", "/").expect(0, id(client), "closing", "127.0.0.1");
+                tool("owner", "--server", address + "/lock", "/").expect(0, id(client), "closing", "127.0.0.1");
 
-                tool("session", "close", "--now", address, id(client)).expect(0, "that it owned: 1");
+                tool("session", "close", "--now", "--server", address, id(client))
+                        .expect(0, "that it owned: 1");
                 client.await(KeeperState.Expired);
                 assertEquals(0, close.exitCode(), close::text);
             }
-            tool("owner", address, "/lock").expect(1, "does not exist");
+            tool("owner", "--server", address, "/lock").expect(1, "does not exist");
         }
     }
 
@@ -84,9 +85,9 @@ class SessionCommandIT {
             try (Client client = Client.connect(ensemble.member(1).connectString())) {
                 String servers = ensemble.connectString();
 
-                tool("session", "list", servers)
+                tool("session", "list", "--server", servers)
                         .expect(1, id(client) + "  unknown", "Server 1 is missing: it runs Apache ZooKeeper");
-                tool("session", "close", servers, id(client)).expect(0, "its client notices nothing");
+                tool("session", "close", "--server", servers, id(client)).expect(0, "its client notices nothing");
 
                 client.await(KeeperState.Expired);
             }

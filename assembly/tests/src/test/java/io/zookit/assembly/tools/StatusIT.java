@@ -47,7 +47,7 @@ class StatusIT {
         AtomicReference<ToolRun> last = new AtomicReference<>();
         Waiting.until(
                 () -> {
-                    last.set(status(server, "--json"));
+                    last.set(status("--server", server, "--json"));
                     return column(last.get().json(), "state").equals(List.of(states));
                 },
                 () -> List.of(states) + " in " + last.get());
@@ -83,12 +83,12 @@ class StatusIT {
             }
 
             ensemble.member(3).pause();
-            status(first).expect(1, "Server 3 is unreachable", "tolerates no further failure");
+            status("--server", first).expect(1, "Server 3 is unreachable", "tolerates no further failure");
             ensemble.member(3).kill();
-            status(first).expect(1, "Server 3 is down");
+            status("--server", first).expect(1, "Server 3 is down");
 
             ensemble.member(2).kill();
-            status(first).expect(2, "UNAVAILABLE");
+            status("--server", first).expect(2, "UNAVAILABLE");
             // The diagnosis starts as "electing", so two reports agree only once it is final.
             Waiting.until(
                     () -> String.valueOf(admin(adminPort).get("problems")).contains("No quorum"),
@@ -102,7 +102,7 @@ class StatusIT {
             }
 
             ensemble.member(1).kill();
-            status(first).expect(3, "No server responded");
+            status("--server", first).expect(3, "No server responded");
         }
     }
 
@@ -123,10 +123,12 @@ class StatusIT {
             String servers = ensemble.connectString();
             String line = "server.4=127.0.0.1:%d:%d:observer;127.0.0.1:%d"
                     .formatted(Ports.free(), Ports.free(), Ports.free());
-            ToolRun.tool(directory, environment, "member", "add", servers, line).expect(0, "Added server 4");
-            ToolRun.tool(directory, environment, "member", "remove", servers, "4")
+            ToolRun.tool(directory, environment, "member", "add", "--server", servers, line)
+                    .expect(0, "Added server 4");
+            ToolRun.tool(directory, environment, "member", "remove", "--server", servers, "4")
                     .expect(0, "Removed server 4");
-            ToolRun.tool(directory, environment, "move-leader", servers, "3").expect(1, "not supported");
+            ToolRun.tool(directory, environment, "move-leader", "--server", servers, "3")
+                    .expect(1, "not supported");
         }
     }
 
@@ -171,7 +173,7 @@ class StatusIT {
             assertEquals("degraded", admin(adminPort).get("health"));
 
             environment = Map.of();
-            status(first).expect(3, "TLS");
+            status("--server", first).expect(3, "TLS");
         }
     }
 }

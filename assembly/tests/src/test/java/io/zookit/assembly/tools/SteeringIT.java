@@ -65,7 +65,7 @@ class SteeringIT {
             for (int move = 0; move < TRANSFERS; move++) {
                 Member target = ensemble.member(ensemble.awaitLeader().id() % 3 + 1);
                 if (move % 10 == 0) {
-                    underLoad(ledger, ensemble, "move-leader", server, Integer.toString(target.id()))
+                    underLoad(ledger, ensemble, "move-leader", "--server", server, Integer.toString(target.id()))
                             .expect(0, "to server " + target.id());
                 } else {
                     transferInProcess(ledger, ensemble, target);
@@ -98,20 +98,23 @@ class SteeringIT {
             Member drained = ensemble.awaitLeader();
             String id = Integer.toString(drained.id());
             String other = Integer.toString(drained.id() % 3 + 1);
-            ToolRun.tool(directory, Map.of(), "move-leader", servers).expect(1, "Permission denied");
-            tool("drain", servers, other, "--auth", "digest:super:wrong").expect(1, "Permission denied");
-            tool("member", "remove", servers, other).expect(1, "reconfigEnabled=true");
+            ToolRun.tool(directory, Map.of(), "move-leader", "--server", servers)
+                    .expect(1, "Permission denied");
+            tool("drain", "--server", servers, other, "--auth", "digest:super:wrong")
+                    .expect(1, "Permission denied");
+            tool("member", "remove", "--server", servers, other).expect(1, "reconfigEnabled=true");
             assertEquals("leader", drained.mode());
 
-            underLoad(ledger, ensemble, "drain", servers, id).expect(0, "Moved the leadership", "is drained");
+            underLoad(ledger, ensemble, "drain", "--server", servers, id)
+                    .expect(0, "Moved the leadership", "is drained");
             ledger.awaitMore(200, ensemble);
             Map<String, Object> status =
-                    tool("status", servers, "--json").expect(1).json();
+                    tool("status", "--server", servers, "--json").expect(1).json();
             assertNotEquals(drained.id(), status.get("leader"));
             assertEquals(0, column(status, "clients").get(drained.id() - 1));
-            tool("drain", servers, other).expect(1, "would not form a quorum");
+            tool("drain", "--server", servers, other).expect(1, "would not form a quorum");
 
-            tool("drain", "--undo", servers, id).expect(0, "accepts clients again");
+            tool("drain", "--undo", "--server", servers, id).expect(0, "accepts clients again");
             ledger.stop(ensemble);
             ensemble.assertHolds(ledger, "after draining");
         }
@@ -135,7 +138,8 @@ class SteeringIT {
             first.start(lines);
             ensemble.awaitServes(1);
             ensemble.start(2, keys.linesForMembers(keys.issueFor("second", "127.0.0.2")));
-            tool("member", "add", first.connectString(), second).expect(0, "weight 0", "2 of 2 voters are serving");
+            tool("member", "add", "--server", first.connectString(), second)
+                    .expect(0, "weight 0", "2 of 2 voters are serving");
             assertFalse(first.word("conf").contains("group."), () -> first.word("conf"));
         }
     }
@@ -151,22 +155,26 @@ class SteeringIT {
             String servers = ensemble.connectStringWithout(fourth);
             try (Ledger ledger = Ledger.start(servers, 3)) {
                 String line = fourth.line("participant", fourth.clientPort());
-                ToolRun.tool(directory, Map.of(), "member", "add", servers, line)
+                ToolRun.tool(directory, Map.of(), "member", "add", "--server", servers, line)
                         .expect(1, "Permission denied");
-                tool("member", "add", servers, line.replaceFirst(";.*", "")).expect(2, "because of the semicolon");
-                tool("member", "add", servers, line, "--timeout", "1").expect(1, "remains an observer");
+                tool("member", "add", "--server", servers, line.replaceFirst(";.*", ""))
+                        .expect(2, "because of the semicolon");
+                tool("member", "add", "--server", servers, line, "--timeout", "1")
+                        .expect(1, "remains an observer");
                 start(ensemble, 4, 4);
-                underLoad(ledger, ensemble, "member", "promote", servers, "4").expect(0, "Promoted server 4");
+                underLoad(ledger, ensemble, "member", "promote", "--server", servers, "4")
+                        .expect(0, "Promoted server 4");
                 assertTrue(fourth.word("conf").contains(line), () -> fourth.word("conf"));
-                tool("member", "add", servers, line.replace("server.4", "server.1"))
+                tool("member", "add", "--server", servers, line.replace("server.4", "server.1"))
                         .expect(1, "--replace");
 
                 ensemble.member(1).kill();
                 ledger.awaitMore(50, ensemble);
-                tool("member", "remove", servers, "2").expect(0, "2 of 3 voters are serving");
+                tool("member", "remove", "--server", servers, "2").expect(0, "2 of 3 voters are serving");
                 ensemble.member(2).kill();
-                tool("member", "remove", servers, "3").expect(1, "would not form a quorum", "--force");
-                tool("member", "remove", servers, "3", "--force").expect(1, "The leader rejected the change");
+                tool("member", "remove", "--server", servers, "3").expect(1, "would not form a quorum", "--force");
+                tool("member", "remove", "--server", servers, "3", "--force")
+                        .expect(1, "The leader rejected the change");
                 ledger.stop(ensemble);
                 ensemble.assertHolds(ledger, "after the changes");
             }
@@ -185,16 +193,19 @@ class SteeringIT {
             String servers = ensemble.connectStringWithout(fourth);
             String line = fourth.line("participant", fourth.clientPort());
             if (isObserver) {
-                tool("member", "add", servers, line, "--timeout", "1").expect(1, "remains an observer");
+                tool("member", "add", "--server", servers, line, "--timeout", "1")
+                        .expect(1, "remains an observer");
             }
             ensemble.member(1).kill();
             ensemble.awaitAll();
             if (!isObserver) {
-                tool("member", "add", servers, line, "--timeout", "1").expect(1, "is not a member");
+                tool("member", "add", "--server", servers, line, "--timeout", "1")
+                        .expect(1, "is not a member");
             }
             start(ensemble, 4, 4);
-            tool("member", "add", servers, line).expect(0, "Added server 4 as a voter", "3 of 4 voters are serving");
-            tool("member", "remove", servers, "1").expect(0, "3 of 3 voters are serving");
+            tool("member", "add", "--server", servers, line)
+                    .expect(0, "Added server 4 as a voter", "3 of 4 voters are serving");
+            tool("member", "remove", "--server", servers, "1").expect(0, "3 of 3 voters are serving");
         }
     }
 

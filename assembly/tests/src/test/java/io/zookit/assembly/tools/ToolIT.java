@@ -82,21 +82,22 @@ class ToolIT {
             String running = run(
                             0,
                             "zkTool.sh",
-                            "doctor",
+                            "check-config",
                             directory.resolve("zoo.cfg").toString())
                     .text();
-            assertTrue(running.endsWith("a server would start"), running);
+            assertTrue(running.contains("a server would start"), running);
         }
         Path configuration = ZooCfg.write(directory, Ports.free());
         try (Running refused = Member.refused(DISTRIBUTION, directory, "plugin.storage=mapdb")) {
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("zkTool.sh convert files:PATH/zoo.cfg PATH/zoo.cfg"), refused.text());
         }
-        String found = run(1, "zkTool.sh", "doctor", configuration.toString()).text();
-        assertTrue(found.contains("FOUND") && found.contains("version-2"), found);
+        String found =
+                run(2, "zkTool.sh", "check-config", configuration.toString()).text();
+        assertTrue(found.contains("ERROR") && found.contains("version-2"), found);
 
         run(0, "zkTool.sh", "convert", "files:" + configuration, configuration.toString());
-        run(0, "zkTool.sh", "doctor", configuration.toString());
+        run(0, "zkTool.sh", "check-config", configuration.toString());
         run(0, "zkCleanup.sh", "--config", directory.toString(), "-n", "3");
         try (Member server = Member.standalone(DISTRIBUTION, directory);
                 Client client = Client.connect(server)) {

@@ -66,7 +66,8 @@ class RollingUpgradeIT {
 
     private static void assertStatusShowsTwoBuilds(Ensemble ensemble, Member replaced) throws Exception {
         ensemble.awaitServes(replaced.id());
-        String status = ToolRun.tool(Path.of("."), Map.of(), "status", "--timeout", "20", ensemble.connectString())
+        String status = ToolRun.tool(
+                        Path.of("."), Map.of(), "status", "--timeout", "20", "--server", ensemble.connectString())
                 .text();
         long versions = Pattern.compile("\\S+-zookit-\\S+")
                 .matcher(status)

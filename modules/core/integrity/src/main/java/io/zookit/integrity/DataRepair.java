@@ -434,7 +434,7 @@ public final class DataRepair implements AutoCloseable {
         ActiveData data = storage.data();
         try {
             long logged = data.storage().log().lastZxid();
-            if (withEnd && options.forceSync() && data.storage().syncsLog() && logged != 0) {
+            if (withEnd && data.storage().syncsLog() && logged != 0) {
                 data.position().reached(logged);
             }
             if (data.position().saveAll()) {

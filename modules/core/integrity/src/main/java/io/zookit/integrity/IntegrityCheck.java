@@ -71,7 +71,7 @@ public final class IntegrityCheck {
 
     /** The part of {@link #values} that compares the end of the history with what was durable. */
     public Optional<Damage> endOfLog(StoredValues values) {
-        return (options.forceSync() && storage.syncsLog()) ? endsBefore(values.durableZxid()) : Optional.empty();
+        return storage.syncsLog() ? endsBefore(values.durableZxid()) : Optional.empty();
     }
 
     private Cost costOf(StoredValue value, StoredValues values) {

@@ -5,10 +5,9 @@ package io.zookit.integrity;
  *
  * @param members the number of configured voters, including this server in any role. It is 0
  *     if the server is standalone or its consensus cannot repair it
- * @param forceSync whether the log is synced. If not, a power failure may shorten it, which is not treated as damage
  * @param autoRepair whether a member sets damaged data aside by itself
  */
-public record IntegrityOptions(int members, boolean forceSync, boolean autoRepair) {
+public record IntegrityOptions(int members, boolean autoRepair) {
     public boolean isMember() {
         return members > 0;
     }

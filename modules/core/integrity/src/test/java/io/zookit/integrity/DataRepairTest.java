@@ -25,8 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DataRepairTest {
-    private static final IntegrityOptions STANDALONE = new IntegrityOptions(0, true, true);
-    private static final IntegrityOptions MEMBER = new IntegrityOptions(3, true, true);
+    private static final IntegrityOptions STANDALONE = new IntegrityOptions(0, true);
+    private static final IntegrityOptions MEMBER = new IntegrityOptions(3, true);
 
     private final InMemoryStorageLocation location = new InMemoryStorageLocation();
     private final MemoryStorage original = location.current;
@@ -219,7 +219,7 @@ class DataRepairTest {
     @Test
     void theConfigurationCanForbidARepair() {
         original.corrupt("open");
-        assertFalse(location.open(new IntegrityOptions(3, true, false)).maySetAside());
+        assertFalse(location.open(new IntegrityOptions(3, false)).maySetAside());
         location.atRepairLimit = true;
         assertFalse(location.open(MEMBER).maySetAside());
     }

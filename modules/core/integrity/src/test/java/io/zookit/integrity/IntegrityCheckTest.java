@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class IntegrityCheckTest {
     private final MemoryStorage storage = new MemoryStorage();
-    private final IntegrityCheck member = new IntegrityCheck(storage, new IntegrityOptions(3, true, true));
-    private final IntegrityCheck standalone = new IntegrityCheck(storage, new IntegrityOptions(0, true, true));
+    private final IntegrityCheck member = new IntegrityCheck(storage, new IntegrityOptions(3, true));
+    private final IntegrityCheck standalone = new IntegrityCheck(storage, new IntegrityOptions(0, true));
 
     private static void assertCost(Damage.Cost cost, String problem, List<Damage> found) {
         assertEquals(List.of(cost), found.stream().map(Damage::cost).toList(), found::toString);
@@ -55,7 +55,9 @@ class IntegrityCheckTest {
         storage.addRecords(1, 4);
         storage.putText(StoredValue.COMMITTED.key(), "5 0");
         assertCost(Damage.Cost.STATE, "the data ends with 0x4, but 0x5 was durable", member.values());
-        assertEquals(List.of(), new IntegrityCheck(storage, new IntegrityOptions(3, false, true)).values());
+        storage.syncsLog = false;
+        assertEquals(List.of(), member.values());
+        storage.syncsLog = true;
         storage.snapshots.add(5L);
         assertEquals(List.of(), member.values());
     }

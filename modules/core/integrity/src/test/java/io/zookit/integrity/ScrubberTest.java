@@ -24,7 +24,7 @@ class ScrubberTest {
     void open() {
         storage.addRecords(1, 5);
         storage.snapshots.add(2L);
-        repair = location.open(new IntegrityOptions(0, true, true));
+        repair = location.open(new IntegrityOptions(0, true));
         scrubber = new Scrubber(repair, this::takeSnapshot, () -> {});
     }
 

@@ -51,10 +51,10 @@ class StoredValuesTest {
     @Test
     void theRemedyDependsOnWhetherAnotherVoterHasTheData() {
         storage.putText(StoredValue.MEMBERSHIP.key(), ONE_VOTER);
-        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("zkTool.sh force-quorum"));
+        assertTrue(read().remedy(new IntegrityOptions(1, true)).contains("zkTool.sh force-quorum"));
         storage.putText(StoredValue.MEMBERSHIP.key(), TWO_VOTERS);
-        assertTrue(read().remedy(new IntegrityOptions(1, true, true)).contains("copies theirs"));
-        assertTrue(read().remedy(new IntegrityOptions(1, true, false)).contains("zkTool.sh resync"));
-        assertTrue(read().remedy(new IntegrityOptions(0, true, true)).contains("zkTool.sh salvage"));
+        assertTrue(read().remedy(new IntegrityOptions(1, true)).contains("copies theirs"));
+        assertTrue(read().remedy(new IntegrityOptions(1, false)).contains("zkTool.sh resync"));
+        assertTrue(read().remedy(new IntegrityOptions(0, true)).contains("zkTool.sh salvage"));
     }
 }

@@ -113,8 +113,8 @@ final class SessionSecret {
         String use = SecurityKey.SESSION_SECRET_USE.text(config).orElse("");
         return switch (use) {
             case "require", "" -> hasFile ? SecretUse.REQUIRE : SecretUse.GENERATED;
-            case "issue", "make" -> hasFile ? SecretUse.ISSUE : SecretUse.GENERATED;
-            case "accept", "take" -> SecretUse.ACCEPT;
+            case "issue" -> hasFile ? SecretUse.ISSUE : SecretUse.GENERATED;
+            case "accept" -> SecretUse.ACCEPT;
             default ->
                 throw new StartException(List.of(SecurityKey.SESSION_SECRET_USE.key() + ": \"" + use
                         + "\" is not accept, issue or require; omit it for require"));

@@ -25,15 +25,8 @@ public final class DiskInventory implements StorageInventory {
      *
      * @param log lists the log files by their first zxid
      * @param snapshots returns the files of the snapshot with a zxid
+     * @param deletion deletes the snapshot with a zxid
      */
-    public DiskInventory(
-            DiskCalls disk, Supplier<Map<Long, Path>> log, RetiredLog retired, LongFunction<List<Path>> snapshots) {
-        this(disk, log, retired, snapshots, zxid -> snapshots
-                .apply(zxid)
-                .forEach(file -> PurgedFiles.delete(disk, file)));
-    }
-
-    /** @param deletion deletes the snapshot with a zxid */
     public DiskInventory(
             DiskCalls disk,
             Supplier<Map<Long, Path>> log,

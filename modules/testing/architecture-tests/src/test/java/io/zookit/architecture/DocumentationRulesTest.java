@@ -19,7 +19,6 @@ class DocumentationRulesTest {
     private static final Path ROOT = SourceTree.root();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]*)(?:#([^)]*))?\\)");
     private static final Pattern DOCS_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
-    private static final String REDIRECT_PREFIX = "This page has moved";
     private static final Pattern QUOTED_PATH =
             Pattern.compile("`((?:docs|deploy|modules|plugins|templates)/[\\w./-]+\\.\\w+)`");
 
@@ -77,18 +76,10 @@ class DocumentationRulesTest {
         assertLeadsTo("configuration.md", "configuration");
         assertLeadsTo("public-api.md", "compatibility");
         assertLeadsTo("runbook.md", "credentials", "quorum-lost");
-        assertLeadsTo("running.md", "start-and-stop");
-        assertLeadsTo("security.md", "what-is-open-by-default", "tls-for-clients", "sasl-for-clients");
-        assertLeadsTo("writing-an-auth-plugin.md", "writing-an-authentication-plugin");
     }
 
     private static void assertLeadsTo(String name, String... headings) {
-        Path page = ROOT.resolve("docs").resolve(name);
-        String text = SourceTree.textOf(page);
-        List<String> found = new ArrayList<>(anchors(page));
-        if (text.startsWith(REDIRECT_PREFIX)) {
-            LINK.matcher(text).results().forEach(link -> found.addAll(anchors(page.resolveSibling(link.group(1)))));
-        }
+        var found = anchors(ROOT.resolve("docs").resolve(name));
         assertTrue(found.containsAll(List.of(headings)), () -> name + " does not lead to " + List.of(headings));
     }
 
@@ -146,9 +137,7 @@ class DocumentationRulesTest {
         String index = SourceTree.textOf(docs.resolve("README.md"));
         for (Path page : TrackedFiles.below(docs, ".md")) {
             String name = docs.relativize(page).toString().replace('\\', '/');
-            if (!SourceTree.textOf(page).startsWith(REDIRECT_PREFIX)
-                    && !name.equals("README.md")
-                    && !index.contains("](" + name + ")")) {
+            if (!name.equals("README.md") && !index.contains("](" + name + ")")) {
                 violations.add("docs/README.md does not link to " + name);
             }
         }

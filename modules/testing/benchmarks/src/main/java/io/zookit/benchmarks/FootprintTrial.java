@@ -102,7 +102,7 @@ final class FootprintTrial {
             if (deployment.command.isZookit() && options.servers().contains(deployment.command)) {
                 String address = ServerResources.text(deployment.ensemble.address(0));
                 measureTool("zkCli.sh get", deployment, "zkCli.sh", "-server", address, "get", "/");
-                measureTool("zkTool.sh status, three servers", deployment, "zkTool.sh", "status", address);
+                measureTool("zkTool.sh status, three servers", deployment, "zkTool.sh", "status", "--server", address);
             }
         }
     }

@@ -114,7 +114,6 @@ class DamageSweepTest {
                     assertTrue(refusal.getMessage().contains(server.dataDir.toString()), refusal::getMessage);
                     verify.expect(1, "zkTool.sh salvage");
                     checkConfig.expect(2, "zkTool.sh salvage");
-                    server.tool("doctor").expect(1, "zkTool.sh salvage");
                     server.tool("salvage", "--dry-run").expect(0, "Warning");
                     damaged.assertUnchanged(server.dataDir);
                     if (cell.damage() == DiskFault.BAD_BLOCK_AT_START) {

@@ -268,7 +268,8 @@ class DirectoriesTest {
             ensemble.server(3).set(STORAGE_KEY, null);
             ensemble.start(1, 2, 3);
             Server member = ensemble.server(1);
-            String status = ToolRun.of("status", ensemble.addresses()).output();
+            String status =
+                    ToolRun.of("status", "--server", ensemble.addresses()).output();
             assertTrue(status.contains("files on server 1, server 2; mapdb on server 3"), status);
             znodes.write(member, 3);
             member.awaitStored(member.zxid());

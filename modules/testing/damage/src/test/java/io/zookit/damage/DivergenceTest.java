@@ -212,12 +212,12 @@ class DivergenceTest {
             copy.stop();
             znodes.write(copy.start(), 20);
             good.awaitStatus("digest=mismatch");
-            ToolRun.of("status", ensemble.addresses()).expect(1, "it is unknown which copy is correct");
+            ToolRun.of("status", "--server", ensemble.addresses()).expect(1, "it is unknown which copy is correct");
             znodes.assertComplete(good);
         }
         good.stop();
         assertEquals(List.of(), good.setAside());
-        good.tool("resync", ensemble.addresses()).expect(0, "does not prove that it is correct");
+        good.tool("resync", "--server", ensemble.addresses()).expect(0, "does not prove that it is correct");
     }
 
     @Test
@@ -259,7 +259,7 @@ class DivergenceTest {
         lagging.awaitStatus("digest=mismatch");
         diverged.awaitStatus("digest=mismatch");
 
-        ToolRun status = ToolRun.of("status", ensemble.addresses());
+        ToolRun status = ToolRun.of("status", "--server", ensemble.addresses());
         status.expect(1, "it is unknown which copy is correct");
         assertFalse(status.output().contains("Server 1 has a digest mismatch"), status::output);
         znodes.assertComplete(good);

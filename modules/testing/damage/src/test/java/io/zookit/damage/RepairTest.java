@@ -72,7 +72,9 @@ class RepairTest {
             Server intact = ensemble.server(2).set("readonlymode.enabled", true).start();
             Server.await("read-only mode", () -> intact.command("isro").equals("ro"));
             assertEquals("null", member.command("isro"));
-            assertTrue(ToolRun.of("status", ensemble.addresses()).output().contains("Server 1 has corrupt data"));
+            assertTrue(ToolRun.of("status", "--server", ensemble.addresses())
+                    .output()
+                    .contains("Server 1 has corrupt data"));
             assertEquals(List.of(), member.setAside());
 
             ensemble.start(3);
@@ -136,7 +138,7 @@ class RepairTest {
             String readable =
                     member.tool("force-quorum", "--dry-run").output().replaceFirst("(?s).*up to zxid (0x\\w+).*", "$1");
             member.start().awaitStatus("readable_zxid");
-            assertTrue(ToolRun.of("status", member.connectString())
+            assertTrue(ToolRun.of("status", "--server", member.connectString())
                     .output()
                     .contains("readable up to zxid " + readable + ","));
         }
@@ -191,10 +193,10 @@ class RepairTest {
             damage(member);
             ensemble.start(2, 3);
             member.start().awaitStatus("repair_obstacle=repair.auto");
-            member.tool("resync", ensemble.addresses()).expect(3, member.dataDir.toString());
+            member.tool("resync", "--server", ensemble.addresses()).expect(3, member.dataDir.toString());
             member.stop();
             member.tool("resync").expect(1, "specify their addresses with --server");
-            member.tool("resync", ensemble.addresses()).expect(0, "The old data is kept");
+            member.tool("resync", "--server", ensemble.addresses()).expect(0, "The old data is kept");
             znodes.assertComplete(member.start());
             assertEquals(Role.FOLLOWING, member.role());
         }
@@ -221,7 +223,7 @@ class RepairTest {
         try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             ensemble.server(2).set("digest.enabled", false);
             ensemble.start(2, 3);
-            ensemble.server(1).tool("resync", ensemble.addresses()).expect(1, "The servers [2");
+            ensemble.server(1).tool("resync", "--server", ensemble.addresses()).expect(1, "The servers [2");
             assertEquals(List.of(), ensemble.server(1).setAside());
         }
     }
@@ -372,7 +374,7 @@ class RepairTest {
             Server leader = ensemble.server(ensemble.server(2).role() == Role.LEADING ? 2 : 3);
             znodes.write(leader, 1);
             Server.await("the member to stop", member::hasFailed);
-            member.tool("doctor").expect(1, "corrupt during a write");
+            member.tool("check-config").expect(0, "corrupt during a write");
             znodes.assertComplete(member.start());
             assertEquals(2, member.setAside().size());
         }

@@ -228,7 +228,9 @@ class RestoreSweepTest {
             if (target == Target.ONE_BESIDE_EMPTY && procedure.othersStartFirst()) {
                 server.awaitStatus("was elected without data");
             }
-            assertTrue(ToolRun.of("status", server.connectString()).output().contains(COMMAND));
+            assertTrue(ToolRun.of("status", "--server", server.connectString())
+                    .output()
+                    .contains(COMMAND));
             assertEquals(List.of(), server.setAside());
         }
         waiting.forEach(RestoreSweepTest::acceptRestoredData);

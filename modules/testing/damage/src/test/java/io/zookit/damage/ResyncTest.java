@@ -96,7 +96,7 @@ class ResyncTest {
                 Path file = Files.writeString(directory.resolve("zoo.cfg.dynamic.7000000001"), "server.1=" + own);
                 member.set("server.1", null).set("dynamicConfigFile", file);
             }
-            member.tool("resync", ensemble.addresses()).expect(0, "Start the server");
+            member.tool("resync", "--server", ensemble.addresses()).expect(0, "Start the server");
 
             assertEquals(epoch(ensemble.server(2)), values(member).highestEpoch());
             assertEquals(
@@ -111,7 +111,7 @@ class ResyncTest {
         try (Ensemble ensemble = ensemble(3, "reconfigEnabled", false)) {
             List<String> lines = fork(ensemble, 3, 2, 3);
             Server member = ensemble.server(1);
-            member.tool("resync", ensemble.addresses()).expect(0, lines.get(2));
+            member.tool("resync", "--server", ensemble.addresses()).expect(0, lines.get(2));
             member.start().awaitStatus("wait_reason=missing_data");
             assertEquals(Role.LOOKING, member.role());
 
@@ -128,7 +128,7 @@ class ResyncTest {
             Server member = ensemble.server(1).set("initLimit", 1);
             assertNotEquals(epoch(ensemble.server(2)), values(member).highestEpoch());
 
-            ToolRun run = member.tool("resync", ensemble.addresses());
+            ToolRun run = member.tool("resync", "--server", ensemble.addresses());
             run.expect(0, "Start the server");
             assertEquals(!allServe, run.output().contains("Waiting 2000 ms (initLimit)"), run.output());
             assertEquals(epoch(ensemble.server(2)), values(member).highestEpoch());

@@ -66,7 +66,7 @@ final class ObservedRepair {
     }
 
     private static IntegrityOptions options(World world) {
-        return new IntegrityOptions(world.options.servers(), true, true);
+        return new IntegrityOptions(world.options.servers(), true);
     }
 
     /** Applies the checks of a startup to a copy of a disk, and returns the storage that the server would use. */

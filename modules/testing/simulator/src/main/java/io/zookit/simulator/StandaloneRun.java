@@ -26,7 +26,7 @@ final class StandaloneRun implements AutoCloseable {
         zxid = server.storage().lastZxid();
         sessionId = random.between(1, Integer.MAX_VALUE);
         SimulatedStorageLocation location = server.location(random);
-        data = new DataRepair(location.newStorage(), location, new IntegrityOptions(0, true, true));
+        data = new DataRepair(location.newStorage(), location, new IntegrityOptions(0, true));
         data.open();
         data.recover(() -> data).runsStandalone();
         log(new Txn.CreateSession(SESSION_TIMEOUT_MILLIS));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Renders the command list of {@code zkTool.sh help}, grouped by task. A command that is in no group is listed last. */
 final class CommandGroups implements IHelpSectionRenderer {
@@ -62,11 +61,7 @@ final class CommandGroups implements IHelpSectionRenderer {
             for (String name : group.commands()) {
                 Help command = remaining.remove(name);
                 if (command != null) {
-                    // The list omits aliases, which exist only for earlier scripts.
-                    CommandSpec listed = CommandSpec.create().name(name);
-                    listed.usageMessage()
-                            .description(command.commandSpec().usageMessage().description());
-                    commands.put(name, new Help(listed, help.colorScheme()));
+                    commands.put(name, command);
                 }
             }
             text.append(section(help, group.heading(), commands));

@@ -16,7 +16,6 @@ import io.zookit.cli.config.KeysCommand;
 import io.zookit.cli.config.PluginCommand;
 import io.zookit.cli.config.ShadowCommand;
 import io.zookit.cli.data.ConvertCommand;
-import io.zookit.cli.data.DoctorCommand;
 import io.zookit.cli.data.DumpCommand;
 import io.zookit.cli.data.ForceQuorumCommand;
 import io.zookit.cli.data.MembersCommand;
@@ -115,7 +114,6 @@ public final class Main implements ToolContext {
             SalvageCommand.class,
             CheckConfigCommand.class,
             ShadowCommand.class,
-            DoctorCommand.class,
             KeysCommand.class,
             PluginCommand.class,
             CommandLine.HelpCommand.class);

@@ -94,8 +94,8 @@ public enum SecurityKey implements DeclaredKey {
                     + " members. Without it, the server or the ensemble generates a secret."),
     SESSION_SECRET_USE(
             file("session.secretUse", TEXT, "require", OWN),
-            "accept (or take) returns to ZooKeeper's public session passwords, before a rollback or a change of"
-                    + " session.secretFile. issue (or make) issues the passwords of that file and also accepts public"
+            "accept returns to ZooKeeper's public session passwords, before a rollback or a change of"
+                    + " session.secretFile. issue issues the passwords of that file and also accepts public"
                     + " ones, and require refuses those."),
     GATEWAY_TRUSTED(
             file("gateway.trusted.N", textOf("ip:ADDRESS, ip:ADDRESS/BITS or x509:IDENTITY"), "", OWN, RELOADABLE),

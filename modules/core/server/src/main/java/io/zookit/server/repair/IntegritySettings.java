@@ -37,11 +37,7 @@ public final class IntegritySettings {
 
     /** @param repairable whether the server is an ensemble member whose consensus can repair it */
     public static IntegrityOptions of(Config config, boolean repairable) {
-        // A plugin for SPI 1.1 or earlier has no Storage.syncsLog, and relies on this name.
-        boolean forceSync = ofStorage(config, StorageKey.FORCE_SYNC)
-                .flatMap(ValueText::flag)
-                .orElse(true);
-        return new IntegrityOptions(repairable ? members(config) : 0, forceSync, StorageKey.REPAIR_AUTO.flag(config));
+        return new IntegrityOptions(repairable ? members(config) : 0, StorageKey.REPAIR_AUTO.flag(config));
     }
 
     /** Returns the size to which the standard storages preallocate a log file. */

@@ -11,8 +11,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,12 +28,10 @@ public final class BackupCommand extends ToolCommand {
     private ServerOptions server = new ServerOptions();
 
     @Parameters(
-            arity = "1..2",
-            hideParamSyntax = true,
             paramLabel = "FILE",
             description =
                     "The backup file, or - for standard output. An existing backup is replaced when the new one is complete.")
-    private List<String> arguments = new ArrayList<>();
+    private Path file = Path.of("");
 
     @Option(
             names = "--path",
@@ -49,17 +45,8 @@ public final class BackupCommand extends ToolCommand {
     public Integer call() throws IOException {
         ToolContext context = context();
         CommandLine line = commandLine();
-        // Scripts for earlier releases put the servers before the file.
-        String servers = arguments.size() > 1 ? arguments.get(0) : null;
-        String name = arguments.get(arguments.size() - 1);
-        if (servers == null
-                && name.matches("[^/]*(,[^/]*|:[0-9]+)(/.*)?")
-                && server.named(context.properties()).isEmpty()) {
-            throw invalid("Missing FILE. Use: backup --server " + name + " FILE");
-        }
-        Path file = Path.of(name);
         TerminalProgress progress = new TerminalProgress(line.getErr(), context.properties(), "znodes read");
-        Backup backup = new Backup(server.connection(servers, context.properties(), line), Clock.systemUTC(), progress);
+        Backup backup = new Backup(server.connection(context.properties(), line), Clock.systemUTC(), progress);
         try (BackupFile target = BackupFile.toWrite(file, context)) {
             BackupSummary summary = backup.take(path, target.path());
             progress.end();

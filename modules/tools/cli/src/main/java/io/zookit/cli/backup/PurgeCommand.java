@@ -60,7 +60,6 @@ public final class PurgeCommand extends ToolCommand {
     private static final int RETAINED_MIN = 3;
     private static final String NO_SNAPSHOT = "No snapshot was taken, so the log after the newest snapshot remains: ";
 
-    /** An earlier release ends its log file only with a write. */
     private static final String KEEPS_LOG_FILE =
             " keeps its current log file. Repeat the command after the next write.";
 
@@ -126,7 +125,7 @@ public final class PurgeCommand extends ToolCommand {
     }
 
     private void purgeEnsemble() throws InterruptedException {
-        ConnectionSettings connection = credentials.connection(null, context().properties(), commandLine());
+        ConnectionSettings connection = credentials.connection(context().properties(), commandLine());
         try (QuerySession session =
                 QuerySession.open(new EnsembleAccess(connection, EnsembleCommand.PROBE_MILLIS, Duration.ZERO))) {
             List<Long> members = session.members(member);
@@ -168,10 +167,6 @@ public final class PurgeCommand extends ToolCommand {
         MemberQuery query = new MemberQuery(kind, reclaim ? 0 : retained);
         try {
             Fields kept = Fields.parse(jobs.run(id, query));
-            if (query.argument() == MemberQuery.CONFIGURED_RETENTION && !kept.flag("configured_retention")) {
-                reportIncomplete("Server " + id + " keeps all files, because it runs an earlier build."
-                        + " Specify -n or --reclaim, which delete history.");
-            }
             if (kept.flag("log_precedes_snapshot")) {
                 reportIncomplete((id == LOCAL ? "The server" : "Server " + id) + KEEPS_LOG_FILE);
             }

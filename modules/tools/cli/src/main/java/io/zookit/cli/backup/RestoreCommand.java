@@ -34,9 +34,6 @@ public final class RestoreCommand extends ToolCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "The backup, or - for standard input.")
     private Path file = Path.of("");
 
-    @Parameters(index = "1", arity = "0..1", hidden = true)
-    private @Nullable String servers;
-
     @Option(
             names = "--path",
             paramLabel = "PATH",
@@ -102,8 +99,8 @@ public final class RestoreCommand extends ToolCommand {
         } catch (IllegalArgumentException invalid) {
             throw new CommandLine.ParameterException(line, invalid.getMessage(), invalid);
         }
-        ConnectionSettings connection = server.connection(servers, context.properties(), line);
-        if (servers == null && server.option().isEmpty()) {
+        ConnectionSettings connection = server.connection(context.properties(), line);
+        if (server.option().isEmpty()) {
             line.getErr().println("Restoring to " + connection.servers() + ".");
             line.getErr().flush();
         }

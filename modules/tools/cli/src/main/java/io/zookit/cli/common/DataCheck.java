@@ -42,42 +42,32 @@ public final class DataCheck implements AutoCloseable {
         }
     }
 
-    /** What the startup would report about the stored data, and whether the server would then wait for a repair. */
-    public record Result(List<Problem> problems, boolean needsRepair) {}
-
-    /**
-     * Checks the files that a startup needs.
-     *
-     * @param mayLock whether to check a storage without a read-only view too
-     */
-    public static Result run(DataLocation place, boolean mayLock, ToolContext context) {
+    /** Returns what a startup would report about the files that it needs. A storage without a read-only view is not checked. */
+    public static List<Problem> run(DataLocation place, ToolContext context) {
         if (DirectoryState.ifPartlyMoved(place.config()).orElse(null)
                 instanceof DirectoryState.InterruptedRepair repair) {
-            return new Result(List.of(Problem.warning(DataLocation.describe(repair))), true);
+            return List.of(Problem.warning(DataLocation.describe(repair)));
         }
-        if (!place.hasFolder()
-                || (!mayLock && place.loadForReading(context).readOnlyView().isEmpty())) {
-            return new Result(List.of(), false);
+        if (!place.hasFolder() || place.loadForReading(context).readOnlyView().isEmpty()) {
+            return List.of();
         }
-        Result result = read(place, context);
-        for (int read = 1; read < READS && !result.problems().isEmpty(); read++) {
+        List<Problem> result = read(place, context);
+        for (int read = 1; read < READS && !result.isEmpty(); read++) {
             result = read(place, context);
         }
         return result;
     }
 
-    private static Result read(DataLocation place, ToolContext context) {
+    private static List<Problem> read(DataLocation place, ToolContext context) {
         try (DataCheck data = new DataCheck(place, context)) {
             data.readState();
-            return new Result(
-                    data.found.stream()
-                            .map(damage -> data.stopsStartup(damage)
-                                    ? Problem.error(data.advice(damage))
-                                    : Problem.warning(data.advice(damage)))
-                            .toList(),
-                    data.hasLostState());
+            return data.found.stream()
+                    .map(damage -> data.stopsStartup(damage)
+                            ? Problem.error(data.advice(damage))
+                            : Problem.warning(data.advice(damage)))
+                    .toList();
         } catch (StorageException unreadable) {
-            return new Result(List.of(Problem.error(String.valueOf(unreadable.getMessage()))), false);
+            return List.of(Problem.error(String.valueOf(unreadable.getMessage())));
         }
     }
 

@@ -2,9 +2,7 @@ package io.zookit.cli.common;
 
 import io.zookit.status.EnsembleStatus;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /** The base class of the commands that query or change a running ensemble. */
@@ -15,22 +13,17 @@ public abstract class EnsembleCommand extends ToolCommand {
     @Mixin
     private ServerOptions options = new ServerOptions();
 
-    protected final EnsembleAccess access(@Nullable String servers, int probeMillis, Duration lookupLifetime) {
+    protected final EnsembleAccess access(int probeMillis, Duration lookupLifetime) {
         try {
             return new EnsembleAccess(
-                    options.connection(servers, context().properties(), commandLine()), probeMillis, lookupLifetime);
+                    options.connection(context().properties(), commandLine()), probeMillis, lookupLifetime);
         } catch (IllegalArgumentException invalid) {
             throw invalid(String.valueOf(invalid.getMessage()));
         }
     }
 
-    /** Returns the {@link EnsembleAccess} for a command with one operand. Scripts for earlier releases put the servers before it. */
-    protected final EnsembleAccess access(List<String> arguments) {
-        return access(arguments.size() > 1 ? arguments.get(0) : null);
-    }
-
-    protected final EnsembleAccess access(@Nullable String servers) {
-        return access(servers, PROBE_MILLIS, Duration.ZERO);
+    protected final EnsembleAccess access() {
+        return access(PROBE_MILLIS, Duration.ZERO);
     }
 
     protected final ServerOptions serverOptions() {
@@ -42,16 +35,14 @@ public abstract class EnsembleCommand extends ToolCommand {
         return options.properties(context().properties());
     }
 
-    /** Returns the server id in the last argument. */
-    protected final long serverId(List<String> arguments) {
-        String text = arguments.get(arguments.size() - 1);
+    protected final long serverId(String text) {
         if (!isServerId(text)) {
             throw invalid("Invalid server id \"" + text + "\": expected the number N of a server.N entry");
         }
         return Long.parseLong(text);
     }
 
-    public static boolean isServerId(String text) {
+    private static boolean isServerId(String text) {
         return text.matches("[0-9]{1,18}");
     }
 

@@ -52,17 +52,9 @@ public final class ServerOptions extends TlsOptions {
                 Optional.ofNullable(properties.get(ToolTarget.VARIABLE)).filter(text -> !text.isBlank()));
     }
 
-    /**
-     * Returns the connection to the named servers, or else to the server of the local configuration.
-     *
-     * @param operand the servers as a positional argument, which earlier releases required
-     */
-    public ConnectionSettings connection(@Nullable String operand, Map<String, String> properties, CommandLine line) {
-        if (operand != null && servers != null) {
-            throw new ParameterException(
-                    line, "Unexpected argument '" + operand + "': --server already names the ensemble");
-        }
-        Optional<String> named = Optional.ofNullable(operand).or(() -> named(properties));
+    /** Returns the connection to the named servers, or else to the server of the local configuration. */
+    public ConnectionSettings connection(Map<String, String> properties, CommandLine line) {
+        Optional<String> named = named(properties);
         try {
             return named.isPresent()
                     ? connect(named.get(), properties(properties), line)

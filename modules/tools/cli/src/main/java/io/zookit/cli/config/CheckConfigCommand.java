@@ -88,7 +88,7 @@ public final class CheckConfigCommand extends ToolCommand {
         DataLocation location = readConfiguration();
         ServerCheck check = configOnly
                 ? ServerCheck.ofConfiguration(location.config(), context())
-                : ServerCheck.onThisMachine(location, false, context());
+                : ServerCheck.onThisMachine(location, context());
         List<Problem> problems = new ArrayList<>(check.problems());
         DataLimitCheck.Result size = DataLimitCheck.Result.SKIPPED;
         if (Problem.errorsOf(problems).isEmpty()) {

@@ -30,7 +30,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "stored-membership",
-        aliases = "members",
         description = {
             "Compare the membership stored in a server's data with the membership in a zoo.cfg, or replace it.",
             "With reconfigEnabled=true, edited server.N entries need a quorum of the stored voters. Exits with 1 if their"

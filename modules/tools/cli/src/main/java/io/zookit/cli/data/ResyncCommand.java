@@ -22,7 +22,6 @@ import io.zookit.storage.LostLog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -37,9 +36,6 @@ import picocli.CommandLine.Parameters;
 public final class ResyncCommand extends EnsembleCommand {
     @Parameters(index = "0", paramLabel = "CONFIG", description = "The zoo.cfg of the stopped member.")
     private String file = "";
-
-    @Parameters(index = "1", arity = "0..1", hidden = true)
-    private @Nullable String servers;
 
     @Override
     public Integer call() throws InterruptedException {
@@ -60,8 +56,7 @@ public final class ResyncCommand extends EnsembleCommand {
                 new DirectoryStorageLocation(data.config(), ServerClock.system(), () -> data.load(context()));
         CreatedFiles created = CreatedFiles.since(data.directories());
         // The source of the copy is the checked ensemble, even if the configuration lists no other server.
-        IntegrityOptions withPeers =
-                new IntegrityOptions(Math.max(2, options.members()), options.forceSync(), options.autoRepair());
+        IntegrityOptions withPeers = new IntegrityOptions(Math.max(2, options.members()), options.autoRepair());
         ResyncTarget target;
         try (DataRepair repair = new DataRepair(
                 new LostLog(data.config()).asDamage(data.loadForReading(context())), location, withPeers)) {
@@ -109,9 +104,9 @@ public final class ResyncCommand extends EnsembleCommand {
         EnsembleStatus status = ensemble.statusAfterWrites();
         String hint =
                 " If " + file + " lacks the client ports of the other members, specify their addresses with --server.";
-        boolean namedByConfig = servers == null && !isEnsembleNamed();
+        boolean namedByConfig = !isEnsembleNamed();
         requireLeader(status, namedByConfig ? hint : "");
-        boolean namedByEnvironment = servers == null && serverOptions().option().isEmpty() && isEnsembleNamed();
+        boolean namedByEnvironment = serverOptions().option().isEmpty() && isEnsembleNamed();
         if (namedByEnvironment) {
             requireSameEnsemble(status, config, values);
         }
@@ -130,8 +125,8 @@ public final class ResyncCommand extends EnsembleCommand {
 
     /** Returns the access to the ensemble. The default is the ensemble of the member's own file. */
     private EnsembleAccess ensemble(Config config) {
-        if (servers != null || isEnsembleNamed()) {
-            return access(servers);
+        if (isEnsembleNamed()) {
+            return access();
         }
         ToolTarget target = ToolTarget.of(config, clientProperties())
                 .orElseThrow(() -> invalid("Specify the ensemble with --server"));

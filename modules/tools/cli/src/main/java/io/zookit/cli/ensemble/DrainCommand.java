@@ -11,9 +11,7 @@ import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import io.zookit.status.MemberState;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -30,8 +28,8 @@ import picocli.CommandLine.Parameters;
         },
         mixinStandardHelpOptions = true)
 public final class DrainCommand extends EnsembleCommand {
-    @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The member to drain.")
-    private List<String> arguments = new ArrayList<>();
+    @Parameters(paramLabel = "ID", description = "The member to drain.")
+    private String memberText = "";
 
     @Option(names = "--undo", description = "Accept clients again.")
     private boolean undo;
@@ -51,8 +49,8 @@ public final class DrainCommand extends EnsembleCommand {
     @Override
     public Integer call() throws InterruptedException {
         Duration timeout = timeout(timeoutSeconds);
-        long id = serverId(arguments);
-        EnsembleAccess ensemble = access(arguments);
+        long id = serverId(memberText);
+        EnsembleAccess ensemble = access();
         EnsembleStatus status = ensemble.status();
         requireLeader(status);
         Member member = requireMember(status, id);

@@ -6,8 +6,6 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.ServerLine;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +39,8 @@ public final class MemberCommand {
                 description = "How long to wait at each step. Default: 300s.")
         private int timeoutSeconds = 300;
 
-        final MembershipEditor editor(List<String> arguments) {
-            return new MembershipEditor(access(arguments), timeout(timeoutSeconds), force, out());
+        final MembershipEditor editor() {
+            return new MembershipEditor(access(), timeout(timeoutSeconds), force, out());
         }
     }
 
@@ -84,11 +82,9 @@ public final class MemberCommand {
         private static final String FORM = "server.ID=HOST:QUORUM_PORT:ELECTION_PORT[:observer][;CLIENT_PORT]";
 
         @Parameters(
-                arity = "1..2",
                 paramLabel = "LINE",
-                hideParamSyntax = true,
                 description = {"'" + FORM + "'", "Omit the client port if the other entries do."})
-        private List<String> arguments = new ArrayList<>();
+        private String text = "";
 
         @Option(names = "--replace", description = "Change the addresses or the role of an existing member.")
         private boolean replace;
@@ -108,21 +104,20 @@ public final class MemberCommand {
 
         @Override
         public Integer call() throws InterruptedException {
-            String text = arguments.get(arguments.size() - 1);
             ServerLine line = parse(text.strip());
-            editor(arguments).add(line, grouping(line.id()), replace);
+            editor().add(line, grouping(line.id()), replace);
             return ExitCodes.NORMAL;
         }
     }
 
     @Command(name = "remove", description = "Remove a member.", mixinStandardHelpOptions = true)
     static final class Remove extends Change {
-        @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The member to remove.")
-        private List<String> arguments = new ArrayList<>();
+        @Parameters(paramLabel = "ID", description = "The member to remove.")
+        private String memberText = "";
 
         @Override
         public Integer call() throws InterruptedException {
-            editor(arguments).remove(serverId(arguments));
+            editor().remove(serverId(memberText));
             return ExitCodes.NORMAL;
         }
     }
@@ -132,13 +127,13 @@ public final class MemberCommand {
             description = "Make an observer a voter once it has caught up.",
             mixinStandardHelpOptions = true)
     static final class Promote extends VoterChange {
-        @Parameters(arity = "1..2", paramLabel = "ID", hideParamSyntax = true, description = "The observer to promote.")
-        private List<String> arguments = new ArrayList<>();
+        @Parameters(paramLabel = "ID", description = "The observer to promote.")
+        private String memberText = "";
 
         @Override
         public Integer call() throws InterruptedException {
-            long id = serverId(arguments);
-            editor(arguments).promote(id, grouping(id));
+            long id = serverId(memberText);
+            editor().promote(id, grouping(id));
             return ExitCodes.NORMAL;
         }
     }

@@ -6,9 +6,8 @@ import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.status.EnsembleStatus;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,11 +22,10 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true)
 public final class MoveLeaderCommand extends EnsembleCommand {
     @Parameters(
-            arity = "0..2",
-            paramLabel = "[ID]",
-            hideParamSyntax = true,
+            arity = "0..1",
+            paramLabel = "ID",
             description = "The new leader. Default: the healthy follower with the least lag.")
-    private List<String> arguments = new ArrayList<>();
+    private @Nullable String memberText;
 
     @Option(
             names = "--timeout",
@@ -39,9 +37,8 @@ public final class MoveLeaderCommand extends EnsembleCommand {
     @Override
     public Integer call() throws InterruptedException {
         Duration timeout = timeout(timeoutSeconds);
-        boolean hasId = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
-        Long given = hasId ? serverId(arguments) : null;
-        EnsembleAccess ensemble = hasId || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
+        Long given = memberText == null ? null : serverId(memberText);
+        EnsembleAccess ensemble = access();
         EnsembleStatus status = ensemble.status();
         EnsembleStatus.Member leader = requireLeader(status);
         long target = given != null

@@ -34,12 +34,8 @@ import picocli.CommandLine.Parameters;
                 + " 2 nothing was changed because of an error.",
         mixinStandardHelpOptions = true)
 public final class ReloadCommand extends EnsembleCommand {
-    @Parameters(
-            arity = "0..2",
-            paramLabel = "[ID]",
-            hideParamSyntax = true,
-            description = "The member to reload. Default: all members.")
-    private List<String> arguments = new ArrayList<>();
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The member to reload. Default: all members.")
+    private @Nullable String memberText;
 
     @Option(
             names = "--config",
@@ -63,18 +59,18 @@ public final class ReloadCommand extends EnsembleCommand {
         boolean namesServers = config == null
                 ? serverOptions().named(context().properties()).isPresent()
                 : serverOptions().option().isPresent();
-        if (arguments.isEmpty() && !namesServers) {
+        if (memberText == null && !namesServers) {
             return ReloadOutcome.print(List.of(reloadLocally(timeout)), dryRun, out());
         }
         if (config != null) {
             throw invalid("--config selects a local server, and cannot be combined with --server or ID");
         }
-        if (!arguments.isEmpty() && arguments.get(0).contains("/")) {
-            throw invalid("To reload the local server with the file " + arguments.get(0) + ", use --config");
+        if (memberText != null && memberText.contains("/")) {
+            throw invalid("To reload the local server with the file " + memberText + ", use --config");
         }
-        boolean hasMemberId = arguments.size() == 2 || (arguments.size() == 1 && isServerId(arguments.get(0)));
-        long id = hasMemberId ? serverId(arguments) : 0;
-        EnsembleAccess ensemble = hasMemberId || arguments.isEmpty() ? access(arguments) : access(arguments.get(0));
+        boolean hasMemberId = memberText != null;
+        long id = memberText == null ? 0 : serverId(memberText);
+        EnsembleAccess ensemble = access();
         EnsembleStatus status = ensemble.status();
         if (!status.standalone() && status.config() == null) {
             throw new ToolException(describe(status) + " Nothing was changed.", ExitCodes.INVALID);

@@ -180,7 +180,7 @@ abstract class HistoryQueryCommand extends ToolCommand {
                         ExitCodes.INVALID);
             }
             connection = named.isPresent()
-                    ? credentials.connection(null, context().properties(), commandLine())
+                    ? credentials.connection(context().properties(), commandLine())
                     : credentials.connect(source.ownServer(context(), credentials), commandLine());
         }
         return connection;

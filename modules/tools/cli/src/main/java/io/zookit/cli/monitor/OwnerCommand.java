@@ -7,8 +7,6 @@ import io.zookit.cli.common.QuerySession;
 import io.zookit.model.Escapes;
 import io.zookit.model.ZnodePath;
 import io.zookit.status.SessionQueries;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,21 +18,17 @@ import picocli.CommandLine.Parameters;
             EnsembleCommand.PERMISSION_HELP
         })
 public final class OwnerCommand extends QueryCommand {
-    @Parameters(
-            arity = "1..2",
-            paramLabel = "PATH",
-            hideParamSyntax = true,
-            description = "The znode, including the chroot and the namespace of its clients.")
-    private List<String> arguments = new ArrayList<>();
+    @Parameters(paramLabel = "PATH", description = "The znode, including the chroot and the namespace of its clients.")
+    private String znode = "";
 
     @Override
     public Integer call() throws InterruptedException {
-        String path = new Converters.Znode().convert(arguments.get(arguments.size() - 1));
+        String path = new Converters.Znode().convert(znode);
         String problem = ZnodePath.problem(path);
         if (problem != null) {
             throw invalid(Escapes.unprintable(problem));
         }
-        EnsembleAccess ensemble = access(arguments);
+        EnsembleAccess ensemble = access();
         try (QuerySession session = QuerySession.open(ensemble)) {
             return print(new SessionQueries(session).owner(ensemble.withChroot(path)), QueryText::owner);
         }

@@ -8,10 +8,8 @@ import io.zookit.status.Fields;
 import io.zookit.status.SessionId;
 import io.zookit.status.SessionQueries;
 import io.zookit.status.SessionQueries.Progress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,8 +25,6 @@ public final class SessionCommand {
             name = "list",
             description = "List the sessions with their users, addresses, ephemeral znodes, watches and request rates.")
     static final class ListAll extends QueryCommand {
-        @Parameters(arity = "0..1", hidden = true)
-        private @Nullable String servers;
 
         @Option(
                 names = "--filter",
@@ -38,7 +34,7 @@ public final class SessionCommand {
 
         @Override
         public Integer call() throws InterruptedException {
-            try (QuerySession session = QuerySession.open(access(servers))) {
+            try (QuerySession session = QuerySession.open(access())) {
                 return print(new SessionQueries(session).list(filter, Integer.MAX_VALUE), QueryText::sessions);
             }
         }
@@ -46,20 +42,16 @@ public final class SessionCommand {
 
     /** A command for one session. */
     abstract static class OneSession extends QueryCommand {
-        @Parameters(
-                arity = "1..2",
-                paramLabel = "ID",
-                hideParamSyntax = true,
-                description = "The session id, in hexadecimal or decimal.")
-        private List<String> arguments = new ArrayList<>();
+        @Parameters(paramLabel = "ID", description = "The session id, in hexadecimal or decimal.")
+        private String sessionIdText = "";
 
         final EnsembleAccess ensemble() {
-            return access(arguments);
+            return access();
         }
 
         final List<Long> ids() {
             try {
-                return SessionId.candidates(arguments.get(arguments.size() - 1));
+                return SessionId.candidates(sessionIdText);
             } catch (IllegalArgumentException wrong) {
                 throw invalid(String.valueOf(wrong.getMessage()));
             }

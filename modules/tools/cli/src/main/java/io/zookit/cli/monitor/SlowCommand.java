@@ -3,10 +3,8 @@ package io.zookit.cli.monitor;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.QuerySession;
 import io.zookit.status.LoadQueries;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Shows the recent slow requests of an ensemble. */
 @Command(
@@ -16,8 +14,6 @@ import picocli.CommandLine.Parameters;
             EnsembleCommand.PERMISSION_HELP
         })
 public final class SlowCommand extends QueryCommand {
-    @Parameters(arity = "0..1", hidden = true)
-    private @Nullable String servers;
 
     @Option(names = "--count", paramLabel = "N", description = "The number of requests, newest first. Default: 20.")
     private int count = 20;
@@ -27,7 +23,7 @@ public final class SlowCommand extends QueryCommand {
         if (count < 1) {
             throw invalid("--count must be at least 1");
         }
-        try (QuerySession session = QuerySession.open(access(servers))) {
+        try (QuerySession session = QuerySession.open(access())) {
             return print(new LoadQueries(session).slowRequests(count), QueryText::slowRequests);
         }
     }

@@ -9,10 +9,8 @@ import io.zookit.wire.JsonWriter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Shows the members and the health of a running ensemble. The exit codes follow the convention of Nagios plugins. */
 @Command(
@@ -57,9 +55,6 @@ public final class StatusCommand extends EnsembleCommand {
     private static final Duration LOOKUP_LIFETIME = Duration.ofMinutes(1);
     private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
-    @Parameters(arity = "0..1", hidden = true)
-    private @Nullable String servers;
-
     @Option(names = "--json", description = "Print one JSON object; with --watch, one on each line.")
     private boolean json;
 
@@ -93,7 +88,7 @@ public final class StatusCommand extends EnsembleCommand {
         if (Math.min(intervalSeconds, timeoutSeconds) < 1 || Math.max(intervalSeconds, timeoutSeconds) > SECONDS_MAX) {
             throw invalid("--every and --timeout must be from 1 to " + SECONDS_MAX);
         }
-        EnsembleAccess ensemble = access(servers, (int) TimeUnit.SECONDS.toMillis(timeoutSeconds), LOOKUP_LIFETIME);
+        EnsembleAccess ensemble = access((int) TimeUnit.SECONDS.toMillis(timeoutSeconds), LOOKUP_LIFETIME);
         boolean redraws = watch && context().properties().containsKey("zookit.screen");
         PrintWriter out = out();
         while (true) {

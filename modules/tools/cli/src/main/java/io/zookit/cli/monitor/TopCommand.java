@@ -27,10 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Shows the paths, clients and users that cause the most load in an ensemble, or on one server. */
 @Command(
@@ -49,10 +47,6 @@ public final class TopCommand extends QueryCommand {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int ANSWER_BYTES_MAX = 16 << 20;
     private static final int COUNT_MAX = LoadQueries.COUNT_MAX;
-
-    /** Scripts for earlier releases name the servers here. */
-    @Parameters(arity = "0..1", hidden = true)
-    private @Nullable String operand;
 
     @Option(names = "--all", description = "Also rank by bytes, watches, children and data size, and rank addresses.")
     private boolean all;
@@ -89,13 +83,12 @@ public final class TopCommand extends QueryCommand {
         if (count < 1 || count > COUNT_MAX || seconds < 0) {
             throw invalid("--count must be from 1 to " + COUNT_MAX + ", --every at least 1");
         }
-        Optional<String> named = Optional.ofNullable(operand)
-                .or(() -> serverOptions().named(context().properties()));
+        Optional<String> named = serverOptions().named(context().properties());
         server = named.or(this::localAdminPort).orElse("");
         if (!server.isEmpty() && (named.isEmpty() || !isClientAddress())) {
             return repeat(this::printAdminPort);
         }
-        EnsembleAccess ensemble = access(operand);
+        EnsembleAccess ensemble = access();
         server = named.orElse(ensemble.servers().get(0).toString());
         while (true) {
             int roundsBefore = rounds;
@@ -138,7 +131,7 @@ public final class TopCommand extends QueryCommand {
         if (server.startsWith(SECURE)) {
             return false;
         }
-        EnsembleAccess ensemble = access(operand);
+        EnsembleAccess ensemble = access();
         clientPortProblem = "no valid response; it may require TLS (--cert, --key, --cacert)";
         try {
             return ensemble.servers().size() > 1

@@ -145,33 +145,33 @@ final class ToolsTest {
                         + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\nreconfigEnabled=true\n"
                         + "server.1=new1:2888:3888\nserver.2=new2:2888:3888:observer\nserver.3=new3:2888:3888\n");
         Files.writeString(data.resolve("myid"), "1");
-        Run before = run("members", config.toString());
+        Run before = run("stored-membership", config.toString());
         assertEquals(ExitCodes.NORMAL, before.exitCode(), before.text());
         assertTrue(before.text().contains("stored with the data: none"), before.text());
 
-        Run replaced = run("members", "--replace", config.toString());
+        Run replaced = run("stored-membership", "--replace", config.toString());
         assertEquals(ExitCodes.NORMAL, replaced.exitCode(), replaced.text());
-        Run again = run("members", "--replace", config.toString());
+        Run again = run("stored-membership", "--replace", config.toString());
         assertEquals(ExitCodes.FINDINGS, again.exitCode(), again.text());
         assertTrue(again.text().contains("force-quorum"), again.text());
-        Run after = run("members", config.toString());
+        Run after = run("stored-membership", config.toString());
         assertEquals(ExitCodes.NORMAL, after.exitCode(), after.text());
         // The data is in epoch 0, so the membership takes effect at the start of epoch 1.
         assertTrue(after.text().contains("    version=100000000"), after.text());
 
         Files.writeString(config, Files.readString(config).replace("new3", "other"));
-        Run different = run("members", config.toString());
+        Run different = run("stored-membership", config.toString());
         assertEquals(ExitCodes.FINDINGS, different.exitCode(), different.text());
         assertTrue(different.text().contains("--replace"), different.text());
 
         Files.writeString(config, Files.readString(config).replace("other:2888:3888", "other"));
         assertEquals(
                 ExitCodes.INVALID,
-                run("members", "--replace", config.toString()).exitCode(),
+                run("stored-membership", "--replace", config.toString()).exitCode(),
                 "a line without ports");
         assertEquals(
                 ExitCodes.INVALID,
-                run("members", "--replace", source).exitCode(),
+                run("stored-membership", "--replace", source).exitCode(),
                 "a place without members has none to give");
     }
 
@@ -212,7 +212,7 @@ final class ToolsTest {
         assertFalse(aside.text().contains("chown"), aside.text());
         Run beside = run("convert", source, place("mapdb", "source"));
         assertEquals(0, beside.exitCode(), beside.text());
-        assertEquals(0, run("members", place("mapdb", "source")).exitCode());
+        assertEquals(0, run("stored-membership", place("mapdb", "source")).exitCode());
         for (String data : List.of("source", "there", "logs")) {
             for (Path file : below(directory.resolve(data))) {
                 assertEquals(Optional.of(server), FileOwner.of(file), file::toString);

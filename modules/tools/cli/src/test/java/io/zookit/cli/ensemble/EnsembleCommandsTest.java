@@ -39,19 +39,19 @@ class EnsembleCommandsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "status 127.0.0.1:0                           | 3 | 127.0.0.1:0",
-                "status 127.0.0.1:1 --every 0                 | 3 | --every",
-                "status --unknown                             | 3 | --unknown",
-                "move-leader 127.0.0.1:1 two                  | 2 | Invalid server id",
-                "drain 127.0.0.1:1                            | 2 | Invalid server id",
-                "drain 127.0.0.1:1 2 --timeout 0              | 2 | --timeout",
-                "member add 127.0.0.1:1 server.4=zk4:2888     | 2 | Invalid server.N entry",
-                "member promote 127.0.0.1:1 4 --weight=-1     | 2 | must not be negative",
-                "purge data --member 1                        | 2 | cannot be combined with LOCATION",
-                "history /a --member 1                        | 2 | --member requires --server",
-                "read /a --server 127.0.0.1:1 --data data     | 2 | excludes local files",
-                "undelete /a --server 127.0.0.1:1/chroot      | 2 | no chroot",
-                "member                                       | 2 | subcommand"
+                "status --server 127.0.0.1:0                       | 3 | 127.0.0.1:0",
+                "status --server 127.0.0.1:1 --every 0             | 3 | --every",
+                "status --unknown                                  | 3 | --unknown",
+                "move-leader --server 127.0.0.1:1 two              | 2 | Invalid server id",
+                "drain 127.0.0.1:1                                 | 2 | Invalid server id",
+                "drain --server 127.0.0.1:1 2 --timeout 0          | 2 | --timeout",
+                "member add --server 127.0.0.1:1 server.4=zk4:2888 | 2 | Invalid server.N entry",
+                "member promote --server 127.0.0.1:1 4 --weight=-1 | 2 | must not be negative",
+                "purge data --member 1                             | 2 | cannot be combined with LOCATION",
+                "history /a --member 1                             | 2 | --member requires --server",
+                "read /a --server 127.0.0.1:1 --data data          | 2 | excludes local files",
+                "undelete /a --server 127.0.0.1:1/chroot           | 2 | no chroot",
+                "member                                            | 2 | subcommand"
             })
     void invalidArgumentsAreExplained(String line, int exitCode, String message) {
         assertEquals(exitCode, run(line.split(" ", -1)), output::toString);

@@ -68,7 +68,7 @@ class TopCommandTest {
             line.setOut(new PrintWriter(out));
             line.setErr(new PrintWriter(err));
             String server = "127.0.0.1:" + port.getLocalPort();
-            assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", "--json", server));
+            assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", "--json", "--server", server));
             assertEquals(answer, out.toString().strip());
             assertEquals(server + ": not serving", err.toString().strip());
             assertTrue(admin.get());
@@ -106,7 +106,7 @@ class TopCommandTest {
         StringWriter text = new StringWriter();
         CommandLine line = TestTools.commandLine(Map.of());
         line.setErr(new PrintWriter(text));
-        assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", server), text.toString());
+        assertEquals(ExitCodes.NO_DATA_ACCESS, line.execute("top", "--server", server), text.toString());
         return text.toString();
     }
 
