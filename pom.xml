@@ -28,6 +28,7 @@
         <module>modules/lib/ensemble</module>
         <module>modules/lib/disk</module>
         <module>modules/lib/jobs</module>
+        <module>modules/lib/json</module>
         <module>modules/lib/snapshot</module>
         <module>modules/lib/relay</module>
         <module>modules/lib/subtree</module>
@@ -417,6 +418,11 @@
             <dependency>
                 <groupId>io.zookit</groupId>
                 <artifactId>zookit-jobs</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.zookit</groupId>
+                <artifactId>zookit-json</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -394,8 +394,6 @@
                                     <fileset dir="plugins" includes="${distribution}.cfg"/>
                                 </concat>
                                 <copy file="src/main/optional-parts.txt" todir="${base.directory}"/>
-                                <!-- An installation may have further jars of Jackson for a log encoder. -->
-                                <replace file="${base.directory}/optional-parts.txt" encoding="UTF-8" token="@JACKSON_VERSION@" value="${jackson.version}"/>
                                 <copy todir="${base.directory}/lists">
                                     <fileset dir="plugins" includes="standard.list,classic.list,minimal.list"/>
                                 </copy>

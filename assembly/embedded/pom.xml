@@ -167,7 +167,7 @@
                         <configuration>
                             <target>
                                 <property name="notice" location="${project.build.outputDirectory}/META-INF/NOTICE"/>
-                                <replaceregexp file="${notice}" encoding="UTF-8" flags="gm" match="^\S.*\((jackson|jline|logback|nimbus|picocli|slf4j|zookit-console)-\*\.jar\).*\n(.+\n)*\n*|^Under the Eclipse.*\n-+\n" replace=""/>
+                                <replaceregexp file="${notice}" encoding="UTF-8" flags="gm" match="^\S.*\((jline|logback|nimbus|picocli|slf4j|zookit-console)-\*\.jar\).*\n(.+\n)*\n*|^Under the Eclipse.*\n-+\n" replace=""/>
                                 <replaceregexp file="${notice}" encoding="UTF-8" match="A distribution bundles.*\n.*" replace="This jar contains the following libraries, relocated to the package io.zookit.shaded."/>
                             </target>
                         </configuration>
@@ -221,6 +221,7 @@
                                         <include>META-INF/MANIFEST.MF</include>
                                         <include>META-INF/LICENSE</include>
                                         <include>META-INF/NOTICE</include>
+                                        <include>META-INF/*-LICENSE</include>
                                     </includes>
                                     <excludes>
                                         <exclude>module-info.class</exclude>
@@ -229,6 +230,10 @@
                                 </filter>
                             </filters>
                             <relocations>
+                                <relocation>
+                                    <pattern>com.fasterxml.</pattern>
+                                    <shadedPattern>io.zookit.shaded.com.fasterxml.</shadedPattern>
+                                </relocation>
                                 <relocation>
                                     <pattern>com.lmax.</pattern>
                                     <shadedPattern>io.zookit.shaded.com.lmax.</shadedPattern>

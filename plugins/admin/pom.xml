@@ -20,7 +20,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-wire</artifactId>
+            <artifactId>zookit-json</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>

@@ -18,10 +18,15 @@
     </properties>
 
     <dependencies>
-        <!-- Provided by the server, which uses the same two libraries. -->
+        <!-- Provided by the server, which uses the same libraries. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
+            <artifactId>zookit-json</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>
@@ -34,7 +39,12 @@
             <artifactId>zookit-subtree</artifactId>
             <scope>provided</scope>
         </dependency>
-        <!-- Bundled with Jackson, because the server needs neither. -->
+        <dependency>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-core</artifactId>
+            <scope>provided</scope>
+        </dependency>
+        <!-- Bundled, because the server does not need it. -->
         <dependency>
             <groupId>io.zookit</groupId>
             <artifactId>zookit-export</artifactId>

@@ -21,6 +21,10 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
+            <artifactId>zookit-json</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.zookit</groupId>
             <artifactId>zookit-wire</artifactId>
         </dependency>
         <dependency>

@@ -38,7 +38,7 @@
         </dependency>
         <dependency>
             <groupId>io.zookit</groupId>
-            <artifactId>zookit-wire</artifactId>
+            <artifactId>zookit-json</artifactId>
             <scope>provided</scope>
         </dependency>
         <dependency>

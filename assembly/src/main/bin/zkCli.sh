@@ -25,7 +25,7 @@ use_utf8
 
 # From the class path: java would take -server after a module's name for an option of its own.
 select_jars zookit-launchers zookit-shell zookit-client zookit-config zookit-relay zookit-subtree zookit-tree zookit-model zookit-wire zookit-tls zookit-sasl zookit-spi slf4j-api picocli \
-  jline-reader jline-terminal jline-native zookit-export jackson-core
+  jline-reader jline-terminal jline-native zookit-export zookit-json jackson-core
 read_flags "${CLIENT_JVMFLAGS:-} ${JVMFLAGS:-}"
 default_tool_flags
 if [ -f "$ZOOKEEPER_PREFIX/client-classes.jsa" ] && [ "${ZOO_CLASS_ARCHIVE:-}" != none ]; then

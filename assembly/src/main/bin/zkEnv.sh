@@ -576,10 +576,9 @@ SERVER_JVMFLAGS="${ZK_SERVER_HEAP:+-Xmx${ZK_SERVER_HEAP}m }${SERVER_JVMFLAGS:-}"
 export SERVER_JVMFLAGS
 
 # Fills own_jars and module_path with the distribution's jars in lib/, and foreign_path with those that the user has added. These need not be
-# valid modules. Of several versions of a bundled library, only the newest is used. The class DistributionJars has the same rules,
-# except that it leaves Jackson on the class path.
+# valid modules. Of several versions of a bundled library, only the newest is used. The class DistributionJars has the same rules.
 find_libraries() {
-  local jar name versions newest jackson=""
+  local jar name versions newest
   own_jars=() module_path="" foreign_path=""
   for jar in "$ZOOLIBDIR"/*.jar; do
     name="${jar##*/}"
@@ -602,10 +601,7 @@ find_libraries() {
     esac
     own_jars+=("$jar")
     module_path="${module_path:+$module_path:}$jar"
-    [ "$name" != jackson-core ] || jackson="$jar"
   done
-  # The user's jars may need Jackson, as JSON encoders for Logback do.
-  [ -z "$foreign_path" ] || foreign_path+="${jackson:+:$jackson}"
 }
 find_libraries
 

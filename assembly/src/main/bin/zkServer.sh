@@ -234,7 +234,7 @@ find_jars() {
   [ -z "$foreign_path" ] || logging_path="${logging_path:+$logging_path:}$foreign_path"
   for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
-      jackson-* | jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-export-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
+      jline-* | picocli-* | zookit-backup-* | zookit-cli-* | zookit-client-* | zookit-export-* | zookit-gateway-* | zookit-recipes-* | zookit-relay-* | zookit-sasl-* | zookit-shell-* | zookit-takeover-* | zookit-tls-*) ;;
       *) server_path="${server_path:+$server_path:}$jar" ;;
     esac
   done
@@ -532,7 +532,7 @@ find_client_port() {
 
 status() {
   local classpath user_flags tool_flags
-  select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-status zookit-client zookit-tls zookit-spi slf4j-api
+  select_jars zookit-launchers zookit-config zookit-wire zookit-model zookit-status zookit-client zookit-tls zookit-spi slf4j-api zookit-json jackson-core
   # These variables also hold the server's heap, agents and JMX port, so only the properties for TLS are taken from them.
   local flag properties=()
   read_flags "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${JVMFLAGS:-} ${_JAVA_OPTIONS:-}"

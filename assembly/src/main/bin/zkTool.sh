@@ -168,8 +168,8 @@ use_class_path() {
   first_jars="" zookit_jars="" other_jars=""
   for jar in "${own_jars[@]}"; do
     case "${jar##*/}" in
-      jackson-* | jline-* | zookit-export-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
-      zookit-cli-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
+      jline-* | zookit-export-* | zookit-gateway-* | zookit-launchers-* | zookit-recipes-* | zookit-shell-* | zookit-takeover-*) ;;
+      zookit-cli-* | jackson-* | picocli-* | slf4j-api-*) first_jars+=":$jar" ;;
       zookit-*) zookit_jars+=":$jar" ;;
       *) other_jars+=":$jar" ;;
     esac

@@ -3,6 +3,7 @@
  */
 module io.zookit.admin {
     requires io.zookit.http;
+    requires io.zookit.json;
     requires io.zookit.model;
     requires io.zookit.snapshot;
     requires io.zookit.spi;

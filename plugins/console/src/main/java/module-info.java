@@ -5,6 +5,7 @@
  */
 module io.zookit.console {
     requires io.zookit.export;
+    requires io.zookit.json;
     requires io.zookit.model;
     requires io.zookit.spi;
     requires io.zookit.status;

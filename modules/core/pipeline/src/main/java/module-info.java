@@ -8,6 +8,7 @@
 // calls.
 @SuppressWarnings({"module", "exports"})
 module io.zookit.pipeline {
+    requires io.zookit.json;
     requires transitive io.zookit.spi;
     requires transitive io.zookit.jobs;
     requires transitive io.zookit.wire;

@@ -4,6 +4,7 @@
  * does not delay the startup.
  */
 module io.zookit.http {
+    requires io.zookit.json;
     requires transitive io.zookit.spi;
     requires io.netty.buffer;
     requires io.netty.codec;
@@ -12,7 +13,6 @@ module io.zookit.http {
     requires io.netty.handler;
     requires io.netty.transport;
     requires io.zookit.tls;
-    requires io.zookit.wire;
     requires jdk.management;
     requires org.slf4j;
     requires static org.jspecify;

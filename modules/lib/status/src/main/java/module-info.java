@@ -3,6 +3,7 @@
  * because the leader takes longer to detect a frozen member. The leader's view applies only to a member that runs but cannot be queried.
  */
 module io.zookit.status {
+    requires io.zookit.json;
     requires io.zookit.model;
     requires transitive io.zookit.wire;
     requires static org.jspecify;

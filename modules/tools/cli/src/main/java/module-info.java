@@ -3,6 +3,7 @@ module io.zookit.cli {
     requires io.zookit.backup;
     requires io.zookit.client;
     requires io.zookit.integrity;
+    requires io.zookit.json;
     requires io.zookit.kernel;
     requires io.zookit.persistence;
     requires io.zookit.storage;

@@ -9,6 +9,7 @@ module io.zookit.launchers {
     requires static io.zookit.cli;
     requires static io.zookit.client;
     requires io.zookit.config;
+    requires io.zookit.json;
     requires io.zookit.server;
     requires static io.zookit.shell;
     requires io.zookit.status;

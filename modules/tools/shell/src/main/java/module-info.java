@@ -7,6 +7,7 @@ module io.zookit.shell {
     requires io.zookit.client;
     requires io.zookit.config;
     requires io.zookit.export;
+    requires io.zookit.json;
     requires io.zookit.tree;
     requires io.zookit.subtree;
     requires io.zookit.wire;

@@ -3,6 +3,7 @@ package io.zookit.admin;
 import io.zookit.http.HttpAnswer;
 import io.zookit.http.HttpBody;
 import io.zookit.http.HttpRequest;
+import io.zookit.json.JsonReader;
 import io.zookit.model.Zxid;
 import io.zookit.snapshot.SnapshotInput;
 import io.zookit.snapshot.SnapshotReader;
@@ -25,8 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Implements the admin commands {@code snapshot}, {@code restore} and {@code shed_connections}. The first two
@@ -44,8 +43,6 @@ final class StateCommands {
      */
     static final String CHALLENGE = "ZooKeeper realm=\"admin\"";
 
-    private static final Pattern SHED_BODY =
-            Pattern.compile("\\s*\\{\\s*\"percentage\"\\s*:\\s*(\"?)([0-9]{1,3})\\1\\s*}\\s*");
     private static final int SHED_BODY_BYTES_MAX = 256;
 
     private static final int OK = 200;
@@ -181,8 +178,7 @@ final class StateCommands {
         } catch (IOException unreadable) {
             return failure(BAD_REQUEST, SHED, "cannot read the request body: " + unreadable.getMessage());
         }
-        Matcher json = SHED_BODY.matcher(new String(body, StandardCharsets.UTF_8));
-        int percentage = body.length <= SHED_BODY_BYTES_MAX && json.matches() ? Integer.parseInt(json.group(2)) : -1;
+        int percentage = body.length <= SHED_BODY_BYTES_MAX ? percentage(new String(body, StandardCharsets.UTF_8)) : -1;
         if (percentage < 0 || percentage > 100) {
             return failure(BAD_REQUEST, SHED, "the request body must be {\"percentage\": N}, with N from 0 to 100");
         }
@@ -190,6 +186,17 @@ final class StateCommands {
         result.put("connections_shed", state.shedConnections(percentage));
         result.put("percentage_requested", percentage);
         return HttpAnswer.json(OK, AdminPages.fields(SHED.name(), result, null));
+    }
+
+    /** Returns the field {@code percentage}, which may be a number or a string, or -1 if the body lacks a valid one. */
+    private static int percentage(String body) {
+        try {
+            return JsonReader.read(body) instanceof Map<?, ?> fields
+                    ? Integer.parseInt(String.valueOf(fields.get("percentage")))
+                    : -1;
+        } catch (IllegalArgumentException invalid) {
+            return -1;
+        }
     }
 
     private static HttpAnswer snapshot(HttpRequest request, CallerAccess caller) {

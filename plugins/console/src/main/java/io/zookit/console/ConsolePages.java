@@ -1,5 +1,6 @@
 package io.zookit.console;
 
+import io.zookit.json.JsonWriter;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
@@ -7,7 +8,6 @@ import io.zookit.spi.metrics.ServerBusyException;
 import io.zookit.spi.metrics.WatchedServer;
 import io.zookit.subtree.MemoryLimitException;
 import io.zookit.subtree.SubtreeException;
-import io.zookit.wire.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

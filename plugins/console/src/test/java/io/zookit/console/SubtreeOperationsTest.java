@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.console.Browser.Page;
-import io.zookit.wire.JsonReader;
+import io.zookit.json.JsonReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

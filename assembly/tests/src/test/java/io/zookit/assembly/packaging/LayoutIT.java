@@ -71,6 +71,7 @@ class LayoutIT {
                         "io.zookit.gateway",
                         "io.zookit.history",
                         "io.zookit.jobs",
+                        "io.zookit.json",
                         "io.zookit.kernel",
                         "io.zookit.launchers",
                         "io.zookit.model",
@@ -177,7 +178,7 @@ class LayoutIT {
     @Test
     void pluginsDoNotDuplicateServerLibraries() {
         Set<String> server = new HashSet<>(modulesIn(distribution.lib()).keySet());
-        server.removeAll(Set.of("io.zookit.sasl", "io.zookit.tls", "io.zookit.export", "com.fasterxml.jackson.core"));
+        server.removeAll(Set.of("io.zookit.sasl", "io.zookit.tls", "io.zookit.export"));
         for (Path plugin : Distribution.list(distribution.plugins())) {
             Set<String> twice = new HashSet<>(modulesIn(plugin).keySet());
             twice.retainAll(server);

@@ -230,7 +230,7 @@ class AssembleIT {
         ZooCfg.write(directory.resolve("conf"), 2181, "plugin.storage=memory", "plugin.auth=world");
         Files.writeString(directory.resolve("my.list"), String.join("\n", SMALL) + "\n-tools\n");
         // The user's log encoder needs this jar, with or without the tools.
-        String addedJar = "lib/jackson-core-2.15.2.jar";
+        String addedJar = "lib/jackson-databind-2.15.2.jar";
         new ZipOutputStream(Files.newOutputStream(kit.directory().resolve(addedJar))).close();
 
         ToolRun.of(
@@ -244,7 +244,7 @@ class AssembleIT {
         assertEquals(
                 List.of(directory.resolve("made").resolve(addedJar)),
                 Distribution.list(directory.resolve("made/lib")).stream()
-                        .filter(jar -> jar.toString().contains("/jackson-"))
+                        .filter(jar -> jar.toString().contains("/jackson-databind"))
                         .toList());
         assertFalse(Files.isSymbolicLink(directory.resolve("made/plugins/storage-memory")));
         for (Path standard : Distribution.list(Distribution.built().directory().resolve("conf"))) {

@@ -179,7 +179,7 @@ class CommandLineIT {
                     "from a pipe\n",
                     run(zkCli, List.of("get", "-o", "-", "/binary")).text() + "\n");
             String json = run(zkCli, List.of("get", "--json", "/binary")).text();
-            assertTrue(json.startsWith("{\"path\":\"/binary\",\"data\":\"from a pipe\\u000a\",\"stat\":{"), json);
+            assertTrue(json.startsWith("{\"path\":\"/binary\",\"data\":\"from a pipe\\n\",\"stat\":{"), json);
             assertFalse(json.contains("Connecting"), json);
         }
     }

@@ -24,8 +24,11 @@ import org.slf4j.Logger;
  */
 final class ServerLayer {
     /** One type from each library that a plugin may share with the server. Its package names the module. */
-    private static final List<String> SHARED_LIBRARIES =
-            List.of("io.zookit.wire.JuteReader", "io.zookit.subtree.ZnodeSession", "io.zookit.status.Assessment");
+    private static final List<String> SHARED_LIBRARIES = List.of(
+            "io.zookit.wire.JuteReader",
+            "io.zookit.json.JsonReader",
+            "io.zookit.subtree.ZnodeSession",
+            "io.zookit.status.Assessment");
 
     private ServerLayer() {}
 
@@ -46,6 +49,8 @@ final class ServerLayer {
                 roots.add(type.substring(0, type.lastIndexOf('.')));
             });
         }
+        // Jackson is not a root, because the class path may have it only for the plugin, in any version.
+        optionalPlace("com.fasterxml.jackson.core.JsonFactory").ifPresent(locations::add);
         ModuleFinder finder = ModuleFinder.of(locations.toArray(Path[]::new));
         ModuleLayer boot = ModuleLayer.boot();
         Configuration configuration = boot.configuration().resolve(finder, ModuleFinder.of(), roots);

@@ -1,5 +1,6 @@
 package io.zookit.operator;
 
+import io.zookit.json.JsonWriter;
 import io.zookit.member.peer.MemberMailbox;
 import io.zookit.model.Zxid;
 import io.zookit.monitoring.audit.AuditedWrites;
@@ -9,7 +10,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.ServerClock;
-import io.zookit.wire.JsonWriter;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.MemberQuery;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.zookit.operator;
 
+import io.zookit.json.JsonWriter;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.Storage;
-import io.zookit.wire.JsonWriter;
 import io.zookit.wire.MemberQuery;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

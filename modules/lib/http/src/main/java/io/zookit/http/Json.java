@@ -1,9 +1,11 @@
 package io.zookit.http;
 
-import io.zookit.wire.JsonWriter;
+import io.zookit.json.JsonWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the JSON of HTTP responses in the same layout as Apache ZooKeeper's admin server. */
@@ -12,20 +14,21 @@ public final class Json {
 
     /** Returns a body that is encoded while it is sent, so a large response is never held in memory as text. */
     static HttpBody body(Object value) {
-        long length = JsonWriter.stream(value, JsonWriter.Style.INDENTED, OutputStream.nullOutputStream());
+        ByteCounter counter = new ByteCounter();
+        try {
+            write(value, counter);
+        } catch (IOException tooDeep) {
+            throw new UncheckedIOException(tooDeep);
+        }
         return new HttpBody() {
             @Override
             public long length() {
-                return length;
+                return counter.bytes;
             }
 
             @Override
             public void writeTo(OutputStream out) throws IOException {
-                try {
-                    JsonWriter.stream(value, JsonWriter.Style.INDENTED, out);
-                } catch (UncheckedIOException failure) {
-                    throw new IOException(failure.getMessage(), failure);
-                }
+                write(value, out);
             }
         };
     }
@@ -33,5 +36,23 @@ public final class Json {
     /** Returns a value as JSON text. */
     public static String text(@Nullable Object value) {
         return JsonWriter.text(value, JsonWriter.Style.INDENTED);
+    }
+
+    private static void write(Object value, OutputStream out) throws IOException {
+        JsonWriter.write(value, JsonWriter.Style.INDENTED, new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    }
+
+    private static final class ByteCounter extends OutputStream {
+        long bytes;
+
+        @Override
+        public void write(int one) {
+            bytes++;
+        }
+
+        @Override
+        public void write(byte[] part, int from, int count) {
+            bytes += count;
+        }
     }
 }

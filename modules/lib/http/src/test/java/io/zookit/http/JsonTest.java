@@ -2,6 +2,9 @@ package io.zookit.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +40,16 @@ class JsonTest {
         assertEquals("\"a\\\"b\\\\c\\nd\\u0000é\\ud83d\\ude00\"", Json.text("a\"b\\c\nd\u0000é\ud83d\ude00"));
         assertEquals("\"\\t\\r\\f\\b\\u001b\"", Json.text("\t\r\f\b\u001b"), "as Apache's server has them");
         assertEquals("{\n  \"\\\"\" : 1\n}", Json.text(Map.of("\"", 1)));
+    }
+
+    @Test
+    void aBodyHasItsDeclaredLength() throws IOException {
+        Object value = List.of("é".repeat(20_000), Map.of("key", 1));
+        HttpBody body = Json.body(value);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        body.writeTo(out);
+        assertEquals(Json.text(value), out.toString(StandardCharsets.UTF_8));
+        assertEquals(out.size(), body.length());
     }
 
     @Test

@@ -1,9 +1,8 @@
 package io.zookit.status;
 
-import io.zookit.wire.JsonReader;
+import io.zookit.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,21 +22,7 @@ public record Fields(Map<String, @Nullable Object> map) {
 
     /** Parses a result. */
     public static Fields parse(byte[] json) {
-        return of(normalize(JsonReader.read(new String(json, StandardCharsets.UTF_8)), new HashMap<>()));
-    }
-
-    /** Also shares the keys among the rows of a result, which would otherwise take most of its memory. */
-    private static @Nullable Object normalize(@Nullable Object value, Map<Object, Object> keys) {
-        if (value instanceof Double number && number == Math.rint(number)) {
-            return number.longValue();
-        } else if (value instanceof List<?> list) {
-            return list.stream().map(each -> normalize(each, keys)).toList();
-        } else if (value instanceof Map<?, ?> object) {
-            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-            object.forEach((key, each) -> copy.put(keys.computeIfAbsent(key, same -> same), normalize(each, keys)));
-            return copy;
-        }
-        return value;
+        return of(JsonReader.read(new String(json, StandardCharsets.UTF_8)));
     }
 
     @SuppressWarnings("unchecked") // The keys of a JSON object are strings.

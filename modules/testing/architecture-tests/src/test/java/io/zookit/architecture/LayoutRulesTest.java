@@ -32,6 +32,7 @@ class LayoutRulesTest {
             Map.entry("spi", Set.of("io.zookit.model")),
             Map.entry("disk", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("jobs", Set.of()),
+            Map.entry("json", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
             Map.entry("subtree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("export", Set.of("io.zookit.model", "com.fasterxml.jackson.core")),
             Map.entry("history", Set.of("io.zookit.subtree", "io.zookit.spi", "io.zookit.pipeline", "org.slf4j")),
@@ -39,10 +40,10 @@ class LayoutRulesTest {
             Map.entry(
                     "http",
                     Set.of(
+                            "io.zookit.json",
                             "io.zookit.spi",
                             "io.zookit.model",
                             "io.zookit.tls",
-                            "io.zookit.wire",
                             "io.netty.buffer",
                             "io.netty.codec",
                             "io.netty.codec.http",
@@ -52,7 +53,7 @@ class LayoutRulesTest {
                             "org.slf4j")),
             Map.entry("tls", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
             Map.entry("sasl", Set.of("io.zookit.spi", "io.zookit.model", "org.slf4j")),
-            Map.entry("status", Set.of("io.zookit.model", "io.zookit.wire")),
+            Map.entry("status", Set.of("io.zookit.json", "io.zookit.model", "io.zookit.wire")),
             Map.entry("tree", Set.of("io.zookit.model", "io.zookit.wire")),
             Map.entry("watch", Set.of("io.zookit.model")),
             Map.entry("session", Set.of("io.zookit.model")),
@@ -95,6 +96,7 @@ class LayoutRulesTest {
             Map.entry(
                     "pipeline",
                     Set.of(
+                            "io.zookit.json",
                             "io.zookit.jobs",
                             "io.zookit.persistence",
                             "io.zookit.integrity",
@@ -146,6 +148,7 @@ class LayoutRulesTest {
             Map.entry(
                     "cli",
                     Set.of(
+                            "io.zookit.json",
                             "io.zookit.persistence",
                             "io.zookit.storage",
                             "io.zookit.integrity",
@@ -164,6 +167,7 @@ class LayoutRulesTest {
             Map.entry(
                     "launchers",
                     Set.of(
+                            "io.zookit.json",
                             "io.zookit.cli",
                             "io.zookit.config",
                             "io.zookit.server",
@@ -203,6 +207,7 @@ class LayoutRulesTest {
             Map.entry(
                     "shell",
                     Set.of(
+                            "io.zookit.json",
                             "io.zookit.config",
                             "io.zookit.export",
                             "io.zookit.subtree",
@@ -305,9 +310,15 @@ class LayoutRulesTest {
                 "transport-netty", Set.of("io.zookit.tls", "io.zookit.wire"),
                 "auth-sasl", Set.of("io.zookit.sasl"),
                 "metrics-prometheus", Set.of("io.zookit.http"),
-                "admin", Set.of("io.zookit.http", "io.zookit.snapshot"),
+                "admin", Set.of("io.zookit.http", "io.zookit.json", "io.zookit.snapshot"),
                 // The console is an in-process client of its server.
-                "console", Set.of("io.zookit.export", "io.zookit.status", "io.zookit.subtree", "io.zookit.wire"));
+                "console",
+                        Set.of(
+                                "io.zookit.export",
+                                "io.zookit.json",
+                                "io.zookit.status",
+                                "io.zookit.subtree",
+                                "io.zookit.wire"));
         // The server's own libraries. A plugin must not depend on the versions that the server ships.
         Set<String> serverOnly = Set.of("com.lmax.disruptor", "info.picocli", "ch.qos.logback.classic");
         List<String> violations = new ArrayList<>();

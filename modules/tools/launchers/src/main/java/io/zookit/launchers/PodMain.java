@@ -1,6 +1,6 @@
 package io.zookit.launchers;
 
-import io.zookit.wire.JsonReader;
+import io.zookit.json.JsonReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
@@ -60,7 +60,7 @@ final class PodMain {
     static OptionalInt replicas(String json) {
         return (JsonReader.read(json) instanceof Map<?, ?> scale
                         && scale.get("spec") instanceof Map<?, ?> spec
-                        && spec.get("replicas") instanceof Double count)
+                        && spec.get("replicas") instanceof Long count)
                 ? OptionalInt.of(count.intValue())
                 : OptionalInt.empty();
     }

@@ -1,8 +1,8 @@
 package io.zookit.shell;
 
+import io.zookit.json.JsonWriter;
 import io.zookit.model.Acl;
 import io.zookit.model.Stat;
-import io.zookit.wire.JsonWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -51,7 +51,7 @@ class PathsTest {
         fields.put("list", List.of(1, true));
         fields.put("none", null);
         assertEquals(
-                "{\"text\":\"\\\"</script>\\\\\\u000a\u00fc\\ud83d\\ude00\",\"list\":[1,true],\"none\":null}",
+                "{\"text\":\"\\\"</script>\\\\\\n\u00fc\\ud83d\\ude00\",\"list\":[1,true],\"none\":null}",
                 Json.text(fields));
         assertEquals(Map.of("dataBase64", "/w=="), Json.data(new byte[] {(byte) 0xff}));
     }

@@ -5,9 +5,10 @@ import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
+import io.zookit.json.JsonWriter;
 import io.zookit.model.Zxid;
+import io.zookit.status.Fields;
 import io.zookit.tree.Znode;
-import io.zookit.wire.JsonWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -129,8 +130,11 @@ public final class SnapshotFileCommand extends ToolCommand {
 
     /** Prints ncdu's export format, in which a directory is an array of its own entry followed by its contents. */
     private static void printJson(RecoveredState state, PrintWriter out) {
-        out.print("[1,0,{\"progname\":\"zkSnapShotToolkit.sh\",\"progver\":\"1\",\"timestamp\":"
-                + System.currentTimeMillis() + "}");
+        Fields header = new Fields()
+                .put("progname", "zkSnapShotToolkit.sh")
+                .put("progver", "1")
+                .put("timestamp", System.currentTimeMillis());
+        out.print("[1,0," + JsonWriter.text(header.map(), JsonWriter.Style.COMPACT));
         int[] open = {0};
         int[] inode = {FIRST_INODE};
         new SubtreeSizes(state.tree()).forEach((path, sum) -> {
@@ -143,8 +147,9 @@ public final class SnapshotFileCommand extends ToolCommand {
                 open[0]++;
             }
             String name = path.equals("/") ? path : path.substring(path.lastIndexOf('/') + 1);
-            out.print("{\"name\":" + JsonWriter.text(name, JsonWriter.Style.COMPACT) + ",\"asize\":" + sum.ownBytes()
-                    + ",\"dsize\":" + sum.ownBytes() + ",\"dev\":0,\"ino\":" + inode[0]++ + "}");
+            Fields entry =
+                    new Fields().put("name", name).put("asize", sum.ownBytes()).put("dsize", sum.ownBytes());
+            out.print(JsonWriter.text(entry.put("dev", 0).put("ino", inode[0]++).map(), JsonWriter.Style.COMPACT));
         });
         out.print("]".repeat(open[0] + 1));
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.cli.TestTools;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.config.Config;
-import io.zookit.wire.JsonReader;
+import io.zookit.json.JsonReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

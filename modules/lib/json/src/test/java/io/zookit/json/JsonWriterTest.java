@@ -1,10 +1,8 @@
-package io.zookit.wire;
+package io.zookit.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.wire.JsonWriter.Style;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import io.zookit.json.JsonWriter.Style;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +19,18 @@ class JsonWriterTest {
     @Test
     void escapingDependsOnTheStyle() {
         String value = "\"\n\u007fé\ud83d";
-        assertEquals("\"\\\"\\n\u007fé\\ud83d\"", JsonWriter.text(value, Style.INDENTED));
-        assertEquals("\"\\\"\\u000a\\u007fé\\ud83d\"", JsonWriter.text(value, Style.COMPACT));
-        assertEquals("\"\\\"\\u000a\\u007f\\u00e9\\ud83d\"", JsonWriter.text(value, Style.ASCII));
+        assertEquals("\"\\\"\\n\\u007fé\\ud83d\"", JsonWriter.text(value, Style.INDENTED));
+        assertEquals("\"\\\"\\n\\u007fé\\ud83d\"", JsonWriter.text(value, Style.COMPACT));
+        assertEquals("\"\\\"\\n\\u007f\\u00e9\\ud83d\"", JsonWriter.text(value, Style.ASCII));
     }
 
     @Test
     void everyStyleEscapesC1ControlsAndLineSeparators() {
         for (Style style : Style.values()) {
             assertEquals("\"\\u0085\\u009b\\u2028\"", JsonWriter.text("\u0085\u009b\u2028", style));
+            assertEquals(
+                    "{\"\\u009b\":1}",
+                    JsonWriter.text(Map.of("\u009b", 1), style).replaceAll("\\s", ""));
         }
     }
 
@@ -41,11 +42,7 @@ class JsonWriterTest {
     }
 
     @Test
-    void streamingProducesTheSameTextAndReturnsItsSize() {
-        Object value = List.of("é".repeat(20_000), Map.of("key", 1));
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        long bytes = JsonWriter.stream(value, Style.INDENTED, out);
-        assertEquals(JsonWriter.text(value, Style.INDENTED), out.toString(StandardCharsets.UTF_8));
-        assertEquals(out.size(), bytes);
+    void aTextLongerThanTheBufferIsEscapedThroughout() {
+        assertEquals("\"" + "é\\u009b".repeat(20_000) + "\"", JsonWriter.text("é\u009b".repeat(20_000), Style.COMPACT));
     }
 }

@@ -1,4 +1,4 @@
-package io.zookit.wire;
+package io.zookit.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,8 +14,13 @@ class JsonReaderTest {
     @Test
     void jsonIsRead() {
         assertEquals(
-                Map.of("a", Arrays.asList(1.5, -20.0, true, null), "b \"\\\n\u00fc", Map.of("c", List.of())),
+                Map.of("a", Arrays.asList(1.5, -20L, true, null), "b \"\\\n\u00fc", Map.of("c", List.of())),
                 JsonReader.read(" { \"a\" : [ 1.5, -2e1 ,true, null ], \"b \\\"\\\\\\n\\u00fc\":{\"c\":[]} } "));
+    }
+
+    @Test
+    void aLargeIntegerIsNotRounded() {
+        assertEquals(List.of(Long.MAX_VALUE, 5L), JsonReader.read("[9223372036854775807, 5.0]"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,62 @@
+package io.zookit.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Parses JSON. Objects become maps in document order, arrays become lists, whole numbers {@link Long}, and other numbers {@link Double}. */
+public final class JsonReader {
+    private static final JsonFactory JACKSON = new JsonFactory();
+
+    private JsonReader() {}
+
+    /**
+     * Parses a document.
+     *
+     * @throws IllegalArgumentException if it is not valid JSON; the message does not quote the text
+     */
+    public static @Nullable Object read(String text) {
+        try (JsonParser json = JACKSON.createParser(text)) {
+            json.nextToken();
+            Object value = value(json);
+            if (json.nextToken() != null) {
+                throw new JsonParseException(json, "more than one value");
+            }
+            return value;
+        } catch (IOException invalid) {
+            throw new IllegalArgumentException("invalid JSON", invalid);
+        }
+    }
+
+    private static @Nullable Object value(JsonParser json) throws IOException {
+        if (json.isExpectedStartObjectToken()) {
+            Map<String, @Nullable Object> members = new LinkedHashMap<>();
+            while (json.nextValue() != JsonToken.END_OBJECT) {
+                members.put(json.currentName(), value(json));
+            }
+            return members;
+        } else if (json.isExpectedStartArrayToken()) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            while (json.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(value(json));
+            }
+            return elements;
+        } else if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+                && json.getDoubleValue() != (long) json.getDoubleValue()) {
+            return json.getDoubleValue();
+        } else if (json.hasToken(JsonToken.VALUE_NUMBER_FLOAT) || json.hasToken(JsonToken.VALUE_NUMBER_INT)) {
+            return json.getLongValue();
+        } else if (json.hasToken(JsonToken.VALUE_STRING)) {
+            return json.getText();
+        }
+        // Jackson throws for anything but a boolean, such as the end of an empty document.
+        return json.hasToken(JsonToken.VALUE_NULL) ? null : json.getBooleanValue();
+    }
+}
