@@ -52,7 +52,7 @@ final class ArchivedLog {
         this.archive = archive;
         this.indexes = indexes;
         this.checkpoint = checkpoint;
-        List<Segment> segments = archive.segments();
+        List<Segment> segments = segments(archive);
         if (indexes != null) {
             indexes.retain(segments);
         }
@@ -84,6 +84,13 @@ final class ArchivedLog {
                 entries.add(entry);
             }
         }
+    }
+
+    /** Returns the units of indexing, oldest first. Each part of a large file counts as a segment. */
+    static List<Segment> segments(StorageArchive archive) {
+        return archive.segments().stream()
+                .flatMap(file -> archive.parts(file).stream())
+                .toList();
     }
 
     /** Makes skipped records the predecessors of a run, so that they are a gap even at the end of an epoch. */

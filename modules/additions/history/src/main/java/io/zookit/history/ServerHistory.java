@@ -276,7 +276,7 @@ final class ServerHistory implements HistoryAccess, HistoryJobs {
         StorageArchive archive = archives.get();
         IndexDirectory indexes = indexes(archive);
         if (indexes != null) {
-            indexes.retain(archive.segments());
+            indexes.retain(ArchivedLog.segments(archive));
             indexes.failure().ifPresent(warning -> LOG.warn("{}", warning));
         }
     }

@@ -194,6 +194,11 @@ final class TrackedLog implements TransactionLog {
     }
 
     @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return log().filesNeededAfter(snapshotZxid);
+    }
+
+    @Override
     public long precedingZxid() {
         return log().precedingZxid();
     }

@@ -160,6 +160,10 @@ public final class Purger {
                 }
                 if (policy.purges()) {
                     purge(afterSnapshot);
+                } else if (!suspended && storage.inventory().isPresent()) {
+                    // A cleanup job deletes snapshots but no retired log files, which are useless without their
+                    // snapshot.
+                    storage.log().purgeBefore(0);
                 }
             }
             // A role change waits for the snapshot thread.

@@ -11,9 +11,15 @@ package io.zookit.persistence;
  * @param outgrowsData whether the log must also reach twice the size of the data, or {@link #LOG_BYTES_MAX}
  * @param logBytesLimit the number of logged bytes at which a snapshot is due regardless of the other conditions
  * @param afterReplay whether a snapshot is also due after the log was replayed or truncated
+ * @param boundsLogFiles whether snapshots keep the log files that a restart needs within {@link io.zookit.spi.storage.TransactionLog#RESTART_FILES_MAX}
  */
 public record SnapshotPolicy(
-        int transactions, long logBytes, boolean outgrowsData, long logBytesLimit, boolean afterReplay) {
+        int transactions,
+        long logBytes,
+        boolean outgrowsData,
+        long logBytesLimit,
+        boolean afterReplay,
+        boolean boundsLogFiles) {
     /** The log size at which the log is considered to have outgrown data of any size. */
     public static final long LOG_BYTES_MAX = 4L << 30;
 
@@ -37,7 +43,7 @@ public record SnapshotPolicy(
      * files rely on a snapshot for each one.
      */
     public static SnapshotPolicy ofZooKeeper(int transactions, boolean afterReplay) {
-        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, afterReplay);
+        return new SnapshotPolicy(transactions, 0, false, Long.MAX_VALUE, afterReplay, afterReplay);
     }
 
     /** Returns a policy that only counts transactions, as an operator who sets {@code snapCount} expects. */
@@ -47,13 +53,18 @@ public record SnapshotPolicy(
 
     /** Returns a policy that also requires the log to reach a minimum size and to outgrow the data. */
     public static SnapshotPolicy byGrowth(int transactions) {
-        return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE, false);
+        return new SnapshotPolicy(transactions, LOG_BYTES_MIN, true, Long.MAX_VALUE, false, false);
     }
 
     /** Returns a copy of this policy with a limit on the log size between snapshots; 0 or less means no limit. */
     public SnapshotPolicy withLogLimit(long bytes) {
         return new SnapshotPolicy(
-                transactions, logBytes, outgrowsData, bytes > 0 ? bytes : Long.MAX_VALUE, afterReplay);
+                transactions, logBytes, outgrowsData, bytes > 0 ? bytes : Long.MAX_VALUE, afterReplay, boundsLogFiles);
+    }
+
+    /** Returns a copy of this policy with another value of {@link #boundsLogFiles}. */
+    public SnapshotPolicy withBoundedLogFiles(boolean bounded) {
+        return new SnapshotPolicy(transactions, logBytes, outgrowsData, logBytesLimit, afterReplay, bounded);
     }
 
     /**

@@ -34,6 +34,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     private final Runnable announceTaken;
     private final Worker worker = new Worker();
     private volatile boolean failed;
+    private volatile boolean written;
     private volatile boolean over;
     private volatile boolean writesBlocks;
 
@@ -91,6 +92,11 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     /** Returns whether the snapshot could not be written. */
     public boolean hasFailed() {
         return failed;
+    }
+
+    /** Returns whether the snapshot is complete and durable. */
+    public boolean isWritten() {
+        return written;
     }
 
     @Override
@@ -164,6 +170,7 @@ public final class SnapshotWriteJob extends SnapshotOutput implements JobRunner.
     }
 
     private void written() {
+        written = true;
         long took = clock.monotonicMillis() - beganMillis;
         metrics.snapshotWritten(zxid, took);
         LOG.info("snapshot of zxid 0x{} written in {} ms", Long.toHexString(zxid), took);

@@ -159,6 +159,7 @@ public final class PipelineCore {
                 growth,
                 new Snapshots.Hooks(
                         log::requestRoll,
+                        log::zxidBeforeRoll,
                         parts.repair()::releaseLog,
                         log::syncedZxid,
                         executor::schedule,

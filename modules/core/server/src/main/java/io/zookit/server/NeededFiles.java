@@ -84,9 +84,9 @@ final class NeededFiles {
             Optional<File> snapshot = files.stream()
                     .filter(file -> file.getName().startsWith("snapshot.") && StoredData.zxidOf(file.getName()) >= 0)
                     .findFirst();
-            // The "files" storage takes snapshots when ZooKeeper does, so its other files only need the time of each
-            // new snapshot.
-            boolean followsSnapshot = format.equals(StoredData.FILES) && !snapshot.equals(previousSnapshot);
+            // The other files get the time of each new snapshot, so that a job which keeps a number of files spares
+            // them.
+            boolean followsSnapshot = !snapshot.equals(previousSnapshot);
             // A snapshot that was being synced during a renewal appears older than its predecessor.
             if (isDue(files, lastZxid, wallMillis)
                     || (followsSnapshot && modifiedMillis(snapshot) < modifiedMillis(previousSnapshot))) {
@@ -121,6 +121,7 @@ final class NeededFiles {
                 .anyMatch(millis -> millis > renewedMillis - CLOCK_LAG_MILLIS && millis <= wallMillis);
         long ageMax = Math.abs(lastZxid - renewedZxid) >= config.snapCount() / 2 ? AGE_MILLIS_MIN : AGE_MILLIS_MAX;
         boolean isOld = lastZxid != renewedZxid && Math.abs(wallMillis - renewedMillis) >= ageMax;
+        // The "files" storage takes snapshots when ZooKeeper does.
         return renewedZxid < 0 || hasNewEpoch || (isOld && !format.equals(StoredData.FILES));
     }
 

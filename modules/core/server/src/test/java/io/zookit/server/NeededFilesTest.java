@@ -65,15 +65,17 @@ class NeededFilesTest {
         assertTrue(time(".") > START - MINUTE);
     }
 
-    @Test
-    void withFilesOnlyTheOtherTimesFollowANewSnapshot() throws IOException {
-        NeededFiles files = start("files", "version-2");
-        assertFalse(renews(files, 50, 60));
+    @ParameterizedTest
+    @CsvSource({"files,version-2,60", "mapdb,version-2/mapdb-1,5"})
+    void onlyTheOtherTimesFollowANewSnapshot(String storage, String path, int minutes) throws IOException {
+        NeededFiles files = start(storage, path);
+        assertFalse(renews(files, 50, minutes));
 
-        write("snapshot.21", 61);
-        assertFalse(renews(files, 51, 62));
-        assertEquals(START + 61 * MINUTE, time("snapshot.21"));
-        assertTrue(time("value.membership") > START + 60 * MINUTE && time("value.membership") < time("snapshot.21"));
+        write("snapshot.21", minutes + 1);
+        assertFalse(renews(files, 51, minutes + 2));
+        assertEquals(START + (minutes + 1) * MINUTE, time("snapshot.21"));
+        assertTrue(
+                time("value.membership") > START + minutes * MINUTE && time("value.membership") < time("snapshot.21"));
     }
 
     @Test

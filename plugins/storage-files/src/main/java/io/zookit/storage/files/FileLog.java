@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction log in Apache ZooKeeper's file format. Appended records are buffered in memory, and each sync writes
- * them together and calls fsync once. The first write after startup, {@link #roll} or a truncation starts a new file;
- * older files are never appended to.
+ * them together and calls fsync once. The first write after startup, {@link #roll} or a truncation starts a new file.
+ * Only if a restart would then need too many files, the first write after startup continues the newest one.
  *
  * <p>These rules keep the log consistent across a power failure:
  *
@@ -77,6 +77,8 @@ final class FileLog implements TransactionLog, AutoCloseable {
     private boolean rollAfterPending;
     // Set if the first record of the next file might not directly follow the last record.
     private boolean gapPossible;
+    // Set until the newest file that recovery has found is followed or truncated.
+    private boolean mayResume = true;
 
     /**
      * Creates the log from the result of recovery.
@@ -154,6 +156,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
             from = all.get(i).firstZxid();
         }
         return from;
+    }
+
+    @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return files.countNeededAfter(snapshotZxid);
     }
 
     @Override
@@ -251,6 +258,11 @@ final class FileLog implements TransactionLog, AutoCloseable {
         if (rolls && (gapPossible || disk.usableBytes(directory) >= NEW_FILE_BYTES)) {
             finishFile();
         }
+        if (mayResume && !rolls && filesNeededAfter(SnapshotsOnDisk.newestZxid(snapshots)) >= RESTART_FILES_MAX) {
+            List<LogFile> all = files.all();
+            writer = LogFileWriter.resume(disk, all.get(all.size() - 1), options, clock);
+        }
+        mayResume = false;
         LogFileWriter current = writer;
         if (current != null) {
             current.add(entries, lastAppendedZxid);
@@ -330,6 +342,7 @@ final class FileLog implements TransactionLog, AutoCloseable {
         unsynced = null;
         unbrokenFrom = UNKNOWN;
         gapPossible = false;
+        mayResume = false;
     }
 
     private void truncate(long zxid) {

@@ -58,8 +58,7 @@ final class FileNames {
         String prefix = word + ".";
         try {
             for (String name : disk.list(directory)) {
-                // The directory log.00 keeps ZooKeeper from starting without the data in version-2/mapdb-1.
-                if (!name.startsWith(prefix) || name.equals("log.00")) {
+                if (!name.startsWith(prefix) || belongsToMapdb(name, prefix)) {
                     continue;
                 }
                 String packing = word.equals(SNAPSHOT) ? packingOf(name) : "";
@@ -71,6 +70,11 @@ final class FileNames {
         } catch (IOException e) {
             throw DiskFailure.ofRead("list", directory, e);
         }
+    }
+
+    /** The names of {@code mapdb} have 16 digits, and the directory {@code log.00} guards its data in {@code version-2/mapdb-1}. */
+    private static boolean belongsToMapdb(String name, String prefix) {
+        return name.equals("log.00") || (name.length() == prefix.length() + 16 && name.startsWith(prefix + "0"));
     }
 
     private static String packingOf(String name) {

@@ -80,7 +80,7 @@ final class LogFile implements LogFiles.Metadata {
         index.note(lastZxid, offset);
     }
 
-    /** Sets the final end offset. No more entries are appended. */
+    /** Sets the end offset that recovery has found, or that a truncation has left. */
     void endsAt(long offset) {
         end = offset;
         index.end(offset);

@@ -6,9 +6,11 @@ import io.zookit.disk.UnfinishedFiles;
 import io.zookit.spi.ServerClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +61,27 @@ final class LogFileWriter implements AutoCloseable {
             file.close();
             throw e;
         }
+    }
+
+    /** Continues the file that recovery has scanned. Returns null if it is damaged, deleted or full, or if Apache ZooKeeper has written it. */
+    static @Nullable LogFileWriter resume(DiskCalls disk, LogFile newest, LogOptions options, ServerClock clock)
+            throws IOException {
+        try (DiskFile file = disk.open(newest.path(), DiskCalls.Access.READ)) {
+            if (newest.isDamaged()
+                    || newest.end() > options.fileBytesMax()
+                    || file.length() != newest.end()
+                    || LogEnd.syncedOffset(file) == 0) {
+                return null;
+            }
+        } catch (NoSuchFileException deleted) {
+            return null;
+        }
+        LogFileWriter writing =
+                new LogFileWriter(disk.open(newest.path(), DiskCalls.Access.WRITE), newest, options, clock);
+        writing.end = newest.end();
+        writing.capacity = newest.end();
+        newest.index().end(Long.MAX_VALUE);
+        return writing;
     }
 
     /** Returns the readers' view of the file. */

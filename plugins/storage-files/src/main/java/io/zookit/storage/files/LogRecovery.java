@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the end of the log after a clean shutdown or a crash. Recovery scans the newest file and truncates a torn write
- * (see {@link LogEnd}); older files are validated when they are read. Existing files are never appended to, so files
- * written by Apache ZooKeeper keep their content unless they end with a torn write.
+ * (see {@link LogEnd}); older files are validated when they are read. Files written by Apache ZooKeeper are never
+ * appended to, so they keep their content unless they end with a torn write.
  */
 final class LogRecovery {
     /**

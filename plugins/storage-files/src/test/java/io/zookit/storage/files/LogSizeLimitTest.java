@@ -1,7 +1,9 @@
 package io.zookit.storage.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.tck.PluginUnderTest;
 import java.io.IOException;
@@ -54,5 +56,30 @@ class LogSizeLimitTest {
     @Test
     void zeroDisablesTheLimit() throws IOException {
         assertEquals(List.of("log.1"), write("0"));
+    }
+
+    @Test
+    void restartsWithoutASnapshotAddNoFourthFile() throws IOException {
+        for (long zxid = 1; zxid <= 6; zxid++) {
+            try (Storage storage = open("0")) {
+                storage.log()
+                        .append(zxid, ByteBuffer.allocate(400).putLong(12, zxid).array());
+                storage.log().sync();
+                assertEquals(Math.min(3, zxid), storage.log().filesNeededAfter(0));
+            }
+        }
+        // The files of mapdb are not a part of this log.
+        Files.createFile(directory.resolve(FilesStorage.DIRECTORY).resolve("log.0000000000000009"));
+        try (Storage storage = open("0");
+                LogReader reader = storage.log().read(0)) {
+            for (long zxid = 1; zxid <= 6; zxid++) {
+                assertTrue(reader.next());
+                assertEquals(zxid, reader.zxid());
+            }
+            assertEquals(List.of(), storage.repairs());
+            assertEquals(1, storage.log().unbrokenFrom());
+            assertEquals(2, storage.log().filesNeededAfter(1));
+            assertEquals(1, storage.log().filesNeededAfter(2));
+        }
     }
 }

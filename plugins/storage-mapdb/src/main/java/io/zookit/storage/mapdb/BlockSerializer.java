@@ -35,6 +35,8 @@ final class BlockSerializer extends SerializerByteArray {
             out.sizeMask = -node.length;
         }
         super.valueArraySerialize(out, values);
+        // Readers ignore the rest of a node. This keeps the end of the last page free, however full that page is.
+        out.write(new byte[SnapshotLayout.CLOSING_BYTES.length()]);
         node = out.buf;
     }
 

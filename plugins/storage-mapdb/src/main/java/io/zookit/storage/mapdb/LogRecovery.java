@@ -58,6 +58,9 @@ final class LogRecovery {
     /** The valid frames of a segment, which end at {@code end}, and the data after them. No record after {@code syncedEnd} is known to be synced. */
     private record Frames(long syncedEnd, long end, long lastZxid, TailScan rest) {}
 
+    /** Of a segment with more than twice this size, only this last part is scanned. Readers validate the rest. */
+    static final int SCANNED_BYTES = 32 << 20;
+
     private final DiskCalls disk;
     private final Path directory;
     private final SnapshotStore snapshots;
@@ -147,13 +150,16 @@ final class LogRecovery {
         }
     }
 
+    long newestSnapshotZxid() {
+        return SnapshotsOnDisk.newestZxid(snapshots);
+    }
+
     /** Checks the records before an empty last segment, while that segment still proves that they were synced. */
     private void requirePredecessor(List<LogSegment> segments) {
         LogSegment empty = segments.get(segments.size() - 1);
         if (segments.size() > 1) {
             scan(segments.get(segments.size() - 2), empty);
-        } else if (empty.header().previousSegment() != 0
-                && empty.previousZxid() > SnapshotsOnDisk.newestZxid(snapshots)) {
+        } else if (empty.header().previousSegment() != 0 && empty.previousZxid() > newestSnapshotZxid()) {
             throw missingBefore(empty);
         }
     }
@@ -203,6 +209,13 @@ final class LogRecovery {
         long lastZxid = header.previousZxid();
         long syncedOffset = 0;
         long syncedEnd = SegmentHeader.BYTES;
+        if (length > 2L * SCANNED_BYTES) {
+            cursor.seek((length - SCANNED_BYTES) & -Long.BYTES);
+            // No torn write precedes a frame that was written after a sync.
+            boolean skips = cursor.resynchronize(length) && cursor.syncedOffset() >= cursor.offset();
+            lastZxid = skips ? cursor.previousZxid() : lastZxid;
+            cursor.seek(skips ? cursor.offset() : SegmentHeader.BYTES);
+        }
         while (true) {
             if (cursor.next(length) != FrameCursor.Step.FRAME) {
                 long end = cursor.offset();
@@ -235,8 +248,7 @@ final class LogRecovery {
                 segment,
                 cursor.offset(),
                 cursor.problem() + ", but the valid frame at offset " + witnessOffset + " shows that it was synced");
-        if (!cursor.resynchronize(length)
-                || cursor.previousZxid() > Math.max(lastZxid, SnapshotsOnDisk.newestZxid(snapshots))) {
+        if (!cursor.resynchronize(length) || cursor.previousZxid() > Math.max(lastZxid, newestSnapshotZxid())) {
             throw damage;
         }
         segment.damaged(damage);
@@ -269,8 +281,7 @@ final class LogRecovery {
 
     /** Checks that a frame follows the last record, and indexes it. */
     private void acceptFrame(LogSegment segment, FrameCursor cursor, long lastZxid) {
-        boolean followsGap =
-                cursor.previousZxid() > lastZxid && cursor.previousZxid() <= SnapshotsOnDisk.newestZxid(snapshots);
+        boolean followsGap = cursor.previousZxid() > lastZxid && cursor.previousZxid() <= newestSnapshotZxid();
         boolean hasEarlierRecords = cursor.previousZxid() >= segment.firstZxid();
         if (cursor.previousZxid() != lastZxid && !followsGap) {
             throw damaged(

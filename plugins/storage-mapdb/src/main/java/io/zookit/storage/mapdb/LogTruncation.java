@@ -109,7 +109,9 @@ final class LogTruncation {
     }
 
     private static FrameCursor cursorBefore(LogSegment segment, DiskVolume volume, long zxid) {
-        return new FrameCursor(volume, segment.header(), segment.index().startFor(zxid - 1));
+        FrameCursor cursor = new FrameCursor(volume, segment.header(), SegmentHeader.BYTES);
+        cursor.seek(segment.index().startFor(zxid - 1, cursor, segment.readableEnd()));
+        return cursor;
     }
 
     private static void copy(LogSegment segment, FrameCursor cursor, long lastZxid, SegmentTail target) {

@@ -24,6 +24,8 @@ import java.util.Set;
  * byte offset of a frame (record batch) in its log segment.
  */
 record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchive {
+    private static final String FORMAT = "mapdb";
+
     @Override
     public SnapshotStore snapshots() {
         return new SnapshotFiles(disk, data);
@@ -42,17 +44,33 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
     public List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
         for (long zxid : FileNames.zxids(disk, log, FileNames.LOG)) {
-            ArchiveSegments.of(disk, "mapdb", zxid, path(zxid)).ifPresent(segments::add);
+            ArchiveSegments.of(disk, FORMAT, zxid, path(zxid)).ifPresent(segments::add);
         }
         return retired().segments(segments);
     }
 
     @Override
-    public Optional<SegmentReader> read(Segment segment) {
-        return retired().read(segment, path(segment.firstZxid()), file -> open(file, segment.firstZxid()));
+    public List<Segment> parts(Segment segment) {
+        if (!segment.fingerprint().startsWith(FORMAT)) {
+            // A retired file does not grow.
+            return List.of(segment);
+        }
+        try (DiskVolume volume = DiskVolume.open(disk, path(segment.firstZxid()), DiskCalls.Access.READ)) {
+            return SegmentPart.divide(segment, volume, SegmentPart.BYTES);
+        } catch (StorageException purgedOrDamaged) {
+            // Reading the whole segment reports the cause.
+            return List.of(segment);
+        }
     }
 
-    private Optional<SegmentReader> open(Path file, long firstZxid) {
+    @Override
+    public Optional<SegmentReader> read(Segment segment) {
+        Optional<SegmentPart> part = SegmentPart.of(segment);
+        long fileZxid = part.map(SegmentPart::fileZxid).orElse(segment.firstZxid());
+        return retired().read(segment, path(fileZxid), file -> open(file, fileZxid, part));
+    }
+
+    private Optional<SegmentReader> open(Path file, long firstZxid, Optional<SegmentPart> part) {
         DiskVolume volume;
         try {
             volume = DiskVolume.open(disk, file, DiskCalls.Access.READ);
@@ -63,7 +81,13 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
             throw failure;
         }
         try {
-            return Optional.of(new Frames(volume, SegmentHeader.read(volume, firstZxid)));
+            SegmentHeader header = SegmentHeader.read(volume, firstZxid);
+            SegmentPart range = part.orElse(SegmentPart.whole(header));
+            if (range.salt() != header.salt()) {
+                volume.close();
+                return Optional.empty();
+            }
+            return Optional.of(new Frames(volume, header, range));
         } catch (RuntimeException failure) {
             volume.close();
             throw failure;
@@ -81,25 +105,26 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
 
     private static final class Frames implements SegmentReader {
         private final DiskVolume volume;
-        private final SegmentHeader header;
+        private final SegmentPart range;
         private final FrameCursor cursor;
         private long length;
 
-        Frames(DiskVolume volume, SegmentHeader header) {
+        Frames(DiskVolume volume, SegmentHeader header, SegmentPart range) {
             this.volume = volume;
-            this.header = header;
-            this.cursor = new FrameCursor(volume, header, SegmentHeader.BYTES);
-            this.length = volume.length();
+            this.range = range;
+            this.cursor = new FrameCursor(volume, header, range.start());
+            this.length = Math.min(volume.length(), range.end());
         }
 
         @Override
         public boolean next() {
             while (!cursor.nextRecord()) {
                 FrameCursor.Step step = nextFrame();
-                if (step == FrameCursor.Step.END) {
+                // Only the last part may end with preallocated space.
+                if (step == FrameCursor.Step.END && (range.isLast() || cursor.offset() == length)) {
                     return false;
                 }
-                if (step == FrameCursor.Step.BAD) {
+                if (step != FrameCursor.Step.FRAME) {
                     throw new CorruptStorageException(
                             volume.path() + " is corrupt at offset " + cursor.offset() + ": " + cursor.problem());
                 }
@@ -135,7 +160,7 @@ record MapdbArchive(DiskCalls disk, Path data, Path log) implements StorageArchi
 
         @Override
         public long previousZxid() {
-            return header.previousZxid();
+            return range.previousZxid();
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.StorageInventory;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,13 +25,21 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Storage that consists of a segmented transaction log, snapshot files, and small named values. */
 final class MapdbStorage extends StorageOnDisk {
-    /** Subdirectory of the configured directories. It keeps other servers from mistaking these files for their own. */
+    /** The subdirectory for the files, unless the layout is flat. */
     static final String DIRECTORY = "mapdb-1";
 
+    /** The value that shows the flat layout in both directories, also while they have no log and no snapshot. */
+    static final String LAYOUT = "layout";
+
+    private static final Logger LOGGER = LoggerFactory.getLogger(MapdbStorage.class);
+
     private final DiskCalls disk;
+    private final boolean marksLayout;
     private final MapdbArchive archive;
     private final LogOptions options;
 
@@ -44,8 +53,9 @@ final class MapdbStorage extends StorageOnDisk {
     /**
      * Creates the storage without opening it.
      *
-     * @param dataDirectory the parent of the directory for snapshots and values
-     * @param logDirectory the parent of the log directory
+     * @param dataDirectory the directory for snapshots and values
+     * @param logDirectory the log directory
+     * @param marksLayout whether {@link #open} writes the value {@link #LAYOUT}
      * @param seed the seed for segment salts
      * @param threads creates the threads that sync a leader's snapshot
      */
@@ -53,13 +63,15 @@ final class MapdbStorage extends StorageOnDisk {
             DiskCalls disk,
             Path dataDirectory,
             Path logDirectory,
+            boolean marksLayout,
             LogOptions options,
             ServerClock clock,
             long seed,
             ThreadFactory threads) {
-        super(new StorageDirectories(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY)));
+        super(new StorageDirectories(disk, dataDirectory, logDirectory));
         this.disk = disk;
-        this.archive = new MapdbArchive(disk, dataDirectory.resolve(DIRECTORY), logDirectory.resolve(DIRECTORY));
+        this.marksLayout = marksLayout;
+        this.archive = new MapdbArchive(disk, dataDirectory, logDirectory);
         this.options = options;
 
         this.clock = clock;
@@ -82,8 +94,9 @@ final class MapdbStorage extends StorageOnDisk {
     public Optional<Storage> readOnlyView() {
         return Optional.of(new MapdbStorage(
                 new ReadOnlyDisk(disk),
-                archive.data().resolveSibling(""),
-                archive.log().resolveSibling(""),
+                archive.data(),
+                archive.log(),
+                /* marksLayout= */ false,
                 options,
                 clock,
                 0,
@@ -125,6 +138,10 @@ final class MapdbStorage extends StorageOnDisk {
         }
 
         deleteSpare(directories.log().resolve("spare"));
+        if (marksLayout) {
+            markLayout(directories.log());
+            markLayout(directories.data());
+        }
 
         SnapshotGap gap = new SnapshotGap(snapshots, values, found.lastZxid(), repairs);
         SegmentedLog log = directories.closing(new SegmentedLog(
@@ -139,6 +156,17 @@ final class MapdbStorage extends StorageOnDisk {
                 directories.logPlace(),
                 new RetiredLog(disk, directories.log(), snapshots)));
         return new Parts(log, snapshots, values);
+    }
+
+    private void markLayout(Path directory) {
+        try {
+            if (!disk.list(directory).contains("value." + LAYOUT)) {
+                new ValueFiles(disk, directory, Set.of()).put(LAYOUT, "flat".getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException | StorageException failure) {
+            // A server must also start on a full disk. The headers of its files then show the layout.
+            LOGGER.warn("Cannot record the layout of {} until the next startup: {}", directory, failure.getMessage());
+        }
     }
 
     /** Deletes the zero-filled file that releases up to 1.2.0 keep for their next segment. */

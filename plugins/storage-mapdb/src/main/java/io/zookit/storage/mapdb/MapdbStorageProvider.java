@@ -25,9 +25,6 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
     private static final int GROWTH_KILOBYTES_MIN = 4;
     private static final int GROWTH_KILOBYTES_MAX = 1024 * 1024;
 
-    /** Operators lower {@code preAllocSize} to save space, which must not multiply the log files. */
-    private static final long DEFAULT_FILE_BYTES_MIN = 64L << 20;
-
     /** Called by the plugin loader. */
     public MapdbStorageProvider() {}
 
@@ -61,14 +58,16 @@ public final class MapdbStorageProvider implements DiskStorageProvider {
         long fileBytes = 1024 * settings.number(FILE_KILOBYTES.name(), 0, Long.MAX_VALUE / 1024);
         LogOptions options = new LogOptions(
                 growthBytes,
-                fileBytes > 0 ? fileBytes : Math.max(growthBytes, DEFAULT_FILE_BYTES_MIN),
+                fileBytes > 0 ? fileBytes : Long.MAX_VALUE,
                 settings.flag(FORCE_SYNC.name()),
                 settings.number(SYNC_WARNING_MILLIS.name(), 0, Integer.MAX_VALUE));
 
+        String folder = context.hasFlatLayout() ? "" : MapdbStorage.DIRECTORY;
         return new MapdbStorage(
                 disk,
-                context.dataDirectory(),
-                context.logDirectory(),
+                context.dataDirectory().resolve(folder),
+                context.logDirectory().resolve(folder),
+                context.hasFlatLayout(),
                 options,
                 context.clock(),
                 context.random().nextLong(),

@@ -112,6 +112,8 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         this.unsynced = found.unsynced();
         this.lastZxid = found.lastZxid();
         this.chainZxid = found.lastZxid();
+        // The server has stopped after a snapshot, before the next record could start a segment.
+        this.rollRequested = tail != null && lastZxid <= recovery.newestSnapshotZxid();
         if (tail == null) {
             place.ends();
         } else {
@@ -137,6 +139,11 @@ final class SegmentedLog implements TransactionLog, AutoCloseable {
         // contiguous only from its last record.
         return Math.max(
                 SegmentGaps.unbrokenFrom(disk, segments.all(), lastZxid), Math.min(snapshotGap.end(), lastZxid));
+    }
+
+    @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return segments.countNeededAfter(snapshotZxid);
     }
 
     @Override

@@ -74,10 +74,10 @@ final class SegmentedLogReader implements LogReader {
 
     private @Nullable FrameCursor openFirst() {
         LogSegment first = log.first(afterZxid, candidate -> candidate.continues(afterZxid));
-        return first == null ? null : open(first, first.index().startFor(afterZxid));
+        return first == null ? null : open(first);
     }
 
-    private @Nullable FrameCursor open(LogSegment next, long offset) {
+    private @Nullable FrameCursor open(LogSegment next) {
         closeVolume();
         segment = next;
         DiskVolume opened;
@@ -98,11 +98,15 @@ final class SegmentedLogReader implements LogReader {
         if (SegmentHeader.read(opened, next.firstZxid()).salt() != next.header().salt()) {
             throw log.changed();
         }
+        FrameCursor frames = new FrameCursor(opened, next.header(), SegmentHeader.BYTES);
+        long offset = cursor != null || afterZxid < next.firstZxid()
+                ? SegmentHeader.BYTES
+                : next.index().startFor(afterZxid, frames, Math.min(length, next.readableEnd()));
         if (offset == SegmentHeader.BYTES) {
             lastZxid = next.header().previousZxid();
             lastZxidKnown = true;
         }
-        FrameCursor frames = new FrameCursor(opened, next.header(), offset);
+        frames.seek(offset);
         cursor = frames;
         return frames;
     }
@@ -128,7 +132,7 @@ final class SegmentedLogReader implements LogReader {
                 if (successor.firstZxid() <= lastZxid && !log.contains(current)) {
                     throw log.changed();
                 }
-                return open(successor, SegmentHeader.BYTES);
+                return open(successor);
             }
             StorageException failure = failureAt(current, frames, successor);
             if (!frames.resynchronize(limit) || frames.previousZxid() > lastUnneededZxid) {

@@ -312,6 +312,9 @@ final class SnapshotFileWriter implements SnapshotWriter {
         } catch (DBException | AssertionError e) {
             throw new StorageException("cannot complete " + volume.path() + ": " + e, e);
         }
+        ByteBuffer closing = StandardCharsets.US_ASCII.encode(SnapshotLayout.CLOSING_BYTES);
+        volume.putData(volume.length() - closing.remaining(), closing);
+        volume.sync();
         volume.close();
         try {
             disk.rename(volume.path(), target);

@@ -55,6 +55,12 @@ final class SnapshotLayout {
      */
     static final int BLOCKS_IN_NODE = 4;
 
+    /**
+     * Apache ZooKeeper skips a snapshot that does not end with these bytes, the serialized path of the root. With them, its purge keeps the
+     * right files, and its server fails on the snapshot instead of starting with an empty tree. They lie in unused space of the last page.
+     */
+    static final String CLOSING_BYTES = "\0\0\0\1/";
+
     static final int PAGE_BYTES = 256 * 1024;
     static final int BLOCK_BYTES_MAX = 32_600;
     static final int BLOCK_HEADER_BYTES = 9;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
+import io.zookit.disk.RealDisk;
+import io.zookit.spi.ServerClock;
 import io.zookit.spi.Setting;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
@@ -329,5 +331,26 @@ final class MapdbStorageTest {
     private static Storage create(Path data, Path log) {
         return PluginUnderTest.create(
                 new MapdbStorageProvider(), Map.of("preAllocSize", "64", "txnLogSizeLimitInKb", "64"), data, log);
+    }
+
+    @Test
+    void theFlatLayoutIsRecordedInBothDirectoriesAndIgnoresOtherNames(@TempDir Path data, @TempDir Path log)
+            throws Exception {
+        for (String foreign : List.of("log.9", "snapshot.9", "snapshot.-2")) {
+            Files.createFile((foreign.startsWith("log") ? log : data).resolve(foreign));
+        }
+        try (Storage storage = new MapdbStorage(
+                new RealDisk(false), data, log, true, Storages.OPTIONS, ServerClock.system(), 1, Thread::new)) {
+            try (Storage view = storage.readOnlyView().orElseThrow()) {
+                view.open();
+            }
+            assertFalse(Files.exists(data.resolve("value.layout")));
+
+            storage.open();
+            assertTrue(Files.exists(data.resolve("value.layout")) && Files.exists(log.resolve("value.layout")));
+            assertEquals(List.of(), storage.snapshots().zxids());
+            appendAndSync(storage, 1);
+            assertTrue(Files.exists(log.resolve("log.0000000000000001")));
+        }
     }
 }

@@ -9,12 +9,14 @@ import io.zookit.disk.DiskBlocks;
 import io.zookit.disk.DiskCalls;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
+import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.tck.SimulatedDisk;
 import io.zookit.tck.TestClock;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +50,15 @@ final class SegmentGrowthTest {
 
     private Storage open(DiskCalls calls) {
         LogOptions options = new LogOptions(8 << 20, segmentBytesMax, true, 1_000);
-        Storage storage = new MapdbStorage(calls, Storages.DATA, Storages.LOG, options, clock, 42, Thread::new);
+        Storage storage = new MapdbStorage(
+                calls,
+                Storages.DATA.resolve(MapdbStorage.DIRECTORY),
+                Storages.LOG.resolve(MapdbStorage.DIRECTORY),
+                false,
+                options,
+                clock,
+                42,
+                Thread::new);
         storage.open();
         return storage;
     }
@@ -492,6 +503,41 @@ final class SegmentGrowthTest {
             assertEquals(expected, segments(storage));
             assertRecords(6, storage);
             assertFalse(disk.files().contains(spare));
+        }
+    }
+
+    @Test
+    void aRestartDirectlyAfterASnapshotStillEndsTheSegment() {
+        try (Storage storage = open()) {
+            appendAndSync(storage, 2, 100);
+            try (SnapshotWriter writer = storage.snapshots().write(2)) {
+                writer.end(null);
+            }
+        }
+        try (Storage storage = open()) {
+            appendAndSync(storage, 1, 100);
+            assertEquals(2, storage.log().filesNeededAfter(1));
+            assertEquals(1, storage.log().filesNeededAfter(2));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theStartOfALargeSegmentIsValidatedByItsReaders(@TempDir Path root) throws IOException {
+        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), root, root)) {
+            storage.open();
+            appendAndSync(storage, 17, LogRecovery.SCANNED_BYTES / 8);
+        }
+        Path segment = root.resolve(MapdbStorage.DIRECTORY).resolve(FileNames.of(FileNames.LOG, 1));
+        try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+            file.seek(1_000);
+            file.write(1);
+        }
+        try (Storage storage = PluginUnderTest.create(new MapdbStorageProvider(), Map.of(), root, root)) {
+            storage.open();
+            assertEquals(17, storage.log().lastZxid());
+            assertThrows(CorruptStorageException.class, () -> assertRecords(17, storage));
+            assertEquals(17, storage.log().unbrokenFrom());
         }
     }
 }

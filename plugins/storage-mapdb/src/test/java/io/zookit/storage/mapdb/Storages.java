@@ -23,7 +23,15 @@ final class Storages {
     }
 
     static MapdbStorage with(DiskCalls disk, LogOptions options) {
-        return new MapdbStorage(disk, DATA, LOG, options, ServerClock.system(), 42, Thread::new);
+        return new MapdbStorage(
+                disk,
+                DATA.resolve(MapdbStorage.DIRECTORY),
+                LOG.resolve(MapdbStorage.DIRECTORY),
+                false,
+                options,
+                ServerClock.system(),
+                42,
+                Thread::new);
     }
 
     static MapdbStorage openOn(DiskCalls disk) {
@@ -40,6 +48,7 @@ final class Storages {
                 disk,
                 directory,
                 directory,
+                true,
                 new LogOptions(segmentBytes, segmentBytes, true, 10_000),
                 ServerClock.system(),
                 1,

@@ -1,5 +1,6 @@
 package io.zookit.storage.mapdb;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -131,10 +132,10 @@ final class TableSnapshotTest extends SnapshotStoreContract {
         List<ByteBuffer> blocks = Collections.nCopies(9, ByteBuffer.allocate(1 << 19));
         int before = disk.forces();
         write(store, blocks);
-        assertEquals(before + 1, disk.forces(), "only the final force");
+        assertEquals(before + 2, disk.forces(), "only the table and its closing bytes");
         loggedZxid = 5;
         write(store, blocks);
-        assertEquals(before + 6, disk.forces(), "four more for the megabytes, and the final one");
+        assertEquals(before + 8, disk.forces(), "four more for the megabytes");
     }
 
     @Test
@@ -201,5 +202,28 @@ final class TableSnapshotTest extends SnapshotStoreContract {
         }
         assertEquals(data, stream.flip().position(Integer.BYTES));
         assertEquals(20L * SnapshotLayout.PAGE_BYTES, Files.size(file), "the values must fill the pages");
+    }
+
+    /** Searches for the largest znode with which the snapshot fits into one page. */
+    @Test
+    void aSnapshotEndsWithZooKeepersClosingBytesHoweverFullItsLastPageIs() {
+        PersistedStat stat = new PersistedStat(1, 2, 3, 4, 5, 6, 7, 8, 9);
+        int fits = 0;
+        int overflows = 300_000;
+        while (overflows - fits > 1) {
+            int length = (fits + overflows) / 2;
+            try (SnapshotWriter writer = store.write(5)) {
+                for (int i = 0; i < 7; i++) {
+                    writer.node("/" + i, ByteBuffer.allocate(32_400), Acl.OPEN_UNSAFE, stat);
+                }
+                writer.node("/", ByteBuffer.allocate(length), Acl.OPEN_UNSAFE, stat);
+                writer.end(-1L);
+            }
+            read(false);
+            byte[] file = disk.content(Storages.snapshotFile(5));
+            assertArrayEquals(new byte[] {0, 0, 0, 1, '/'}, Arrays.copyOfRange(file, file.length - 5, file.length));
+            fits = file.length == SnapshotLayout.PAGE_BYTES ? length : fits;
+            overflows = file.length == SnapshotLayout.PAGE_BYTES ? overflows : length;
+        }
     }
 }

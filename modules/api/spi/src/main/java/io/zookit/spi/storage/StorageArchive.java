@@ -56,6 +56,14 @@ public interface StorageArchive {
     List<Segment> segments();
 
     /**
+     * Divides a large segment into consecutive parts, which {@link #read} accepts and history queries index separately. When
+     * the segment grows, only the fingerprint of its last part changes. By default, the segment is its only part.
+     */
+    default List<Segment> parts(Segment segment) {
+        return List.of(segment);
+    }
+
+    /**
      * Opens a segment.
      *
      * @return empty if the file has been deleted since it was listed

@@ -11,6 +11,9 @@ import java.util.Arrays;
  * {@link #preallocate} between those calls. {@link #read}, {@link #firstZxid}, {@link #lastZxid} and {@link #purgeBefore} must be thread-safe.
  */
 public interface TransactionLog {
+    /** The number of log files that the usual cleanup jobs for ZooKeeper keep, and that a restart should therefore need at most. */
+    int RESTART_FILES_MAX = 3;
+
     /** Returns the zxid of the oldest record, or 0 if the log is empty. */
     long firstZxid();
 
@@ -19,6 +22,14 @@ public interface TransactionLog {
      * Recovery refuses a snapshot that is older than this zxid, so the result must never be too high. Thread-safe.
      */
     default long precedingZxid() {
+        return 0;
+    }
+
+    /**
+     * Returns the number of files that a restart from the snapshot with a zxid needs, or 0 if it is unknown, as by default. The server
+     * uses it to stay within {@link #RESTART_FILES_MAX}. Thread-safe, and must not wait for I/O.
+     */
+    default int filesNeededAfter(long snapshotZxid) {
         return 0;
     }
 

@@ -39,8 +39,8 @@ public enum StorageKey implements DeclaredKey {
                     + " replay would take too long. The files storage engine does not wait."),
     SNAPSHOT_AFTER_RESTART(
             prefixed("snapshot.afterRestart", SWITCH, true, OWN),
-            "With the files storage engine, takes a snapshot after a restart or a log truncation, as ZooKeeper does. Jobs"
-                    + " that keep only the newest files rely on it."),
+            "Takes a snapshot if a restart would need more than three log files, and with the files storage engine also"
+                    + " after a restart or a log truncation. Jobs that keep only the newest files rely on it."),
     SNAP_SIZE_LIMIT_IN_KB(
             prefixed("snapSizeLimitInKb", range(0, Long.MAX_VALUE / 1024, "KB"), 4_194_304)
                     .orLeast(),
@@ -50,8 +50,7 @@ public enum StorageKey implements DeclaredKey {
             prefixed("txnLogSizeLimitInKb", range(0, Long.MAX_VALUE / 1024, "KB"), 0)
                     .orLeast()
                     .ofPlugin(),
-            "The size above which a new log file is started; 0 or less disables the limit. The limit of mapdb is then"
-                    + " 65536, or preAllocSize if that is larger."),
+            "The size above which a new log file is started; 0 or less disables the limit."),
     COMMIT_LOG_COUNT(
             prefixed("commitLogCount", COUNT, 500)
                     .ignored("up to 500 are kept in memory, and learners receive older ones from the log"),

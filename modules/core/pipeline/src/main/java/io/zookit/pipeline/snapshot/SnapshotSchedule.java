@@ -13,12 +13,18 @@ final class SnapshotSchedule {
     /** The minimum time between two snapshots that are taken only because the tree has shrunk. */
     private static final long SHRINK_PAUSE_MILLIS = 2_000;
 
+    /** The minimum time between two attempts to get rid of old log files. */
+    private static final long RETRY_PAUSE_MILLIS = 10_000;
+
+    private static final long FILE_CHECK_MILLIS = 250;
+
     private static final long NOT_REQUESTED = Long.MAX_VALUE;
 
     enum Reason {
         NONE,
         LOG_GROWTH,
         LOG_REOPENED,
+        LOG_FILES,
         REPLAY_BUDGET,
         REQUEST,
         FREE_SPACE
@@ -31,6 +37,9 @@ final class SnapshotSchedule {
 
         /** Returns whether a purge needs a new snapshot to free the space of the log or, optionally, of deleted data. */
         boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData);
+
+        /** Returns whether a purge should be able to delete so many bytes of log at any time, because the disk can fill suddenly. */
+        boolean isWorthFreeing(long logBytes);
     }
 
     private final ReplicaState state;
@@ -38,6 +47,7 @@ final class SnapshotSchedule {
     private final SnapshotPolicy policy;
     private final Disk disk;
     private final BooleanSupplier usesBlocks;
+    private final BooleanSupplier needsTooManyFiles;
     private final RandomGenerator random;
     private int transactionsWanted;
     private long requestedZxid = NOT_REQUESTED;
@@ -54,19 +64,38 @@ final class SnapshotSchedule {
     /** Whether the log was replayed or truncated, and no snapshot has started since. */
     private boolean wasLogReopened;
 
-    /** @param usesBlocks whether the newest snapshot consists of blocks, which load faster */
+    /** The bytes that were logged before the start of the newest snapshot, and that no purge can delete. */
+    private long pinnedBytes;
+
+    /** The bytes in the log file that was current at that start. */
+    private long lastFileBytes;
+
+    /** Whether that snapshot has asked for a new log file. */
+    private boolean hasRolled;
+
+    /** Whether that snapshot has not been written. */
+    private boolean isIncomplete;
+
+    private long nextFileCheckMillis = Long.MIN_VALUE;
+
+    /**
+     * @param usesBlocks whether the newest snapshot consists of blocks, which load faster
+     * @param needsTooManyFiles whether a restart needs more log files than a cleanup job keeps
+     */
     SnapshotSchedule(
             ReplicaState state,
             LogGrowthCounter logGrowth,
             SnapshotPolicy policy,
             Disk disk,
             BooleanSupplier usesBlocks,
+            BooleanSupplier needsTooManyFiles,
             RandomGenerator random) {
         this.state = state;
         this.logGrowth = logGrowth;
         this.policy = policy;
         this.disk = disk;
         this.usesBlocks = usesBlocks;
+        this.needsTooManyFiles = needsTooManyFiles;
         this.random = random;
         this.transactionsWanted = drawNext();
         this.budget = recoveredBudget();
@@ -83,7 +112,24 @@ final class SnapshotSchedule {
         }
         boolean countsDeletedData = nowMillis - SHRINK_PAUSE_MILLIS >= startedMillis;
         boolean freesSpace = loggedTransactions() > 0 && disk.needsSnapshotToPurge(loggedBytes(), countsDeletedData);
-        return freesSpace ? Reason.FREE_SPACE : Reason.NONE;
+        return freesSpace ? Reason.FREE_SPACE : reasonFromOldFiles(nowMillis);
+    }
+
+    /** Returns why the log files from before the newest snapshot need another one. */
+    private Reason reasonFromOldFiles(long nowMillis) {
+        boolean mustWait = isIncomplete ? nowMillis - RETRY_PAUSE_MILLIS < startedMillis : loggedTransactions() == 0;
+        if (mustWait || nowMillis < nextFileCheckMillis) {
+            return Reason.NONE;
+        }
+        nextFileCheckMillis = nowMillis + FILE_CHECK_MILLIS;
+        if (pinnedBytes > 0
+                && (disk.isWorthFreeing(pinnedBytes)
+                        || disk.needsSnapshotToPurge(pinnedBytes + loggedBytes(), false))) {
+            return Reason.FREE_SPACE;
+        }
+        return policy.boundsLogFiles() && needsTooManyFiles.getAsBoolean() && disk.hasRoomForEarlySnapshot()
+                ? Reason.LOG_FILES
+                : Reason.NONE;
     }
 
     /** Like {@link #reason}, but considers only the log since the start of the newest snapshot. */
@@ -128,8 +174,12 @@ final class SnapshotSchedule {
         return state.tree().lastZxid() >= requestedZxid;
     }
 
-    /** Records that a snapshot of the current state has started. */
-    void started(long nowMillis) {
+    /** Records that a snapshot of the current state has started, and whether it has asked for a new log file. */
+    void started(long nowMillis, boolean rolls) {
+        pinnedBytes += loggedBytes();
+        lastFileBytes = loggedBytes() + (hasRolled ? 0 : lastFileBytes);
+        hasRolled = rolls;
+        isIncomplete = true;
         startedMillis = nowMillis;
         transactionsWanted = drawNext();
         transactionsBefore = logGrowth.transactions();
@@ -140,11 +190,26 @@ final class SnapshotSchedule {
         wasLogReopened = false;
     }
 
+    /**
+     * Records that the newest snapshot has been written. Further calls have no effect.
+     *
+     * @param coversLastFile whether it includes all transactions before the roll
+     */
+    void written(boolean coversLastFile) {
+        if (isIncomplete) {
+            isIncomplete = false;
+            pinnedBytes = hasRolled && coversLastFile ? 0 : lastFileBytes;
+        }
+    }
+
     /** See {@link Snapshots#restart}. */
     void restart(long replayed, long replayedBytes) {
         transactionsBefore = logGrowth.transactions() - replayed;
         bytesBefore = logGrowth.bytes() - replayedBytes;
         changesBefore = 0;
+        pinnedBytes = 0;
+        lastFileBytes = 0;
+        isIncomplete = false;
         wasLogReopened = replayed > 0;
         budget = recoveredBudget();
     }

@@ -22,6 +22,9 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
     /** The interval at which the purger learns how much free space the server needs. */
     private static final long SPACE_CHECK_MILLIS = 250;
 
+    /** Less log than this, or than the size of the data, does not justify a snapshot while the disk has room. */
+    private static final long PINNED_BYTES_MIN = 64L << 20;
+
     private final ReplicaState state;
     private final DiskSpaceMonitor diskSpace;
     private final Storage storage;
@@ -93,6 +96,16 @@ final class SnapshotSpace implements SnapshotSchedule.Disk {
         }
         return SnapshotPolicy.isDueToFreeSpace(deleted, dataBytes, diskSpace.snapshotBytesBeforeFloor())
                 || isLogVolumeFilling(loggedBytes);
+    }
+
+    @Override
+    public boolean isWorthFreeing(long logBytes) {
+        return purges && logBytes >= Math.max(PINNED_BYTES_MIN, state.snapshotBytes());
+    }
+
+    /** Returns whether the purge after the next snapshot must be able to delete the current log file. */
+    boolean mustFreeLog(long loggedBytes) {
+        return reclaiming || (purges && isRunningOut(loggedBytes));
     }
 
     boolean isRunningOut(long loggedBytes) {

@@ -16,6 +16,7 @@ import io.zookit.pipeline.thread.Workers;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.TransactionLog;
 import io.zookit.tree.DataTree;
 import io.zookit.wire.MemberQuery;
 import java.util.ArrayList;
@@ -43,6 +44,9 @@ public final class Snapshots implements AutoCloseable {
     /** The limit on the heap that a snapshot may retain, until {@link #retainedBytesMax} sets another. */
     private static final long RETAINED_BYTES_DEFAULT = 64 << 20;
 
+    /** A snapshot must also start if the log is stalled, or its end is never committed. */
+    private static final long ROLL_WAIT_MILLIS_MAX = 500;
+
     private final ServerContext server;
     private final ReplicaState state;
     private final ServerClock clock;
@@ -51,6 +55,7 @@ public final class Snapshots implements AutoCloseable {
     private final SnapshotStatistics statistics;
     private final Workers workers;
     private final boolean includesDigest;
+    private final boolean boundsLogFiles;
     private final Purger purger;
     private final SnapshotSpace space;
     private final SnapshotSchedule schedule;
@@ -78,8 +83,16 @@ public final class Snapshots implements AutoCloseable {
     /** A learner's request to read the snapshot from memory if none can be stored. */
     private @Nullable StreamRequest streamRequest;
 
-    private boolean suspended;
+    /** The snapshot that is due, and waits until it covers the log file that it has ended. */
+    private @Nullable DueSnapshot due;
+
+    /** Whether a learner waits for the next snapshot. */
+    private boolean isAwaitedByLearner;
+
+    private volatile boolean suspended;
     private long retainedBytesMax = RETAINED_BYTES_DEFAULT;
+
+    private record DueSnapshot(Reason reason, boolean rolls, long deadlineMillis) {}
 
     private record StreamRequest(long atLeastZxid, Consumer<StreamedSnapshot> receiver) {}
 
@@ -87,6 +100,7 @@ public final class Snapshots implements AutoCloseable {
      * The calls from the snapshots to the rest of the server.
      *
      * @param rollLog requests a new log file
+     * @param zxidBeforeRoll supplies the last zxid before that file, or 0 if it is unknown
      * @param releaseLog ends the current log file at once, on any thread, if the snapshot with a zxid covers it
      * @param syncedZxid supplies the zxid of the last log sync, on any thread
      * @param scheduleCycle schedules a cycle of the state thread
@@ -94,6 +108,7 @@ public final class Snapshots implements AutoCloseable {
      */
     public record Hooks(
             Runnable rollLog,
+            LongSupplier zxidBeforeRoll,
             LongPredicate releaseLog,
             LongSupplier syncedZxid,
             Runnable scheduleCycle,
@@ -118,10 +133,12 @@ public final class Snapshots implements AutoCloseable {
         this.statistics = statistics;
         this.workers = workers;
         this.includesDigest = options.digest();
+        this.boundsLogFiles = options.policy().boundsLogFiles();
         this.purger = new Purger(storage, options.retention(), clock, statistics, hooks.releaseLog());
         this.space = new SnapshotSpace(
                 state, diskSpace, storage, purger, options.retention().purges());
-        this.schedule = new SnapshotSchedule(state, logGrowth, options.policy(), space, this::usesBlocks, random);
+        this.schedule = new SnapshotSchedule(
+                state, logGrowth, options.policy(), space, this::usesBlocks, this::needsTooManyFiles, random);
         this.recoveredZxid = state.tree().lastZxid();
     }
 
@@ -132,6 +149,17 @@ public final class Snapshots implements AutoCloseable {
     private boolean usesBlocks() {
         SnapshotWriteJob latest = writeJob;
         return latest == null ? recoveredBlocks : latest.writesBlocks();
+    }
+
+    /** The recovered state may be uncommitted, if a member has been started as a standalone server, so it gets no snapshot for this reason. */
+    private boolean needsTooManyFiles() {
+        return !suspended
+                && state.tree().lastZxid() != recoveredZxid
+                && neededFiles() > TransactionLog.RESTART_FILES_MAX;
+    }
+
+    private int neededFiles() {
+        return storage.log().filesNeededAfter(statistics.newest().zxid());
     }
 
     /** Records whether recovery has loaded the state from blocks. */
@@ -168,13 +196,49 @@ public final class Snapshots implements AutoCloseable {
     }
 
     private void beginIfDue(long nowMillis) {
-        Reason reason = schedule.reason(nowMillis);
-        if (reason != Reason.NONE && space.hasRoom()) {
-            begin(reason, nowMillis);
-        } else if (streamRequest != null
+        if (due == null && writeJob != null && writeJob.isWritten()) {
+            schedule.written(
+                    statistics.newest().zxid() >= hooks.zxidBeforeRoll().getAsLong());
+        }
+        Reason reason = due == null ? schedule.reason(nowMillis) : due.reason();
+        if (reason != Reason.NONE && space.hasRoom() && !suspended) {
+            beginAfterRoll(due == null ? roll(reason, nowMillis) : due, nowMillis);
+            return;
+        }
+        due = null;
+        if (streamRequest != null
                 && state.tree().lastZxid() >= streamRequest.atLeastZxid()
                 && (schedule.isRequestDue() || hasWriteFailed())) {
             beginStream(streamRequest.receiver());
+        }
+    }
+
+    /**
+     * Requests a new log file, unless interrupted snapshots have added so many that a cleanup job would delete a needed one. Freeing space
+     * takes precedence over that bound.
+     */
+    private DueSnapshot roll(Reason reason, long nowMillis) {
+        boolean rolls = !boundsLogFiles
+                || reason == Reason.FREE_SPACE
+                || space.mustFreeLog(schedule.loggedBytes())
+                || neededFiles() < TransactionLog.RESTART_FILES_MAX;
+        if (rolls) {
+            hooks.rollLog().run();
+        }
+        return new DueSnapshot(reason, rolls, rolls ? nowMillis + ROLL_WAIT_MILLIS_MAX : nowMillis);
+    }
+
+    /**
+     * Starts the snapshot when it covers the whole old log file, which a purge can then delete. A snapshot for a learner does not wait,
+     * because the end of that file may be committed only after the learner has received it.
+     */
+    private void beginAfterRoll(DueSnapshot next, long nowMillis) {
+        boolean waits = !isAwaitedByLearner
+                && nowMillis < next.deadlineMillis()
+                && state.tree().lastZxid() < hooks.zxidBeforeRoll().getAsLong();
+        due = waits ? next : null;
+        if (!waits) {
+            begin(next, nowMillis);
         }
     }
 
@@ -223,6 +287,7 @@ public final class Snapshots implements AutoCloseable {
     /** Requests a snapshot for a learner. If it cannot be stored, the fallback receives one that is read from memory. */
     public void request(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
         request(atLeastZxid);
+        isAwaitedByLearner = true;
         streamRequest = new StreamRequest(atLeastZxid, fallback);
     }
 
@@ -250,7 +315,7 @@ public final class Snapshots implements AutoCloseable {
 
     /** Returns whether no snapshot is in progress or requested. */
     public boolean isIdle() {
-        return run == null && !schedule.hasRequest() && !isWriting();
+        return run == null && due == null && !schedule.hasRequest() && !isWriting();
     }
 
     /**
@@ -261,6 +326,7 @@ public final class Snapshots implements AutoCloseable {
      */
     public void restart(long replayed, long replayedBytes) {
         schedule.restart(replayed, replayedBytes);
+        due = null;
         recoveredZxid = state.tree().lastZxid();
     }
 
@@ -310,7 +376,7 @@ public final class Snapshots implements AutoCloseable {
         return sessions;
     }
 
-    private void begin(Reason reason, long nowMillis) {
+    private void begin(DueSnapshot next, long nowMillis) {
         long zxid = state.tree().lastZxid();
         BooleanSupplier isLogged =
                 zxid == recoveredZxid ? () -> true : () -> hooks.syncedZxid().getAsLong() >= zxid;
@@ -328,10 +394,10 @@ public final class Snapshots implements AutoCloseable {
         if (!tryStartWriter(started)) {
             return;
         }
-        LOG.debug("Starting a snapshot at zxid {}: {}", Zxid.text(zxid), reason);
+        LOG.debug("Starting a snapshot at zxid {}: {}", Zxid.text(zxid), next.reason());
         boolean awaited = schedule.hasRequest();
-        hooks.rollLog().run();
-        schedule.started(nowMillis);
+        isAwaitedByLearner = false;
+        schedule.started(nowMillis, next.rolls());
         space.requestFulfilled();
         beginRun(started, awaited);
     }
@@ -421,7 +487,8 @@ public final class Snapshots implements AutoCloseable {
                 run != null && nowMillis < throttle.nextSliceMillis() ? throttle.nextSliceMillis() : Long.MAX_VALUE;
         LearnerSnapshot currentStream = stream;
         long stallMillis = currentStream == null ? Long.MAX_VALUE : currentStream.deadlineMillis();
-        return Math.min(Math.min(resume, stallMillis), backpressure.deadlineMillis());
+        long rollMillis = due == null ? Long.MAX_VALUE : due.deadlineMillis();
+        return Math.min(Math.min(resume, stallMillis), Math.min(rollMillis, backpressure.deadlineMillis()));
     }
 
     /**

@@ -12,6 +12,7 @@ import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeOptions;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +36,11 @@ class SnapshotScheduleTest {
         public boolean needsSnapshotToPurge(long loggedBytes, boolean countsDeletedData) {
             return this == FILLING;
         }
+
+        @Override
+        public boolean isWorthFreeing(long logBytes) {
+            return logBytes >= 1_000;
+        }
     }
 
     @ParameterizedTest
@@ -56,7 +62,8 @@ class SnapshotScheduleTest {
             Integer snapCount, int replayed, int logged, Long requestedZxid, Volume volume, Reason expected) {
         SnapshotPolicy policy =
                 snapCount == null ? SnapshotPolicy.byGrowth(100) : SnapshotPolicy.ofZooKeeper(snapCount, true);
-        SnapshotSchedule schedule = new SnapshotSchedule(state, log, policy, volume, () -> false, new Random(1));
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(state, log, policy, volume, () -> false, () -> false, new Random(1));
         schedule.restart(replayed, 0);
         for (int i = 0; i < logged; i++) {
             log.add(100);
@@ -66,7 +73,7 @@ class SnapshotScheduleTest {
         }
         assertEquals(expected, schedule.reason(0));
 
-        schedule.started(0);
+        schedule.started(0, true);
         assertEquals(Reason.NONE, schedule.reason(0));
     }
 
@@ -74,11 +81,50 @@ class SnapshotScheduleTest {
     @CsvSource({"true, LOG_REOPENED", "false, NONE"})
     void aTruncationCountsAsARestart(boolean afterRestart, Reason expected) {
         SnapshotPolicy policy = SnapshotPolicy.ofZooKeeper(100, afterRestart);
-        SnapshotSchedule schedule = new SnapshotSchedule(state, log, policy, Volume.LARGE, () -> false, new Random(1));
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(state, log, policy, Volume.LARGE, () -> false, () -> false, new Random(1));
         log.add(100);
         assertEquals(Reason.NONE, schedule.reason(0));
 
         schedule.logTruncated();
         assertEquals(expected, schedule.reason(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // rolls, covers the old file, bytes in that file, reason
+        "true,  true,  1000, NONE",
+        "true,  false, 1000, FREE_SPACE",
+        "false, true,  1000, FREE_SPACE",
+        "false, true,  999,  NONE"
+    })
+    void aLargeFileThatASnapshotLeavesNeededCausesOneMore(boolean rolls, boolean covers, int bytes, Reason expected) {
+        SnapshotSchedule schedule = scheduleAfter(bytes, rolls);
+        schedule.written(covers);
+        assertEquals(Reason.NONE, schedule.reason(0), "an idle log is covered completely");
+
+        log.add(1);
+        assertEquals(expected, schedule.reason(0));
+        schedule.started(0, true);
+        schedule.written(true);
+        log.add(1);
+        assertEquals(Reason.NONE, schedule.reason(60_000));
+    }
+
+    @Test
+    void theLogBeforeAFailedSnapshotCausesAnotherAfterAPause() {
+        SnapshotSchedule schedule = scheduleAfter(1_000, true);
+
+        assertEquals(Reason.NONE, schedule.reason(9_999));
+        assertEquals(Reason.FREE_SPACE, schedule.reason(10_000));
+    }
+
+    private SnapshotSchedule scheduleAfter(int loggedBytes, boolean rolls) {
+        SnapshotPolicy policy = SnapshotPolicy.byTransactions(100);
+        SnapshotSchedule schedule =
+                new SnapshotSchedule(state, log, policy, Volume.LARGE, () -> false, () -> false, new Random(1));
+        log.add(loggedBytes);
+        schedule.started(0, rolls);
+        return schedule;
     }
 }

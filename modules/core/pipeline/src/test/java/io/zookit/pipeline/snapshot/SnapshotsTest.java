@@ -34,6 +34,7 @@ import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.spi.storage.TransactionLog;
 import io.zookit.tree.ChildListCache;
 import io.zookit.tree.DataTree;
 import io.zookit.tree.TreeListener;
@@ -74,6 +75,8 @@ class SnapshotsTest {
     private long nowNanos;
     private int completedSnapshots;
     private int logRolls;
+    private long zxidBeforeRoll;
+    private int logFilesBeforeRolls = 1;
     private long snapshotZxid;
 
     /** The most transactions that a crash would have had to replay. */
@@ -95,6 +98,59 @@ class SnapshotsTest {
         idle(snapshots, 1_000);
 
         assertEquals(List.of(1, 1), List.of(logRolls, completedSnapshots));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, false, 30", "9999, false, 501", "9999, true, 1"})
+    void aSnapshotWaitsBrieflyForTheEndOfTheOldFileUnlessALearnerNeedsIt(
+            long lastInFile, boolean forLearner, long expectedZxid) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000), 1);
+        zxidBeforeRoll = lastInFile;
+        if (forLearner) {
+            snapshots.request(1, streams::add);
+        } else {
+            snapshots.request(1);
+        }
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 600);
+
+        assertEquals(List.of(1, 1), List.of(logRolls, completedSnapshots));
+        assertEquals(expectedZxid, snapshotZxid);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 5"})
+    void failedSnapshotsAddNoFourthLogFile(boolean bounded, int expectedRolls) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(bounded), 1);
+        storageFails = true;
+        for (int attempt = 0; attempt < 5; attempt++) {
+            snapshots.request(0);
+            runCycles(snapshots, SET, RECORD_BYTES, 1, 10);
+        }
+
+        assertEquals(expectedRolls, logRolls);
+    }
+
+    @Test
+    void aSnapshotToReclaimSpaceAlwaysRolls() {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(true), 1);
+        logFilesBeforeRolls = 3;
+        assertTrue(snapshots.requestIfRoom(0, /* toReclaim= */ true));
+        idle(snapshots, 10);
+
+        assertEquals(List.of(1, 1), List.of(logRolls, completedSnapshots));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0", "4, 1"})
+    void aFourthLogFileCausesASnapshotButNotOfTheRecoveredState(int files, int expected) {
+        Snapshots snapshots = scheduler(SnapshotPolicy.byGrowth(100_000).withBoundedLogFiles(true), 1);
+        logFilesBeforeRolls = files;
+        snapshots.restart(1, RECORD_BYTES);
+        idle(snapshots, 1_000);
+        assertEquals(0, completedSnapshots);
+
+        runCycles(snapshots, SET, RECORD_BYTES, 1, 1_000);
+        assertEquals(List.of(0, expected), List.of(logRolls, completedSnapshots));
     }
 
     @Test
@@ -320,7 +376,12 @@ class SnapshotsTest {
             }
             return new CountingWriter((Long) arguments[0]);
         });
-        Storage storage = stub(Storage.class, arguments -> store);
+        TransactionLog files =
+                stub(TransactionLog.class, arguments -> completedSnapshots == 0 ? logFilesBeforeRolls + logRolls : 1);
+        Storage storage = (Storage) Proxy.newProxyInstance(
+                Storage.class.getClassLoader(),
+                new Class<?>[] {Storage.class},
+                (proxy, method, arguments) -> method.getName().equals("log") ? files : store);
         ReplicaState state = new ReplicaState(tree, new SessionTable<>(), 0, new ChildListCache(0, 0), TxnHistory.NONE);
         ServerContext server = ServerContext.of(state, new ServerRole(), new SteppingClock());
         return new Snapshots(
@@ -328,7 +389,13 @@ class SnapshotsTest {
                 diskSpace,
                 storage,
                 log,
-                new Snapshots.Hooks(() -> logRolls++, zxid -> false, () -> Long.MAX_VALUE, () -> {}, () -> {}),
+                new Snapshots.Hooks(
+                        () -> logRolls++,
+                        () -> zxidBeforeRoll,
+                        zxid -> false,
+                        () -> Long.MAX_VALUE,
+                        () -> {},
+                        () -> {}),
                 new SnapshotStatistics(server, new SnapshotAt(0, -1)),
                 worker,
                 new Random(1),

@@ -48,6 +48,11 @@ record EncodedLog(TransactionLog stored, Coding coding) implements TransactionLo
     }
 
     @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return stored.filesNeededAfter(snapshotZxid);
+    }
+
+    @Override
     public long precedingZxid() {
         return stored.precedingZxid();
     }

@@ -31,6 +31,11 @@ record GuardedLog(TransactionLog given, CallGuard guard) implements TransactionL
     }
 
     @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return guard.call(() -> given.filesNeededAfter(snapshotZxid));
+    }
+
+    @Override
     public long precedingZxid() {
         return guard.call(given::precedingZxid);
     }

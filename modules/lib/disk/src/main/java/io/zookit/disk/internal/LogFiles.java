@@ -67,6 +67,16 @@ public final class LogFiles<F extends LogFiles.Metadata> {
         return all.isEmpty() ? 0 : all.get(0).firstZxid();
     }
 
+    /** Returns the number of files that may hold records after a zxid. The newest file always counts. */
+    public int countNeededAfter(long zxid) {
+        List<F> all = files;
+        int first = Math.max(0, all.size() - 1);
+        while (first > 0 && all.get(first).firstZxid() - 1 > zxid) {
+            first--;
+        }
+        return all.size() - first;
+    }
+
     public synchronized void add(F newest) {
         insert(files.size(), newest);
     }

@@ -139,6 +139,11 @@ public final class ObservedStorage implements Storage, TransactionLog, SnapshotS
     }
 
     @Override
+    public int filesNeededAfter(long snapshotZxid) {
+        return storage.log().filesNeededAfter(snapshotZxid);
+    }
+
+    @Override
     public long precedingZxid() {
         return storage.log().precedingZxid();
     }

@@ -9,6 +9,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Consensus;
 import io.zookit.spi.storage.TransactionLog;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The LOG stage. Appends each Disruptor batch to the transaction log, makes it durable with one sync, and only then
@@ -37,7 +38,11 @@ public final class LogStage implements EventHandler<LogEvent> {
     private final RecordRing records;
     private final AtomicBoolean rollRequested = new AtomicBoolean();
     private Sequence taken = new Sequence();
-    private long appendedZxid;
+
+    /** The end of the current file, or 0 if it is unknown. */
+    private final AtomicLong appendedZxid = new AtomicLong();
+
+    private volatile long rolledZxid;
     private volatile long syncedZxid;
 
     private int batchBytes;
@@ -70,6 +75,13 @@ public final class LogStage implements EventHandler<LogEvent> {
         rollRequested.set(true);
     }
 
+    /**
+     * Returns the last zxid before the requested log file, or 0 if it is unknown. It grows until the current batch ends. Thread-safe.
+     */
+    public long zxidBeforeRoll() {
+        return rollRequested.get() ? appendedZxid.get() : rolledZxid;
+    }
+
     /** Discards all transactions that are not appended yet, because a storage operation has failed. Thread-safe. */
     public void discardTransactions() {
         discards = true;
@@ -97,6 +109,9 @@ public final class LogStage implements EventHandler<LogEvent> {
             sync(sequence);
         }
         if (work != null) {
+            // A task may truncate the log.
+            appendedZxid.set(0);
+            rolledZxid = 0;
             stalls.begins(clock);
             work.run();
             stalls.ends();
@@ -106,7 +121,9 @@ public final class LogStage implements EventHandler<LogEvent> {
     private void append(LogEvent event) {
         if (batchTransactions == 0) {
             stalls.beginsWrite(event.zxid(), clock);
-            if (rollRequested.compareAndSet(true, false)) {
+            if (rollRequested.get()) {
+                rolledZxid = appendedZxid.get();
+                rollRequested.set(false);
                 log.roll();
             }
         }
@@ -117,7 +134,7 @@ public final class LogStage implements EventHandler<LogEvent> {
         } else {
             log.append(event.zxid(), record);
         }
-        appendedZxid = event.zxid();
+        appendedZxid.lazySet(event.zxid());
         batchBytes += event.length();
         batchTransactions++;
     }
@@ -134,7 +151,7 @@ public final class LogStage implements EventHandler<LogEvent> {
         stalls.endsWrite(ended);
         batchTransactions = 0;
         batchBytes = 0;
-        syncedZxid = appendedZxid;
+        syncedZxid = appendedZxid.get();
         taken.set(sequence);
         consensus.logged(syncedZxid);
     }

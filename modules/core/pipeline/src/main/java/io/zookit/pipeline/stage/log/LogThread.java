@@ -55,6 +55,11 @@ public final class LogThread {
         stage.requestRoll();
     }
 
+    /** See {@link LogStage#zxidBeforeRoll}. */
+    public long zxidBeforeRoll() {
+        return stage.zxidBeforeRoll();
+    }
+
     /** See {@link LogStage#discardTransactions}. */
     public void discardTransactions() {
         stage.discardTransactions();

@@ -118,14 +118,29 @@ class LogStageTest {
         event(3, 10, true);
         assertEquals(
                 List.of("append 1", "append 2", "sync", "logged 2", "roll", "append 3", "sync", "logged 3"), calls);
+        assertEquals(2, stage.zxidBeforeRoll());
     }
 
     @Test
     void anIdleLogAddsNothingToTheOldFile() {
         event(1, 10, true);
         stage.requestRoll();
+        assertEquals(1, stage.zxidBeforeRoll());
         event(2, 10, false);
         assertEquals(List.of("append 1", "sync", "logged 1", "roll", "append 2"), calls);
+    }
+
+    @Test
+    void theEndOfTheOldFileIsUnknownAfterATask() {
+        event(1, 10, true);
+        stage.requestRoll();
+        event(2, 10, true);
+        LogEvent truncation = new LogEvent();
+        truncation.set(() -> {});
+        stage.onEvent(truncation, 3, true);
+        assertEquals(0, stage.zxidBeforeRoll());
+        stage.requestRoll();
+        assertEquals(0, stage.zxidBeforeRoll());
     }
 
     private final class RecordingLog implements TransactionLog {
