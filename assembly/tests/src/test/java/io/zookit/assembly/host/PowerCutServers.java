@@ -29,7 +29,7 @@ final class PowerCutServers implements AutoCloseable {
             initLimit=30
             syncLimit=30
             preAllocSize=16
-            storage.mapdb.txnLogSizeLimitInKb=16
+            txnLogSizeLimitInKb=16
             snapCount=12
             history.retentionHours=0
             limits.freeSpaceFloorBytes=0
@@ -102,7 +102,7 @@ final class PowerCutServers implements AutoCloseable {
         String directories = ":" + dataDir(RECORDED) + "," + dataLogDir(RECORDED);
         String target = scenario.storage().equals("files") ? "mapdb" : "files";
         Map<String, String> environment =
-                Map.of("JVMFLAGS", "-Dzookeeper.preAllocSize=16 -Dzookeeper.storage.mapdb.txnLogSizeLimitInKb=16");
+                Map.of("JVMFLAGS", "-Dzookeeper.preAllocSize=16 -Dzookeeper.txnLogSizeLimitInKb=16");
         ToolRun.tool(home, environment, "convert", scenario.storage() + directories, target + directories)
                 .expect(0);
     }

@@ -69,7 +69,7 @@ final class RecordedLog implements AutoCloseable {
         Config config = Config.builder()
                 .set("plugin.storage", storageId)
                 .set("preAllocSize", SEGMENT_KILOBYTES)
-                .set("storage.mapdb.txnLogSizeLimitInKb", SEGMENT_KILOBYTES)
+                .set("txnLogSizeLimitInKb", SEGMENT_KILOBYTES)
                 .set("forceSync", "no")
                 .dataDir(directory)
                 .build();

@@ -25,8 +25,8 @@ public record Setting(String name, @Nullable String defaultValue, String descrip
     }
 
     /**
-     * Declares a setting that is another name for a standard {@code zoo.cfg} key. The server and the contract tests
-     * take its default and its description from that key, and reject a key that the server does not define.
+     * Declares a setting that reads a standard {@code zoo.cfg} key, and has no key of its own. The server and the contract tests
+     * take its default from that key, and reject a key that the server does not define.
      *
      * @param key the standard key, which becomes the only alias
      */
@@ -42,6 +42,11 @@ public record Setting(String name, @Nullable String defaultValue, String descrip
         return description.startsWith(STANDARD) && description.endsWith(".")
                 ? Optional.of(description.substring(STANDARD.length(), description.length() - 1))
                 : Optional.empty();
+    }
+
+    /** Returns whether this setting only reads its standard key, and has no key of the form {@code <kind>.<id>.<name>}. */
+    public boolean isStandard() {
+        return standardKey().filter(key -> aliases.equals(List.of(key))).isPresent();
     }
 
     /** Returns a copy with a default of its own, which takes precedence over that of the standard key. */

@@ -29,7 +29,7 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
 
     private static final String SECURE = "zookeeper.client.secure";
     private static final String CLIENT_KEYS = "zookeeper.ssl.";
-    private static final List<String> SERVER_KEYS = List.of("ssl.", "transport.netty.ssl.");
+    private static final String SERVER_KEYS = "ssl.";
     private static final Endpoint DEFAULT = new Endpoint("localhost", 2181);
 
     /**
@@ -150,9 +150,9 @@ public record ToolTarget(Endpoint server, List<Endpoint> members, Map<String, St
         all.put(SECURE, "true");
         if (!hasTlsSettings(properties)) {
             for (ConfigEntry entry : config.entries()) {
-                SERVER_KEYS.stream()
-                        .filter(entry.key()::startsWith)
-                        .forEach(keys -> all.put(CLIENT_KEYS + entry.key().substring(keys.length()), entry.value()));
+                if (entry.key().startsWith(SERVER_KEYS)) {
+                    all.put(CLIENT_KEYS + entry.key().substring(SERVER_KEYS.length()), entry.value());
+                }
             }
         }
         return all;

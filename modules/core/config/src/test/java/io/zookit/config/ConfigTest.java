@@ -332,8 +332,6 @@ class ConfigTest {
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "true\n")));
         assertEquals(1, errorCount(problems(digest + "false\n")));
         assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nenforce.auth.schemes=digest,sasl\n")));
-        assertEquals(List.of(), Problem.errorsOf(problems(digest + "false\nauth.digest.enabled=true\n")));
-        assertEquals(1, errorCount(problems(digest + "true\nauth.digest.enabled=false\n")));
     }
 
     @Test

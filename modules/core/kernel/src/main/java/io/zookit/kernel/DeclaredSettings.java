@@ -14,11 +14,11 @@ import java.util.Optional;
  *
  * @param kind the kind of plugin
  * @param id the name that selects the plugin in the configuration
- * @param settings all declared settings; each has the key {@code <kind>.<id>.<name>}
+ * @param settings all declared settings; each has the key {@code <kind>.<id>.<name>}, unless it {@linkplain Setting#isStandard is standard}
  */
 public record DeclaredSettings(PluginKind kind, String id, List<Setting> settings) {
     /**
-     * Returns the settings with the defaults and descriptions that they {@linkplain Setting#standard inherit}.
+     * Returns the settings with the defaults that they {@linkplain Setting#standard inherit}. One with a key of its own also inherits the description.
      *
      * @throws IllegalArgumentException if a setting refers to a standard key that does not exist
      */
@@ -44,7 +44,7 @@ public record DeclaredSettings(PluginKind kind, String id, List<Setting> setting
         return new Setting(
                 setting.name(),
                 inheritsDefault ? key.defaultValue() : setting.defaultValue(),
-                key.meaning(),
+                setting.isStandard() ? setting.description() : key.meaning(),
                 setting.aliases());
     }
 }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.zookit.config.KeyCatalogue;
 import io.zookit.spi.Setting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +15,8 @@ class DeclaredSettingsTest {
     }
 
     @Test
-    void standardSettingInheritsDefaultAndDescription() {
-        String description = KeyCatalogue.find("forceSync").orElseThrow().meaning();
-        assertEquals(
-                new Setting("sync", "yes", description, List.of("forceSync")),
-                resolve(Setting.standard("sync", "forceSync")));
+    void standardSettingInheritsItsDefault() {
+        assertEquals("yes", resolve(Setting.standard("sync", "forceSync")).defaultValue());
         assertEquals(
                 "no",
                 resolve(Setting.standard("sync", "forceSync").withDefault("no")).defaultValue());

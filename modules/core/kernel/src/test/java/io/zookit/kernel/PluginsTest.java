@@ -380,6 +380,17 @@ class PluginsTest {
     }
 
     @Test
+    void aStandardSettingHasOnlyItsStandardKey() {
+        FakeStorage other = new FakeStorage("other", Setting.standard("sync", "forceSync"));
+        load(config("plugin.storage", "other", "forceSync", "no"), source(other));
+        assertEquals(Optional.of("no"), other.context.settings().text("sync"));
+        assertEquals(
+                List.of(
+                        "storage.other.sync=***: the plugin storage/other has no such setting. Use the standard key forceSync."),
+                failures(config("plugin.storage", "other", "storage.other.sync", "no"), source(other)));
+    }
+
+    @Test
     void settingErrorNamesTheKeyAndExpectedValue() {
         load(config("storage.mapdb.size", "7"), source());
         assertEquals(

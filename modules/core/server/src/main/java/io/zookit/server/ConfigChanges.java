@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class ConfigChanges {
     /** The keys that the server itself rewrites when the membership changes. */
     private static final Pattern MEMBERSHIP =
-            Pattern.compile("(server|group|weight)\\.[0-9]+|dynamicConfigFile|(consensus\\.zab\\.)?peerType");
+            Pattern.compile("(server|group|weight)\\.[0-9]+|dynamicConfigFile|peerType");
 
     private final Config running;
     private final Config read;

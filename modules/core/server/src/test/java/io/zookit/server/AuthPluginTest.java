@@ -54,7 +54,7 @@ class AuthPluginTest {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
-                .set("storage.mapdb.preAllocSize", "1024")
+                .set("preAllocSize", "1024")
                 .set("plugin.auth", "world,ip,digest,sasl,broken,token")
                 .build();
         server = ZookitServer.start(

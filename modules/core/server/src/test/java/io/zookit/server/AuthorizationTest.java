@@ -61,7 +61,7 @@ class AuthorizationTest {
                 "clientPort=0",
                 "clientPortAddress=127.0.0.1",
                 "4lw.commands.whitelist=*",
-                "storage.mapdb.preAllocSize=1024",
+                "preAllocSize=1024",
                 "plugin.auth=world,ip,digest,super,name",
                 "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU="));
         all.addAll(List.of(lines));

@@ -40,20 +40,8 @@ class ExposureSummaryTest {
     }
 
     @Test
-    void aSettingOfTheSelectedTransportOverridesItsStandardKey() throws Exception {
-        String optional = "secureClientPort=2281\ntransport.netty.ssl.clientAuth=want\n";
-        assertEquals(OPEN + "clients need not authenticate" + PAGE, open("0.0.0.0", optional));
-        assertEquals(CLOSED, open("0.0.0.0", optional + "plugin.transport=other\n"));
-        assertEquals(
-                CLOSED,
-                open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=none\ntransport.netty.ssl.clientAuth=need\n"));
-    }
-
-    @Test
-    void anEmptyPluginSettingRestoresTheDefault() throws Exception {
-        assertEquals(
-                CLOSED,
-                open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=none\ntransport.netty.ssl.clientAuth=\n"));
+    void anEmptyValueRestoresTheDefault() throws Exception {
+        assertEquals(CLOSED, open("0.0.0.0", "secureClientPort=2281\nssl.clientAuth=\n"));
     }
 
     @Test
@@ -65,15 +53,5 @@ class ExposureSummaryTest {
         assertEquals(CLOSED, open("0.0.0.0", clients + "sslQuorum=true\n"));
         assertEquals(strangers, open("0.0.0.0", clients + "sslQuorum=true\nssl.quorum.clientAuth=want\n"));
         assertEquals(CLOSED, open("0.0.0.0", clients + "quorum.auth.serverRequireSasl=true\n"));
-    }
-
-    @Test
-    void aSettingOfTheConsensusPluginOverridesItsStandardKey() throws Exception {
-        String tls = "secureClientPort=2281\nsslQuorum=true\n" + MEMBERS;
-        String strangers = OPEN + "servers that are not members can join the ensemble" + PAGE;
-        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.sslQuorum=false\n"));
-        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.portUnification=true\n"));
-        assertEquals(strangers, open("0.0.0.0", tls + "consensus.zab.ssl.clientAuth=want\n"));
-        assertEquals(CLOSED, open("0.0.0.0", tls + "portUnification=true\nconsensus.zab.saslServer=true\n"));
     }
 }

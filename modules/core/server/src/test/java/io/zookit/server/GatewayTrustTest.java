@@ -45,7 +45,7 @@ class GatewayTrustTest {
                         "clientPortAddress=127.0.0.1",
                         "4lw.commands.whitelist=*",
                         "plugin.auth=world,ip,sasl",
-                        "storage.mapdb.preAllocSize=1024",
+                        "preAllocSize=1024",
                         lines));
     }
 

@@ -49,7 +49,7 @@ class PluginReportsTest {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
-                .set("storage.mapdb.preAllocSize", "1024")
+                .set("preAllocSize", "1024")
                 .set("4lw.commands.whitelist", "mntr")
                 .set("plugin.auth", "world,my-login")
                 .set("plugin.metrics", "probe")

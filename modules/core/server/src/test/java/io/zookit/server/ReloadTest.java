@@ -56,7 +56,7 @@ class ReloadTest {
                 "clientPort=0",
                 "clientPortAddress=127.0.0.1",
                 "4lw.commands.whitelist=*",
-                "storage.mapdb.preAllocSize=1024"));
+                "preAllocSize=1024"));
         all.addAll(List.of(lines));
         return Files.write(directory.resolve("zoo.cfg"), all);
     }

@@ -19,14 +19,13 @@ class SharedKeysTest {
     void aDisabledDigestSchemeIsOmitted() {
         List<String> schemes = List.of("digest", "world");
         assertEquals(schemes, SharedKeys.enabledSchemes(Config.builder().build(), schemes));
-        for (String key : List.of("auth.digest.enabled", "DigestAuthenticationProvider.enabled")) {
-            assertEquals(
-                    schemes,
-                    SharedKeys.enabledSchemes(Config.builder().set(key, true).build(), schemes));
-            assertEquals(
-                    List.of("world"),
-                    SharedKeys.enabledSchemes(Config.builder().set(key, false).build(), schemes));
-        }
+        String key = "DigestAuthenticationProvider.enabled";
+        assertEquals(
+                schemes,
+                SharedKeys.enabledSchemes(Config.builder().set(key, true).build(), schemes));
+        assertEquals(
+                List.of("world"),
+                SharedKeys.enabledSchemes(Config.builder().set(key, false).build(), schemes));
     }
 
     @Test

@@ -72,7 +72,7 @@ class SlowLoginTest {
         Config config = Config.builder()
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
-                .set("storage.mapdb.preAllocSize", "1024")
+                .set("preAllocSize", "1024")
                 .set("plugin.auth", "world,slow")
                 .set("auth.timeoutMillis", "60000")
                 .set("enforce.auth.enabled", Boolean.toString(enforced))

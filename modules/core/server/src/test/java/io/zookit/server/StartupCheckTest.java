@@ -27,7 +27,7 @@ class StartupCheckTest {
         Config.Builder config = Config.builder()
                 .dataDir(directory.resolve("data"))
                 .set("clientPortAddress", "127.0.0.1")
-                .set("storage.mapdb.preAllocSize", "1024");
+                .set("preAllocSize", "1024");
         for (String line : lines.split(" ", -1)) {
             String[] parts = line.split("=", 2);
             config.set(parts[0], parts[1].replace("HERE", directory.toString()));

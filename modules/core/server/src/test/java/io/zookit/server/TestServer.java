@@ -26,7 +26,7 @@ final class TestServer implements AutoCloseable {
                 .dataDir(directory)
                 .set("clientPortAddress", "127.0.0.1")
                 .set("4lw.commands.whitelist", "*")
-                .set("storage.mapdb.preAllocSize", "1024");
+                .set("preAllocSize", "1024");
         for (int i = 0; i < keysAndValues.length; i += 2) {
             config.set(keysAndValues[i], keysAndValues[i + 1]);
         }

@@ -23,6 +23,7 @@ import javax.net.ssl.SSLException;
  * @param want the setting that makes the server request a client certificate
  */
 public record TlsSettings(String prefix, Setting need, Setting want) {
+    private static final String QUORUM = "ssl.quorum.";
     private static final String CLIENT_AUTH = "ssl.clientAuth";
 
     /** As in ZooKeeper, an HTTP port has only one trust store. */
@@ -39,15 +40,21 @@ public record TlsSettings(String prefix, Setting need, Setting want) {
         Stream<Setting> common = ServerTls.settings(prefix).stream()
                 .filter(setting ->
                         !setting.name().equals(CLIENT_AUTH) && !setting.name().startsWith(SEPARATE_STORE))
-                .map(setting ->
-                        ALIASED.stream().anyMatch(setting.name()::startsWith) ? setting : withoutAlias(setting.name()));
+                .map(this::ofPort);
         return Stream.concat(Stream.of(need, want), common).toList();
     }
 
-    /** Declares a setting that takes only its default and description from the client port's key of the same name. */
-    private static Setting withoutAlias(String name) {
-        Setting clientPort = Setting.standard(name, name);
-        return new Setting(name, clientPort.defaultValue(), clientPort.description());
+    /**
+     * Gives a setting a key of its own unless ZooKeeper has one for this port alone. Otherwise the admin port could not
+     * trust a CA without admitting its certificates to the ensemble.
+     */
+    private Setting ofPort(Setting setting) {
+        boolean aliased = ALIASED.stream().anyMatch(setting.name()::startsWith);
+        if (aliased && !prefix.equals(QUORUM)) {
+            return setting;
+        }
+        String description = Setting.standard(setting.name(), setting.name()).description();
+        return new Setting(setting.name(), null, description, aliased ? setting.aliases() : List.of());
     }
 
     /**

@@ -9,7 +9,7 @@ public final class PropertiesText {
 
     /** Returns whether a key of {@code zoo.cfg} defines the membership or this server's role in it. */
     public static boolean isMembershipKey(String key) {
-        return key.matches("(server|group|weight)\\.[0-9]+|dynamicConfigFile|(consensus\\.zab\\.)?peerType");
+        return key.matches("(server|group|weight)\\.[0-9]+|dynamicConfigFile|peerType");
     }
 
     /**

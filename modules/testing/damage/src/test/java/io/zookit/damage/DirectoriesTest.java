@@ -444,7 +444,7 @@ class DirectoriesTest {
     void onlyAConversionThatCanRunIsRecommended() throws IOException {
         Server server = serverWithData(Layout.MAPDB).set(STORAGE_KEY, "files");
         assertStartupRefused(server, "zkTool.sh convert mapdb:");
-        server.set("storage.mapdb.txnLogSizeLimitInKb", null);
+        server.set("txnLogSizeLimitInKb", null);
         assertStartupRefused(server.without("mapdb"), "The plugin mapdb must be installed");
         assertFalse(server.tool("check-config").output().contains("convert"));
     }

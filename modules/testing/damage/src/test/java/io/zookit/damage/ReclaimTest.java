@@ -137,7 +137,7 @@ class ReclaimTest {
         try (Server server = new Server(directory, layout).on(disk)) {
             server.set("autopurge.purgeInterval", 1)
                     .set("limits.freeSpaceFloorBytes", 4 << 20)
-                    .set("storage.mapdb.txnLogSizeLimitInKb", 65_536)
+                    .set("txnLogSizeLimitInKb", 65_536)
                     .start();
             znodes.write(server, 5);
             try (Client client = server.connect()) {

@@ -319,7 +319,7 @@ class RepairTest {
             List<Server> members = List.of(ensemble.server(1), ensemble.server(2));
             members.forEach(member -> member.set("repair.checkIntervalSeconds", 1)
                     .set("preAllocSize", 4_096)
-                    .set("storage.mapdb.txnLogSizeLimitInKb", 4_096));
+                    .set("txnLogSizeLimitInKb", 4_096));
             ensemble.start(1, 2);
             Server leader = members.get(members.get(0).role() == Role.LEADING ? 0 : 1);
             znodes.write(leader, 50);

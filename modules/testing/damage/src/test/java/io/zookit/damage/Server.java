@@ -49,7 +49,7 @@ final class Server extends LocalServer {
                 .set("plugin.storage", layout.storage)
                 .set("snapshot.afterRestart", false)
                 .set("preAllocSize", 32)
-                .set("storage.mapdb.txnLogSizeLimitInKb", 32)
+                .set("txnLogSizeLimitInKb", 32)
                 .set(
                         "storage.encrypted.keyFile",
                         Files.writeString(

@@ -48,7 +48,7 @@ final class ServerDeclaration {
     synchronized void onDisk() {
         set(STORAGE, "mapdb");
         // Preallocating log segments of the production size would take longer than most tests run.
-        set("storage.mapdb.preAllocSize", 1024);
+        set("preAllocSize", 1024);
     }
 
     synchronized void plugin(PluginProvider<?> provider) {

@@ -17,7 +17,8 @@ final class DisabledDigestScheme implements AuthScheme {
 
     @Override
     public AuthExchange begin(PeerFacts peer) {
-        return credentials -> new AuthStep.Denied("the digest scheme is disabled (auth.digest.enabled)");
+        return credentials ->
+                new AuthStep.Denied("the digest scheme is disabled (DigestAuthenticationProvider.enabled)");
     }
 
     @Override

@@ -60,7 +60,7 @@ class MembershipFilesTest {
     /** A later reconfiguration may give this server another role, which the file would contradict. */
     @Test
     void theRoleOfThisServerMovesOutWithItsLine() throws IOException {
-        Path config = config("peerType=observer\nserver.1=a:1:2\nconsensus.zab.peerType = participant\ninitLimit=5\n");
+        Path config = config("peerType=observer\nserver.1=a:1:2\npeerType = participant\ninitLimit=5\n");
         new MembershipFiles(config).write(TWO, false);
         assertEquals(
                 "initLimit=5\ndynamicConfigFile=" + directory.resolve("zoo.cfg.dynamic.500000007") + "\n",

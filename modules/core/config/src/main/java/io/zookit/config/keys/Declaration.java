@@ -4,7 +4,6 @@ import io.zookit.config.Effect;
 import io.zookit.config.Key;
 import io.zookit.config.Spelling;
 import io.zookit.config.ValueForm;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -12,14 +11,9 @@ import java.util.Set;
  *
  * @param key the part that {@link io.zookit.config.KeyCatalogue} publishes
  * @param properties the properties that the server and the tools evaluate
- * @param overrides the plugin settings that take precedence over the key, strongest first. They are listed only if code
- *     outside the plugin reads the key
  */
-public record Declaration(Key key, Set<KeyProperty> properties, List<String> overrides) {
+public record Declaration(Key key, Set<KeyProperty> properties) {
     static final String FOR_TESTS = "it exists only for ZooKeeper's own tests";
-
-    /** In an override, a placeholder for the id of the selected transport plugin. */
-    static final String SELECTED_TRANSPORT = "<transport>";
 
     /**
      * Declares a key that is valid only in the file. Apache ZooKeeper's parser handles such keys itself, and rejects a
@@ -42,7 +36,7 @@ public record Declaration(Key key, Set<KeyProperty> properties, List<String> ove
     static Declaration of(
             Spelling spelling, String name, ValueForm form, Object defaultValue, KeyProperty... properties) {
         Key key = new Key(name, form, defaultValue.toString(), "", spelling, Effect.SERVER, "");
-        return new Declaration(key, Set.of(properties), List.of());
+        return new Declaration(key, Set.of(properties));
     }
 
     /** Replaces a number below the minimum with the minimum. */
@@ -65,17 +59,13 @@ public record Declaration(Key key, Set<KeyProperty> properties, List<String> ove
         return with(key.form(), key.meaning(), Effect.NONE, because);
     }
 
-    Declaration overriddenBy(String... pluginSettings) {
-        return new Declaration(key, properties, List.of(pluginSettings));
-    }
-
     Declaration describedAs(String meaning) {
         return with(key.form(), meaning, key.effect(), key.reason());
     }
 
     private Declaration with(ValueForm form, String meaning, Effect effect, String reason) {
         Key changed = new Key(key.name(), form, key.defaultValue(), meaning, key.spelling(), effect, reason);
-        return new Declaration(changed, properties, overrides);
+        return new Declaration(changed, properties);
     }
 
     /** Returns whether a name is that of this key, or starts with its prefix if it is a pattern. */

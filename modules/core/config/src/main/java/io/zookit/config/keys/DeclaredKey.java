@@ -6,8 +6,7 @@ import io.zookit.config.ValueText;
 import java.util.Optional;
 
 /**
- * The constant for a key, which reads the key's value from a configuration. {@link #entry}, {@link #text} and
- * {@link #flag} give precedence to the key's {@linkplain Declaration#overrides overrides}, as the plugin does.
+ * The constant for a key, which reads the key's value from a configuration.
  *
  * <p>If {@link Config} has an accessor for the key, use that: it also applies the key's rules, such as a minimum.
  */
@@ -30,13 +29,6 @@ public interface DeclaredKey {
 
     /** Returns the entry that explicitly sets the key. */
     default Optional<ConfigEntry> entry(Config config) {
-        for (String override : declaration().overrides()) {
-            String transport = BasicKey.PLUGIN_TRANSPORT.text(config).orElse("");
-            Optional<ConfigEntry> entry = config.entry(override.replace(Declaration.SELECTED_TRANSPORT, transport));
-            if (entry.isPresent()) {
-                return entry;
-            }
-        }
         return config.entry(key());
     }
 
@@ -46,15 +38,12 @@ public interface DeclaredKey {
 
     /** Returns the value as written, or else the default. Empty if the resulting value is empty. */
     default Optional<String> text(Config config) {
-        return entry(config).flatMap(entry -> config.text(entry.key())).or(() -> config.text(key()));
+        return config.text(key());
     }
 
     /** Returns whether a text key has a value, ignoring case. An empty value means the default. */
     default boolean is(Config config, String value) {
-        return entry(config)
-                .flatMap(entry -> config.text(entry.key()))
-                .orElse(defaultValue())
-                .equalsIgnoreCase(value);
+        return text(config).orElse(defaultValue()).equalsIgnoreCase(value);
     }
 
     /** Returns the value of a boolean key. The default replaces an invalid value. */

@@ -83,7 +83,7 @@ public enum EnsembleKey implements DeclaredKey {
                                     + " either member fails; add a third voter"),
             "The file that breaks the tie in an ensemble of two."),
     QUORUM_LISTEN_ON_ALL_IPS(
-            file("quorumListenOnAllIPs", SWITCH, false).ofPlugin().overriddenBy("consensus.zab.quorumListenOnAllIPs"),
+            file("quorumListenOnAllIPs", SWITCH, false).ofPlugin(),
             "Binds the election and quorum ports to all addresses instead of the host in the server.N entry."),
     MULTI_ADDRESS_ENABLED(
             prefixed("multiAddress.enabled", STRICT_SWITCH, false), "Allows several addresses in a server.N entry."),

@@ -25,12 +25,10 @@ public enum MonitoringKey implements DeclaredKey {
             prefixed("admin.enableServer", words(SwitchWords.OFF_BY_SMALL_FALSE), true),
             "Enables the admin server, which serves the HTTP commands and the console."),
     ADMIN_SERVER_ADDRESS(
-            prefixed("admin.serverAddress", ADDRESS, "127.0.0.1", COMMON)
-                    .ofPlugin()
-                    .overriddenBy("management.admin.host"),
+            prefixed("admin.serverAddress", ADDRESS, "127.0.0.1", COMMON).ofPlugin(),
             "The listen address of the admin server."),
     ADMIN_SERVER_PORT(
-            prefixed("admin.serverPort", PORT, 8080, COMMON).ofPlugin().overriddenBy("management.admin.port"),
+            prefixed("admin.serverPort", PORT, 8080, COMMON).ofPlugin(),
             "The port of the admin server; 0 selects a free port."),
     ADMIN_IDLE_TIMEOUT(
             prefixed("admin.idleTimeout", DURATION, 30_000).ofPlugin(),
@@ -50,9 +48,7 @@ public enum MonitoringKey implements DeclaredKey {
     ADMIN_PORT_UNIFICATION(
             prefixed("admin.portUnification", SWITCH, false).ofPlugin(),
             "Accepts both HTTPS and HTTP on the admin port."),
-    ADMIN_FORCE_HTTPS(
-            prefixed("admin.forceHttps", SWITCH, false).ofPlugin().overriddenBy("management.admin.forceHttps"),
-            "Accepts only HTTPS on the admin port."),
+    ADMIN_FORCE_HTTPS(prefixed("admin.forceHttps", SWITCH, false).ofPlugin(), "Accepts only HTTPS on the admin port."),
     ADMIN_NEED_CLIENT_AUTH(
             prefixed("admin.needClientAuth", SWITCH, false).ofPlugin(),
             "Requires a client certificate for HTTPS on the admin port."),
@@ -68,14 +64,14 @@ public enum MonitoringKey implements DeclaredKey {
             "The metrics provider. org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider enables the"
                     + " Prometheus endpoint."),
     METRICS_PROVIDER_HTTP_HOST(
-            file("metricsProvider.httpHost", ADDRESS, "0.0.0.0").ofPlugin().overriddenBy("metrics.prometheus.host"),
+            file("metricsProvider.httpHost", ADDRESS, "0.0.0.0").ofPlugin(),
             "The listen address of the Prometheus endpoint."),
     METRICS_PROVIDER_HTTP_PORT(
-            file("metricsProvider.httpPort", PORT, "").ofPlugin().overriddenBy("metrics.prometheus.port"),
+            file("metricsProvider.httpPort", PORT, "").ofPlugin(),
             "The HTTP port of the Prometheus endpoint; 0 selects a free port. The default is 7000, or none if"
-                    + " httpsPort is set. metrics.prometheus.port=-1 also disables it."),
+                    + " httpsPort is set."),
     METRICS_PROVIDER_HTTPS_PORT(
-            file("metricsProvider.httpsPort", PORT, "").ofPlugin().overriddenBy("metrics.prometheus.securePort"),
+            file("metricsProvider.httpsPort", PORT, "").ofPlugin(),
             "The HTTPS port of the Prometheus endpoint. If it equals the HTTP port, that port accepts both protocols."),
     METRICS_PROVIDER_SSL_NEED_CLIENT_AUTH(
             file("metricsProvider.ssl.need.client.auth", SWITCH, true).ofPlugin(),

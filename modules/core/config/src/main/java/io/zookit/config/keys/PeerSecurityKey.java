@@ -8,11 +8,9 @@ import static io.zookit.config.keys.Forms.TEXT;
 /** The keys for TLS and SASL between the servers of an ensemble. */
 @SuppressWarnings("ImmutableEnumChecker") // Declaration is immutable.
 public enum PeerSecurityKey implements DeclaredKey {
-    SSL_QUORUM(
-            file("sslQuorum", SWITCH, false).ofPlugin().overriddenBy("consensus.zab.sslQuorum"),
-            "Uses TLS on the election and quorum ports."),
+    SSL_QUORUM(file("sslQuorum", SWITCH, false).ofPlugin(), "Uses TLS on the election and quorum ports."),
     PORT_UNIFICATION(
-            file("portUnification", SWITCH, false).ofPlugin().overriddenBy("consensus.zab.portUnification"),
+            file("portUnification", SWITCH, false).ofPlugin(),
             "Accepts both TLS and plaintext on the election and quorum ports, for a rolling migration."),
     SSL_QUORUM_RELOAD_CERT_FILES(
             file("sslQuorumReloadCertFiles", SWITCH, true).ofPlugin(),
@@ -30,14 +28,14 @@ public enum PeerSecurityKey implements DeclaredKey {
             prefixed("ssl.quorum.allowReverseDnsLookup", SWITCH, false).ofPlugin(),
             "Also accepts a certificate for a member's IP address or its reverse DNS name."),
     SSL_QUORUM_CLIENT_AUTH(
-            prefixed("ssl.quorum.clientAuth", TEXT, "need").ofPlugin().overriddenBy("consensus.zab.ssl.clientAuth"),
+            prefixed("ssl.quorum.clientAuth", TEXT, "need").ofPlugin(),
             "Whether a connecting member must present a certificate: need, want or none."),
     QUORUM_AUTH_ENABLE_SASL(file("quorum.auth.enableSasl", SWITCH, false).ofPlugin(), "Enables SASL between members."),
     QUORUM_AUTH_LEARNER_REQUIRE_SASL(
             file("quorum.auth.learnerRequireSasl", SWITCH, false).ofPlugin(),
             "Authenticates this server on outgoing connections."),
     QUORUM_AUTH_SERVER_REQUIRE_SASL(
-            file("quorum.auth.serverRequireSasl", SWITCH, false).ofPlugin().overriddenBy("consensus.zab.saslServer"),
+            file("quorum.auth.serverRequireSasl", SWITCH, false).ofPlugin(),
             "Refuses incoming connections that do not authenticate."),
     QUORUM_AUTH_LEARNER_SASL_LOGIN_CONTEXT(
             file("quorum.auth.learner.saslLoginContext", TEXT, "QuorumLearner").ofPlugin(),

@@ -31,14 +31,10 @@ public enum SecurityKey implements DeclaredKey {
             "An additional authentication scheme. Apache ZooKeeper's classes select the matching plugin; a custom"
                     + " class stops startup."),
     DIGEST_AUTH_ENABLED(
-            prefixed("DigestAuthenticationProvider.enabled", SWITCH, true)
-                    .ofPlugin()
-                    .overriddenBy("auth.digest.enabled"),
-            "Enables the digest scheme."),
+            prefixed("DigestAuthenticationProvider.enabled", SWITCH, true).ofPlugin(), "Enables the digest scheme."),
     DIGEST_AUTH_ALGORITHM(
             prefixed("DigestAuthenticationProvider.digestAlg", TEXT, "SHA1", SHARED)
-                    .ofPlugin()
-                    .overriddenBy("auth.digest.algorithm"),
+                    .ofPlugin(),
             "The hash algorithm of digest ids, by its Java name, such as SHA-256. Existing ids stop matching if it is"
                     + " changed."),
     DIGEST_AUTH_SUPER_DIGEST(
@@ -151,9 +147,7 @@ public enum SecurityKey implements DeclaredKey {
             "With ssl.clientHostnameVerification, also accepts a certificate for the reverse DNS name of the client's"
                     + " address."),
     SSL_CLIENT_AUTH(
-            prefixed("ssl.clientAuth", TEXT, "need")
-                    .ofPlugin()
-                    .overriddenBy("transport." + Declaration.SELECTED_TRANSPORT + ".ssl.clientAuth"),
+            prefixed("ssl.clientAuth", TEXT, "need").ofPlugin(),
             "Whether clients must present a certificate: need, want or none."),
     SSL_AUTH_PROVIDER(
             prefixed("ssl.authProvider", TEXT, "x509").ofPlugin(),

@@ -15,13 +15,14 @@ import io.zookit.spi.Setting;
 import io.zookit.spi.SettingException;
 import io.zookit.spi.Settings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one plugin, each with its origin. The values are immutable and may be read by any thread. */
@@ -31,13 +32,15 @@ public final class PluginSettings implements Settings {
     private final Map<String, ConfigEntry> values = new LinkedHashMap<>();
     private final Config config;
     private final List<Problem> problems;
-    private final Set<String> declared;
+    /** The first key of each setting, by name. */
+    private final Map<String, String> declared = new HashMap<>();
+
     private final ConfPaths paths;
     private final List<Setting> publicSettings = new ArrayList<>();
 
     /**
      * Resolves each declared setting from the key {@code <kind>.<id>.<name>}, then from its aliases, then from its
-     * default.
+     * default. A standard setting has only its standard key.
      *
      * @param problems receives a warning if two keys give a setting different values, or if a value is clamped
      */
@@ -52,9 +55,8 @@ public final class PluginSettings implements Settings {
         this.paths = paths;
         this.config = config;
         this.problems = problems;
-        Map<String, Setting> byName = new LinkedHashMap<>();
         for (Setting setting : settings) {
-            byName.put(setting.name(), setting);
+            declared.put(setting.name(), keysOf(setting).get(0));
             if (isPublic(setting)) {
                 publicSettings.add(setting);
             }
@@ -67,7 +69,6 @@ public final class PluginSettings implements Settings {
                         new ConfigEntry(keyOf(setting.name()), setting.defaultValue(), new Origin.Default()));
             }
         }
-        this.declared = Set.copyOf(byName.keySet());
         values.replaceAll((name, entry) -> withResolvedPath(entry));
     }
 
@@ -160,10 +161,10 @@ public final class PluginSettings implements Settings {
     }
 
     private List<String> keysOf(Setting setting) {
-        List<String> keys = new ArrayList<>();
-        keys.add(keyOf(setting.name()));
-        keys.addAll(setting.aliases());
-        return keys;
+        return setting.isStandard()
+                ? setting.aliases()
+                : Stream.concat(Stream.of(plugin.key(setting.name())), setting.aliases().stream())
+                        .toList();
     }
 
     /** Returns whether a configuration key sets one of the given settings of this plugin. */
@@ -185,7 +186,7 @@ public final class PluginSettings implements Settings {
     }
 
     private String keyOf(String name) {
-        return plugin.key(name);
+        return declared.getOrDefault(name, plugin.key(name));
     }
 
     /** Returns each setting that has a value. A default is listed under the setting's standard key, if it has one. */
@@ -210,7 +211,7 @@ public final class PluginSettings implements Settings {
 
     @Override
     public Optional<String> text(String name) {
-        if (!declared.contains(name)) {
+        if (!declared.containsKey(name)) {
             throw new IllegalArgumentException("the plugin " + plugin + " does not declare the setting " + name);
         }
         return Optional.ofNullable(values.get(name)).map(this::textOf);

@@ -65,6 +65,7 @@ public final class SettingKeys {
 
     private List<String> namesOf(PluginName plugin) {
         return chosen.getOrDefault(plugin, List.of()).stream()
+                .filter(setting -> !setting.isStandard())
                 .map(Setting::name)
                 .toList();
     }
@@ -74,10 +75,13 @@ public final class SettingKeys {
         if (chosen.containsKey(plugin)) {
             List<String> names = namesOf(plugin);
             if (!names.contains(name)) {
-                Optional<String> nearest = NearestName.of(name, names).map(near -> prefix + plugin.id() + "." + near);
-                String hint = nearest.map(near -> " Did you mean " + near + "?")
+                String hint = chosen.get(plugin).stream()
+                        .filter(setting -> setting.name().equals(name))
+                        .map(standard ->
+                                " Use the standard key " + standard.aliases().get(0) + ".")
+                        .findFirst()
+                        .or(() -> NearestName.of(name, names).map(near -> " Did you mean " + plugin.key(near) + "?"))
                         .orElse(names.isEmpty() ? " It has none." : " It has " + String.join(", ", names) + ".");
-
                 problems.add(Problem.error(entry, "the plugin " + plugin + " has no such setting." + hint));
             }
         } else if (installed.contains(plugin)) {

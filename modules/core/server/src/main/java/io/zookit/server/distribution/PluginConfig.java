@@ -36,7 +36,7 @@ public record PluginConfig(Path source, Map<String, String> entries) {
 
     /** These configure the ports, the certificates and the superuser of one installation. */
     private static final Pattern LOCAL_KEYS = Pattern.compile(
-            "(config|transport\\.netty|consensus\\.zab|auth\\.super|(management|metrics)\\.(admin|console|prometheus))\\.(?!enabled$).*");
+            "(config|transport\\.netty|consensus\\.zab|(management|metrics)\\.(admin|console|prometheus))\\.(?!enabled$).*");
 
     /** Returns the file that the server of a distribution uses by default. */
     public static Path sourceIn(Path home) {

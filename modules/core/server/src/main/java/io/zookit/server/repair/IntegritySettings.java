@@ -4,13 +4,10 @@ import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.ValueText;
-import io.zookit.config.keys.DeclaredKey;
 import io.zookit.config.keys.NetworkKey;
 import io.zookit.config.keys.StorageKey;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
-import io.zookit.storage.StorageSelection;
-import java.util.Optional;
 
 /** Reads the {@link IntegrityOptions} and the required free space from a configuration. */
 public final class IntegritySettings {
@@ -43,17 +40,9 @@ public final class IntegritySettings {
     /** Returns the size to which the standard storages preallocate a log file. */
     static long logFileBytes(Config config) {
         String standard = StorageKey.PRE_ALLOC_SIZE.defaultValue();
-        return ValueText.number(ofStorage(config, StorageKey.PRE_ALLOC_SIZE).orElse(standard))
-                        .orElse(0)
-                << 10;
-    }
-
-    /** Returns a key that the storage plugin's own setting of that name overrides. */
-    private static Optional<String> ofStorage(Config config, DeclaredKey key) {
-        String storage = StorageSelection.name(config);
-        return config.entry("storage." + storage.substring(storage.lastIndexOf('+') + 1) + "." + key.key())
-                .or(() -> key.entry(config))
-                .map(config::meaning);
+        String kilobytes =
+                StorageKey.PRE_ALLOC_SIZE.entry(config).map(config::meaning).orElse(standard);
+        return ValueText.number(kilobytes).orElse(0) << 10;
     }
 
     /**

@@ -138,13 +138,11 @@ final class KeyPage {
 
                 ## Plugin settings
 
-                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected.
-
-                Plugins also use the keys above. Settings that only override such a key for one plugin, like `storage.mapdb.forceSync`, are not listed.
+                A setting has the form `<kind>.<id>.<name>` and applies while its plugin is selected. Plugins also use the keys above.
                 """);
         for (DeclaredSettings plugin : plugins) {
             List<Setting> own = plugin.settings().stream()
-                    .filter(setting -> !overridesStandardKey(setting))
+                    .filter(setting -> !setting.isStandard())
                     .toList();
             if (!own.isEmpty()) {
                 page.append("\n### " + plugin.kind().word() + " " + plugin.id() + "\n");
@@ -168,12 +166,6 @@ final class KeyPage {
                     .append(String.join(", ", without))
                     .append(".\n");
         }
-    }
-
-    private static boolean overridesStandardKey(Setting setting) {
-        return setting.aliases().stream()
-                .flatMap(alias -> KeyCatalogue.find(alias).stream())
-                .anyMatch(key -> key.meaning().equals(setting.description()));
     }
 
     private void addHead(String firstColumn) {

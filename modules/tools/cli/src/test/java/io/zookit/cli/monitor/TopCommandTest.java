@@ -34,10 +34,9 @@ class TopCommandTest {
         assertEquals(
                 "https://[::1]:9091",
                 TopCommand.adminAddress(Config.builder()
-                        .set("admin.serverPort", 9090)
-                        .set("management.admin.port", 9091)
-                        .set("management.admin.host", "::1")
-                        .set("management.admin.forceHttps", true)
+                        .set("admin.serverPort", 9091)
+                        .set("admin.serverAddress", "::1")
+                        .set("admin.forceHttps", true)
                         .build()));
     }
 

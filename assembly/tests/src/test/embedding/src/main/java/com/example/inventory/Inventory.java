@@ -46,7 +46,7 @@ public class Inventory {
         Config config = Config.builder()
                 .dataDir(data)
                 .set("clientPortAddress", "127.0.0.1")
-                .set("storage.mapdb.preAllocSize", 1024)
+                .set("preAllocSize", 1024)
                 .build();
         try (ZookitServer server =
                 ZookitServer.start(config, PluginSource.services(Inventory.class.getClassLoader()))) {
