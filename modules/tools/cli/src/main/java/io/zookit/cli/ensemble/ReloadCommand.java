@@ -1,5 +1,6 @@
 package io.zookit.cli.ensemble;
 
+import io.zookit.cli.common.Console;
 import io.zookit.cli.common.Converters;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
@@ -7,11 +8,10 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.ToolException;
 import io.zookit.cli.ensemble.ReloadOutcome.State;
 import io.zookit.config.ToolTarget;
-import io.zookit.server.LocalReload;
+import io.zookit.server.local.LocalSocket;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.status.EnsembleStatus.Member;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,14 +89,21 @@ public final class ReloadCommand extends EnsembleCommand {
             throw invalid(file + " is a directory. Specify the configuration file, such as " + file.resolve("zoo.cfg"));
         }
         String name = file.toAbsolutePath().normalize().toString();
+        LocalSocket socket;
         try {
-            return ReloadOutcome.of(name, LocalReload.request(file, dryRun, timeout));
-        } catch (ConnectException notSent) {
+            socket = LocalSocket.ofProcess(file);
+            if (!socket.isServed()) {
+                throw new IOException("the current user runs no server with this file");
+            }
+        } catch (IOException notSent) {
             return ReloadOutcome.without(
                     name,
                     State.SKIPPED,
-                    "Cannot reach the server: " + notSent.getMessage()
+                    "Cannot reach the server: " + Console.reason(notSent)
                             + ". Run this command as the server's user, or specify --server.");
+        }
+        try {
+            return ReloadOutcome.of(name, socket.reload(dryRun, timeout));
         } catch (IOException lost) {
             return ReloadOutcome.without(name, State.UNKNOWN, "No report: " + lost.getMessage() + ".");
         }
