@@ -7,7 +7,6 @@ import io.zookit.node.GatewayTrust;
 import io.zookit.node.RelayParts;
 import io.zookit.node.Relays;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
@@ -88,8 +87,17 @@ final class ServerRelays implements Relays {
     }
 
     @Override
-    public List<TimedTask> timers() {
-        return List.of(heartbeats, heartbeats.connecting, tickets);
+    public void run(long nowMillis) {
+        heartbeats.run(nowMillis);
+        heartbeats.connecting.run(nowMillis);
+        tickets.run(nowMillis);
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        long next =
+                Math.min(heartbeats.nextDeadlineMillis(nowMillis), heartbeats.connecting.nextDeadlineMillis(nowMillis));
+        return Math.min(next, tickets.nextDeadlineMillis(nowMillis));
     }
 
     @Override

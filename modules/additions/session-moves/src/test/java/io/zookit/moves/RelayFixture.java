@@ -172,7 +172,7 @@ final class RelayFixture {
     /** Runs the timers as if time had passed, after a relay has read its output. */
     void runTimers(long laterMillis, Relay relay) {
         relay.transport().take(relay.transport().pendingBytes());
-        relays.timers().forEach(timer -> timer.run(core.server.clock().monotonicMillis() + laterMillis));
+        relays.run(core.server.clock().monotonicMillis() + laterMillis);
     }
 
     boolean owns(ClientConnection connection) {
@@ -182,7 +182,7 @@ final class RelayFixture {
     /** Logs and applies a transaction of the leader at this learner. */
     void commitFromLeader(long sessionId, int cxid, Txn txn) {
         TxnHeader header = core.propose.nextHeader(sessionId, cxid);
-        member.replica().log(header.zxid(), Requests.record(header, txn));
+        member.pipeline.replica().log(header.zxid(), Requests.record(header, txn));
         core.tasks.drain();
         apply.applyUpTo(header.zxid());
     }

@@ -9,6 +9,7 @@ import io.zookit.fixtures.Requests;
 import io.zookit.member.peer.StatusAttributes;
 import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MoveRecords;
+import io.zookit.member.state.SessionMove;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
@@ -31,6 +32,7 @@ import io.zookit.wire.RelayNotice;
 import io.zookit.wire.Xid;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,10 +57,13 @@ class RelayMovesTest {
     void theLeaderRefusesAConditionalMoveBehindAReconnectThatIsOnlyProposed() {
         become(Role.LEADING, /* fencing= */ true);
         int timeout = TIMEOUT_MILLIS;
-        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 1), 0);
-        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 2), 0);
-        fixture.member.owners.move(LEARNER + 1, SESSION, timeout, MoveRecords.token(3, 1));
-        fixture.member.owners.moveIfLatest(LEARNER, SESSION, timeout, MoveRecords.conditionalToken(2, 3), 0);
+        fixture.member.owners.move(
+                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 1), timeout, OptionalLong.of(0)));
+        fixture.member.owners.move(
+                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 2), timeout, OptionalLong.of(0)));
+        fixture.member.owners.move(LEARNER + 1, new SessionMove(SESSION, MoveRecords.token(3, 1), timeout));
+        fixture.member.owners.move(
+                LEARNER, new SessionMove(SESSION, MoveRecords.conditionalToken(2, 3), timeout, OptionalLong.of(0)));
 
         assertEquals(
                 List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
@@ -70,7 +75,9 @@ class RelayMovesTest {
     void theLeaderRefusesAConditionalMoveFromBeforeItsHistory() {
         become(Role.LEADING, /* fencing= */ true);
         fixture.history.unloggedUpTo(5);
-        fixture.member.owners.moveIfLatest(LEARNER, SESSION, TIMEOUT_MILLIS, MoveRecords.conditionalToken(2, 1), 4);
+        fixture.member.owners.move(
+                LEARNER,
+                new SessionMove(SESSION, MoveRecords.conditionalToken(2, 1), TIMEOUT_MILLIS, OptionalLong.of(4)));
 
         assertEquals(
                 MoveRecords.UNVERIFIED, fixture.core.proposals.queue().element().txn());
@@ -200,7 +207,7 @@ class RelayMovesTest {
         fixture.core.replies.flush();
         assertEquals(List.of(), relay.transport().frames());
 
-        ((EnsembleReplica) fixture.member.replica()).responseReceived(LeaseMessages.response(List.of()));
+        ((EnsembleReplica) fixture.member.pipeline.replica()).responseReceived(LeaseMessages.response(List.of()));
         fixture.core.tasks.drain();
         fixture.core.replies.flush();
 

@@ -9,7 +9,7 @@ import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.pipeline.stage.accept.ClientPort;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.LogQueue;
-import io.zookit.pipeline.stage.log.LogThread;
+import io.zookit.pipeline.stage.log.LogStage;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.thread.StateTaskQueue;
 import io.zookit.pipeline.thread.StateThread;
@@ -48,7 +48,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
     private final Member member;
     private final PipelineParts parts;
     private final StateThread stateThread;
-    private final LogThread logThread;
+    private final LogStage logStage;
     private final LogQueue log;
     private final CommitStage commit;
     private final OutstandingProposals proposals;
@@ -76,7 +76,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
             Member member,
             PipelineParts parts,
             StateThread stateThread,
-            LogThread logThread,
+            LogStage logStage,
+            LogQueue log,
             CommitStage commit,
             OutstandingProposals proposals,
             MemoryAccount memory,
@@ -86,8 +87,8 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
         this.member = member;
         this.parts = parts;
         this.stateThread = stateThread;
-        this.logThread = logThread;
-        this.log = logThread.queue();
+        this.logStage = logStage;
+        this.log = log;
         this.commit = commit;
         this.proposals = proposals;
         this.memory = memory;
@@ -207,7 +208,7 @@ final class EnsembleReplicaAdapter implements EnsembleReplica {
 
     @Override
     public void storageFailed() {
-        logThread.discardTransactions();
+        logStage.discardTransactions();
     }
 
     @Override

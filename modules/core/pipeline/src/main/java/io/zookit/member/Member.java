@@ -35,17 +35,13 @@ import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveLog;
 import io.zookit.member.write.LeaderRequestHandler;
 import io.zookit.member.write.LearnerRequestQueue;
-import io.zookit.member.write.MemberWriteRoute;
 import io.zookit.monitoring.ConsensusMetrics;
 import io.zookit.operation.Extensions;
 import io.zookit.operation.MemberControl;
 import io.zookit.operation.Operations;
 import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.Replication;
 import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.cycle.ConsensusIntake;
-import io.zookit.pipeline.memory.monitor.DataBudget;
 import io.zookit.pipeline.session.ConnectResponder;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.ConsensusHooks;
@@ -53,22 +49,19 @@ import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
-import io.zookit.pipeline.stage.decode.LargeWriteGate;
-import io.zookit.pipeline.stage.prepare.WriteRoute;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.consensus.EnsembleConsensus;
-import io.zookit.spi.consensus.Replica;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. */
-public final class Member implements Replication {
+/** Builds the components of an ensemble member on a {@link PipelineCore}, each after those that it calls. {@link MemberPipeline} runs them. */
+public final class Member {
+    public final MemberPipeline pipeline;
     public final MemberRole role;
     public final EnsembleConsensus consensus;
     public final MemberAttributes attributes;
@@ -97,14 +90,14 @@ public final class Member implements Replication {
     final ConsensusMetrics consensusMetrics;
 
     private final PipelineCore core;
-    private final ExtensionSupport extensions;
+    final ExtensionSupport extensions;
     private final MemberSessions sessions;
-    private final ConnectionRetention retention;
-    private final MemberWriteRoute writes;
-    private final LargeWritePermit largeWrites;
+    final ConnectionRetention retention;
+
+    final LargeWritePermit largeWrites;
     private final CommitLatency commitLatency;
-    private final List<TimedTask> timers;
-    private final EnsembleReplicaAdapter replica;
+    final TimedTask divergence;
+    final EnsembleReplicaAdapter replica;
 
     /**
      * Builds the components without starting them.
@@ -179,21 +172,11 @@ public final class Member implements Replication {
                 core.replies,
                 moves);
 
-        writes = new MemberWriteRoute(
-                role,
-                sessions,
-                retention,
-                core.proposer,
-                forwarder,
-                core.responses,
-                core.replies,
-                extensions::isLeaderCapable,
-                secret == null ? () -> false : secret::holdsConnects);
         leader = new LeaderRequestHandler(
                 server,
                 core.proposals,
                 core.propose,
-                core.txnFactory,
+                core.prepare,
                 owners,
                 new Operations(MemberControl.NONE, extensions.extensions()),
                 new LearnerRequestQueue(core.memory, core.violations));
@@ -224,7 +207,7 @@ public final class Member implements Replication {
         if (!repair.state().isTrusted()) {
             roles.dataIncomplete();
         }
-        TimedTask divergence = core.options.digest() && repair.options().isMember()
+        divergence = core.options.digest() && repair.options().isMember()
                 ? new DivergenceMonitor(
                         server,
                         serverId,
@@ -235,19 +218,20 @@ public final class Member implements Replication {
                         roles::dataIncomplete,
                         new ComparisonRequests(server, channel))
                 : nowMillis -> {};
-        timers = List.of(leases, tracker, core.reaper, readOnly, voters, divergence, mailbox, largeWrites);
         consensusMetrics = server.metrics().register(new ConsensusMetrics());
         replica = new EnsembleReplicaAdapter(
                 this,
                 parts,
                 core.stateThread,
                 core.log,
+                core.logQueue,
                 core.commit,
                 core.proposals,
                 core.memory,
                 core.snapshots,
                 core.port,
                 loader.preloader());
+        pipeline = new MemberPipeline(core, this);
     }
 
     /** Returns the role for the context of a member. */
@@ -292,54 +276,12 @@ public final class Member implements Replication {
                 : null;
     }
 
-    @Override
-    public Replica replica() {
-        return replica;
-    }
-
-    /** A learner's request must see every transaction that was committed before it was sent. */
-    @Override
-    public ConsensusIntake intake() {
-        return new ConsensusIntake(core.tasks, core.commit, apply, leader::hasQueued);
-    }
-
-    @Override
-    public WriteRoute writes() {
-        return writes;
-    }
-
-    @Override
     public MemberSessions sessions() {
         return sessions;
     }
 
-    @Override
+    /** Returns the operations that plugins add. */
     public Extensions extensions() {
         return extensions.extensions();
-    }
-
-    @Override
-    public DataBudget dataBudget() {
-        return voters;
-    }
-
-    @Override
-    public LargeWriteGate largeWrites() {
-        return largeWrites.gate();
-    }
-
-    @Override
-    public List<TimedTask> backlog() {
-        return secret == null ? List.of(leader, retention) : List.of(leader, retention, secret);
-    }
-
-    @Override
-    public List<TimedTask> timers() {
-        return timers;
-    }
-
-    @Override
-    public void cycleEnded() {
-        consensus.roundEnded();
     }
 }

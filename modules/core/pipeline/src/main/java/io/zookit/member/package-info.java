@@ -1,4 +1,4 @@
-/** Makes a pipeline the member of an ensemble. {@link io.zookit.member.Member} builds the parts. */
+/** Makes a pipeline the member of an ensemble. Start reading at {@link io.zookit.member.MemberPipeline}. */
 @NullMarked
 package io.zookit.member;
 

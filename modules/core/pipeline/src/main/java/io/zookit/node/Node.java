@@ -13,9 +13,9 @@ import io.zookit.operator.OperatorParts;
 import io.zookit.operator.Operators;
 import io.zookit.persistence.DigestComparison;
 import io.zookit.persistence.Recovery;
-import io.zookit.pipeline.Pipeline;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.Replication;
+import io.zookit.pipeline.RequestPipeline;
 import io.zookit.pipeline.Standalone;
 import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -28,12 +28,10 @@ import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.state.ServerContext;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.pipeline.state.TxnHistory;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.metrics.ServerBusyException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,7 +49,7 @@ public final class Node implements AutoCloseable {
     private final @Nullable Member member;
     private final Relays relays;
     private final Operators operators;
-    private final Pipeline pipeline;
+    private final RequestPipeline pipeline;
     private final StateView view;
     private final String recoveryText;
     private final Summary pauseMillis;
@@ -99,7 +97,7 @@ public final class Node implements AutoCloseable {
             ConsensusHooks hooks = Member.hooks((EnsembleConsensus) parts.consensus(), ensemble);
             core = new PipelineCore(parts, options.pipeline(), server, recovered, access, hooks, diagnostics);
             member = new Member(core, ensemble, loader, recovered, moves.log());
-            replication = member;
+            replication = member.pipeline;
             relays = moves.createRelays(relayParts(core), member, options.gateways());
             controller = new MemberController(serverId, member, server.connections(), core.tasks, this::dismiss);
             view = new StateView(server.state(), core.memory, member::waitingClients, member.roles::sinceMillis);
@@ -108,9 +106,7 @@ public final class Node implements AutoCloseable {
         boolean acceptsRelays = additions.sessionMoves().isPresent();
         operators = new Operators(core, replication, controller, diagnostics, acceptsRelays, operatorParts);
 
-        List<TimedTask> timers = new ArrayList<>(relays.timers());
-        timers.addAll(operators.timers());
-        pipeline = new Pipeline(core, replication, operators.operations(), operators, relays, timers);
+        pipeline = new RequestPipeline(core, replication, operators.operations(), operators, relays);
     }
 
     private static RelayParts relayParts(PipelineCore core) {

@@ -2,8 +2,6 @@ package io.zookit.node;
 
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ProtocolSelector;
-import io.zookit.pipeline.thread.TimedTask;
-import java.util.List;
 
 /** The connections of one server that can move their sessions. Called on the state thread, unless a method states otherwise. */
 public interface Relays extends ProtocolSelector {
@@ -12,11 +10,6 @@ public interface Relays extends ProtocolSelector {
 
     /** Treats a relay as Apache ZooKeeper does, so that it falls back to the ordinary protocol. */
     Relays NONE = new Relays() {};
-
-    /** Returns the tasks that send notices. */
-    default List<TimedTask> timers() {
-        return List.of();
-    }
 
     /** Replaces the trusted gateways, and closes the connections of those that lose their trust. */
     default void reload(GatewayTrust trust) {}

@@ -15,7 +15,6 @@ import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.setup.PipelineParts;
 import io.zookit.pipeline.stage.decode.CommandHandler;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.wire.MemberQuery;
 import java.util.List;
@@ -146,9 +145,18 @@ public final class Operators implements CommandHandler, AutoCloseable {
         return operations;
     }
 
-    /** Returns the tasks that continue responses, and time out queries and jobs. */
-    public List<TimedTask> timers() {
-        return List.of(TimedTask.of(now -> runner.continueResponses(), runner::nextDeadlineMillis), queries, jobs);
+    /** Continues responses, and times out queries and jobs. */
+    @Override
+    public void run(long nowMillis) {
+        runner.continueResponses();
+        queries.run(nowMillis);
+        jobs.run(nowMillis);
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        long next = Math.min(runner.nextDeadlineMillis(nowMillis), queries.nextDeadlineMillis(nowMillis));
+        return Math.min(next, jobs.nextDeadlineMillis(nowMillis));
     }
 
     @Override

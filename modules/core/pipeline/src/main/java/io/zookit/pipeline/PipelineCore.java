@@ -1,5 +1,7 @@
 package io.zookit.pipeline;
 
+import com.lmax.disruptor.RingBuffer;
+import com.lmax.disruptor.YieldingWaitStrategy;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.audit.AuditedWrites;
 import io.zookit.monitoring.fourletter.ServerFacts.SnapshotAt;
@@ -9,13 +11,13 @@ import io.zookit.operation.Extensions;
 import io.zookit.operation.RequestLimits;
 import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.auth.AccessPlugins;
+import io.zookit.pipeline.connection.RequestEvent;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.ConnectRateLimiter;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.limits.TokenBucket;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.monitor.HeapMonitor;
-import io.zookit.pipeline.schedule.RequestRing;
 import io.zookit.pipeline.session.ConnectResponder;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.ConsensusHooks;
@@ -31,14 +33,16 @@ import io.zookit.pipeline.stage.apply.DigestLog;
 import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.log.DiskSpaceMonitor;
+import io.zookit.pipeline.stage.log.LogEvent;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.stage.log.LogQueue;
-import io.zookit.pipeline.stage.log.LogThread;
-import io.zookit.pipeline.stage.prepare.WriteProposer;
+import io.zookit.pipeline.stage.log.LogStage;
+import io.zookit.pipeline.stage.log.LogWaitStrategy;
+import io.zookit.pipeline.stage.log.RecordRing;
+import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.propose.ContainerReaper;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
-import io.zookit.pipeline.stage.propose.TxnFactory;
 import io.zookit.pipeline.stage.reply.ReadExecutor;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.RequestObserver;
@@ -60,7 +64,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Builds the components that are the same on every server, each after those that it calls. A {@link Replication} is built on them, and a
- * {@link Pipeline} then adds the stages that take requests from clients.
+ * {@link RequestPipeline} then adds the stages that take requests from clients.
  *
  * <p>Only the classes that wire a server may use this one. Every other class receives the components that it needs.
  */
@@ -98,11 +102,12 @@ public final class PipelineCore {
     public final AuthenticateStage authenticate;
 
     // To the log.
-    public final LogThread log;
+    public final LogQueue logQueue;
+    public final LogStage log;
     public final OutstandingProposals proposals;
-    public final TxnFactory txnFactory;
+    public final PrepareStage prepare;
     public final ProposeStage propose;
-    public final WriteProposer proposer;
+
     public final ContainerReaper reaper;
     public final CommitStage commit;
     public final DigestLog digests;
@@ -114,7 +119,8 @@ public final class PipelineCore {
     public final ResponseSequencer responses;
     public final AuditedWrites audit;
 
-    final RequestRing ring;
+    final RingBuffer<RequestEvent> requestRing;
+    final RingBuffer<LogEvent> logRing;
     final RequestObserver observer;
     final AtomicInteger openConnections = new AtomicInteger();
 
@@ -146,7 +152,20 @@ public final class PipelineCore {
         diskSpace = new DiskSpaceMonitor(parts.storage(), growth, limits.freeSpace(), state::snapshotBytes);
         connectRate = new ConnectRateLimiter(new TokenBucket(limits.connections(), parts.random()), violations);
 
-        log = new LogThread(server, parts, Math.max(options.logRingSize(), consensus.logSlotsMin()), stateThread::fail);
+        LogWaitStrategy logWait = new LogWaitStrategy();
+        // There is one producer at a time, but not always the same thread, so the ring is for many producers.
+        logRing = RingBuffer.createMultiProducer(
+                LogEvent::new, Math.max(options.logRingSize(), consensus.logSlotsMin()), logWait);
+        // Records that are sent to other servers outlive their append, so each needs its own array.
+        RecordRing records = new RecordRing(server.role().isStandalone() ? RecordRing.BYTES : 0);
+        logQueue = new LogQueue(logRing, logWait, records, parts.workers()::pause);
+        log = new LogStage(
+                parts.storage().log(),
+                parts.consensus(),
+                server.clock(),
+                server.statistics().logStalls(),
+                server.metrics(),
+                records);
         long snapshotZxid = recovered.snapshotZxid();
         // The time of the file may have been renewed.
         SnapshotAt loaded = new SnapshotAt(
@@ -184,24 +203,27 @@ public final class PipelineCore {
 
         int credits = options.logRingSize() - LogQueue.SPARE_SLOTS;
         proposals = new OutstandingProposals(server, memory, credits, growth, recovered.lastZxid());
-        txnFactory = new TxnFactory(
+        propose = new ProposeStage(server, parts.consensus(), proposals, options.digest(), records);
+        prepare = new PrepareStage(
                 state,
+                propose,
                 access.control(),
                 requestLimits,
                 dataLimit,
                 options.extendedTypes(),
                 options.frameBytesMax(),
                 consensus.reconfig());
-        propose = new ProposeStage(server, parts.consensus(), proposals, options.digest(), log.records());
-        proposer = new WriteProposer(txnFactory, propose, proposals, responses);
+
         reaper = new ContainerReaper(server, proposals, propose, options.reaperPolicy());
         commit = new CommitStage(executor::schedule, recovered.lastZxid());
         digests = new DigestLog(options.digest());
 
         port = new ClientPort(parts.transport(), parts.workers());
-        ring = new RequestRing(options.requestRingSize());
+        // The default wait strategy would acquire a monitor for each request.
+        requestRing = RingBuffer.createMultiProducer(
+                RequestEvent::new, options.requestRingSize(), new YieldingWaitStrategy());
         authenticate = new AuthenticateStage(
-                ring.ring(),
+                requestRing,
                 executor,
                 access.schemes(),
                 access.grants(),
@@ -259,11 +281,11 @@ public final class PipelineCore {
         connectRate.rate(limits.connections());
         RequestLimits requestLimits = limits.requests(heap::watchBytesMax, violations);
         reads.limits(requestLimits);
-        txnFactory.limits(requestLimits);
+        prepare.limits(requestLimits);
     }
 
     private void failed(String where, Throwable cause) {
-        log.queue().end();
+        logQueue.end();
         parts.fatal().stop(where, cause);
     }
 }

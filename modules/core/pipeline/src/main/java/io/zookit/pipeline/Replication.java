@@ -1,24 +1,22 @@
 package io.zookit.pipeline;
 
 import io.zookit.operation.Extensions;
-import io.zookit.pipeline.cycle.ConsensusIntake;
 import io.zookit.pipeline.memory.monitor.DataBudget;
 import io.zookit.pipeline.session.SessionRoute;
+import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
 import io.zookit.pipeline.stage.prepare.WriteRoute;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.Replica;
-import java.util.List;
 
-/** The components that depend on where transactions are ordered and committed. {@link Standalone} does both on this server alone. */
-public interface Replication {
-    /** Returns the receiver of the consensus's events. */
+/**
+ * The part of the {@link RequestPipeline} that depends on where transactions are ordered and committed. {@link Standalone} does both on
+ * this server alone, and {@link io.zookit.member.MemberPipeline} in an ensemble.
+ */
+public interface Replication extends WriteRoute {
+    /** Returns the receiver of the consensus's calls. */
     Replica replica();
 
-    /** Returns the first step of a cycle, which applies those events. */
-    ConsensusIntake intake();
-
-    WriteRoute writes();
+    ApplyStage apply();
 
     SessionRoute sessions();
 
@@ -31,14 +29,21 @@ public interface Replication {
         return LargeWriteGate.OPEN;
     }
 
-    /** Returns the tasks that continue earlier requests. They run in each cycle before new requests are taken. */
-    default List<TimedTask> backlog() {
-        return List.of();
+    // ---- the duties of each cycle, in their order
+
+    /** Returns whether this cycle must apply all committed transactions, however long that takes. */
+    default boolean mustApplyAll() {
+        return false;
     }
 
-    /** Returns the tasks that run in each cycle after new requests have been taken. */
-    List<TimedTask> timers();
+    /** Continues earlier requests, before new ones start. */
+    default void continueRequests(long nowMillis) {}
 
-    /** Called on the state thread at the end of each cycle. */
+    /** Runs the periodic tasks and timeouts, after new requests have started. */
+    void runTimers(long nowMillis);
+
+    /** Returns when one of these duties needs the next cycle, or {@link Long#MAX_VALUE} if none does. */
+    long nextDeadlineMillis(long nowMillis);
+
     default void cycleEnded() {}
 }

@@ -2,17 +2,16 @@ package io.zookit.pipeline;
 
 import io.zookit.model.Check;
 import io.zookit.operation.Extensions;
-import io.zookit.pipeline.cycle.ConsensusIntake;
+import io.zookit.operation.Request;
+import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.memory.monitor.DataBudget;
 import io.zookit.pipeline.memory.monitor.OwnDataBudget;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.session.StandaloneSessions;
 import io.zookit.pipeline.stage.apply.ApplyStage;
-import io.zookit.pipeline.stage.prepare.WriteRoute;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.Replica;
 import io.zookit.spi.consensus.Role;
-import java.util.List;
 
 /**
  * Connects the pipeline to a consensus that commits each transaction as soon as it is durable. The transactions of a cycle are staged, and
@@ -21,7 +20,7 @@ import java.util.List;
 public final class Standalone implements Replication, Replica {
     private final PipelineCore core;
     private final StandaloneSessions sessions;
-    private final ConsensusIntake intake;
+    private final ApplyStage apply;
     private final Extensions extensions;
     private final DataBudget dataBudget;
 
@@ -36,8 +35,8 @@ public final class Standalone implements Replication, Replica {
                 core.proposals,
                 core.propose,
                 core.replies);
-        ApplyStage apply = core.newApplyStage((write, wallMillis) -> sessions.applied(write));
-        intake = new ConsensusIntake(core.tasks, core.commit, apply, () -> false);
+        apply = core.newApplyStage((write, wallMillis) -> sessions.applied(write));
+
         extensions = core.newExtensions(() -> true);
         dataBudget = new OwnDataBudget(core.dataLimit);
     }
@@ -57,13 +56,13 @@ public final class Standalone implements Replication, Replica {
     @Override
     public void log(long zxid, byte[] record) {
         core.commit.logging(zxid);
-        core.log.queue().add(zxid, record);
+        core.logQueue.add(zxid, record);
     }
 
     @Override
     public void log(long zxid, byte[] bytes, int offset, int length) {
         core.commit.logging(zxid);
-        core.log.queue().add(zxid, bytes, offset, length);
+        core.logQueue.add(zxid, bytes, offset, length);
     }
 
     @Override
@@ -77,18 +76,34 @@ public final class Standalone implements Replication, Replica {
     // ---- called by the pipeline
 
     @Override
+    public void write(ClientConnection connection, WriteRequest<?> request) {
+        core.prepare.prepare(connection, request, request.xid());
+    }
+
+    @Override
+    public void sync(ClientConnection connection, Request request) {
+        core.responses.respondOrQueue(connection, request, core.proposals.lastZxid());
+    }
+
+    @Override
+    public void runTimers(long nowMillis) {
+        sessions.tracker().run(nowMillis);
+        core.reaper.run(nowMillis);
+    }
+
+    @Override
+    public long nextDeadlineMillis(long nowMillis) {
+        return Math.min(sessions.tracker().nextDeadlineMillis(nowMillis), core.reaper.nextDeadlineMillis(nowMillis));
+    }
+
+    @Override
     public Replica replica() {
         return this;
     }
 
     @Override
-    public ConsensusIntake intake() {
-        return intake;
-    }
-
-    @Override
-    public WriteRoute writes() {
-        return core.proposer;
+    public ApplyStage apply() {
+        return apply;
     }
 
     @Override
@@ -104,10 +119,5 @@ public final class Standalone implements Replication, Replica {
     @Override
     public DataBudget dataBudget() {
         return dataBudget;
-    }
-
-    @Override
-    public List<TimedTask> timers() {
-        return List.of(sessions.tracker(), core.reaper);
     }
 }

@@ -257,7 +257,7 @@ public final class MemberFixture {
         if (role.forwards()) {
             forwarder.forward(client.connection, write);
         } else {
-            core.proposer.write(client.connection, write);
+            core.prepare.prepare(client.connection, write, write.xid());
         }
         return false;
     }

@@ -15,6 +15,9 @@ import io.zookit.model.Txn;
 import io.zookit.monitoring.LimitViolations;
 import io.zookit.monitoring.RuntimeInfo;
 import io.zookit.monitoring.audit.AuditLog;
+import io.zookit.monitoring.fourletter.FourLetterCommand;
+import io.zookit.monitoring.fourletter.FourLetterCommands;
+import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
 import io.zookit.persistence.Recovery;
@@ -23,11 +26,9 @@ import io.zookit.persistence.RetentionPolicy;
 import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
+import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.limits.RateLimits;
-import io.zookit.pipeline.limits.RateReport;
-import io.zookit.pipeline.limits.RateRules;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.session.StandaloneSessions;
@@ -38,11 +39,9 @@ import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
+import io.zookit.pipeline.stage.decode.CommandHandler;
 import io.zookit.pipeline.stage.log.LogQueue;
-import io.zookit.pipeline.stage.prepare.AdmissionControl;
 import io.zookit.pipeline.stage.prepare.ConnectHandler;
-import io.zookit.pipeline.stage.prepare.RequestRouter;
-import io.zookit.pipeline.stage.prepare.WriteAuthorization;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.RequestObserver;
@@ -91,6 +90,23 @@ public final class StandaloneFixture {
 
     private static final int LOG_SLOTS = 128;
 
+    private static final CommandHandler NO_COMMANDS = new CommandHandler() {
+        @Override
+        public FourLetterCommands commands() {
+            return new FourLetterCommands("srvr"::equals);
+        }
+
+        @Override
+        public void submit(ClientConnection connection, FourLetterCommand command) {
+            throw new AssertionError("no command was sent");
+        }
+
+        @Override
+        public boolean isResponding(ClientConnection connection) {
+            return false;
+        }
+    };
+
     public final ManualClock clock = new ManualClock(10_000);
     public final RecordingConsensus consensus = new RecordingConsensus();
     public final PipelineCore core = core(parts(new QueuedTransport(), consensus, clock, List.of(), List.of()));
@@ -109,23 +125,10 @@ public final class StandaloneFixture {
     public final StandaloneSessions sessions = standalone.sessions();
     public final SessionTracker tracker = sessions.tracker();
 
-    // A pipeline keeps its own instances of these stages private.
+    // A pipeline keeps its own instance private.
     public final ConnectHandler connects =
             new ConnectHandler(server, sessions, replies, core.connectRate, core.dataLimit, OPTIONS);
-    public final RequestRouter router = new RequestRouter(
-            role,
-            core.cycleClock,
-            new AdmissionControl(
-                    OPTIONS.limits(),
-                    core.diskSpace,
-                    false,
-                    violations,
-                    new RateLimits(RateRules.NONE, core.access.users(), new RateReport(violations)),
-                    replies),
-            new WriteAuthorization(core.access.control(), violations, core.audit),
-            standalone.writes(),
-            responses);
-    private final ApplyStage apply = core.newApplyStage((write, wallMillis) -> sessions.applied(write));
+    private final ApplyStage apply = standalone.apply();
 
     public StandaloneFixture() {}
 
@@ -172,6 +175,11 @@ public final class StandaloneFixture {
                 new AccessPlugins(parts, OPTIONS.skipAcl()),
                 new ConsensusHooks(ConsensusHooks.standalone(false).reconfig(), () -> {}, LOG_SLOTS),
                 RequestObserver.NONE);
+    }
+
+    /** Builds a pipeline that has only the standard operations, and no four-letter commands. */
+    public static RequestPipeline pipeline(PipelineCore core, Replication replication) {
+        return new RequestPipeline(core, replication, new Operations(), NO_COMMANDS, ProtocolSelector.PLAIN);
     }
 
     /** A client's connection. */
@@ -235,7 +243,7 @@ public final class StandaloneFixture {
 
     /** Proposes a write of a client. */
     public void write(Client client, OpCode code, byte[] body) {
-        standalone.writes().write(client.connection, (WriteRequest<?>) Requests.request(code, 1, body));
+        standalone.write(client.connection, (WriteRequest<?>) Requests.request(code, 1, body));
     }
 
     /** Commits and applies all proposals. */

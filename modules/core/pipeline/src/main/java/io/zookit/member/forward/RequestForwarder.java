@@ -3,6 +3,7 @@ package io.zookit.member.forward;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
+import io.zookit.member.state.SessionMove;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -241,20 +242,9 @@ public final class RequestForwarder {
     }
 
     /** Requests that the leader log the move of a session to this server. */
-    public void move(long sessionId, int timeoutMillis, int token) {
+    public void move(SessionMove move) {
         resumedSessions.increment();
-        server.ensemble()
-                .forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body(timeoutMillis), null));
-    }
-
-    /** Requests a move on the condition that the session has no newer connection after a zxid. */
-    public void moveIfLatest(long sessionId, int timeoutMillis, int token, long cursor) {
-        resumedSessions.increment();
-        byte[] body = ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
-                .putInt(timeoutMillis)
-                .putLong(cursor)
-                .array();
-        server.ensemble().forward(new ForwardedRequest(sessionId, token, MoveRecords.OP_CODE, body, null));
+        server.ensemble().forward(move.encode());
     }
 
     private static byte[] body(int timeoutMillis) {

@@ -5,6 +5,7 @@ import io.zookit.member.state.EnsembleOptions;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
+import io.zookit.member.state.SessionMove;
 import io.zookit.member.state.SessionScope;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
@@ -31,6 +32,7 @@ import io.zookit.wire.ConnectRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -175,10 +177,14 @@ public final class MemberSessions implements SessionRoute {
     private void requestMove(long sessionId, Connect connect) {
         int token = MoveRecords.token(ids.serverByte(), moveCounter++);
         awaitMove(sessionId, connect, token);
+        passToLeader(new SessionMove(sessionId, token, connect.timeoutMillis()));
+    }
+
+    private void passToLeader(SessionMove move) {
         if (role.leads()) {
-            owners.move(SessionOwners.HERE, sessionId, connect.timeoutMillis(), token);
+            owners.move(SessionOwners.HERE, move);
         } else {
-            forwarder.move(sessionId, connect.timeoutMillis(), token);
+            forwarder.move(move);
         }
     }
 
@@ -199,11 +205,7 @@ public final class MemberSessions implements SessionRoute {
         if (move.admit(request, connect)) {
             awaitMove(sessionId, connect, token);
             long checkedZxid = Math.max(move.cursor(), state.tree().lastZxid());
-            if (role.leads()) {
-                owners.moveIfLatest(SessionOwners.HERE, sessionId, timeoutMillis, token, checkedZxid);
-            } else {
-                forwarder.moveIfLatest(sessionId, timeoutMillis, token, checkedZxid);
-            }
+            passToLeader(new SessionMove(sessionId, token, timeoutMillis, OptionalLong.of(checkedZxid)));
         }
     }
 

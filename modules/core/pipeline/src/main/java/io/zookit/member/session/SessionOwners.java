@@ -4,6 +4,7 @@ import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveLog;
 import io.zookit.member.state.MoveRecords;
+import io.zookit.member.state.SessionMove;
 import io.zookit.member.state.SessionScope;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -241,7 +242,17 @@ public final class SessionOwners {
     }
 
     /** Proposes the move of a session, or its refusal. The caller has checked that a credit is available. */
-    public void move(long link, long sessionId, int timeoutMillis, int token) {
+    public void move(long link, SessionMove move) {
+        long sessionId = move.sessionId();
+        int token = move.token();
+        int timeoutMillis = move.timeoutMillis();
+        Txn refusal = move.cursor().isPresent()
+                ? refusal(sessionId, token, move.cursor().getAsLong())
+                : null;
+        if (refusal != null) {
+            propose.propose(propose.nextHeader(sessionId, token), refusal);
+            return;
+        }
         revalidations += link == HERE ? 0 : 1;
         if (awaitsExpiry(sessionId)) {
             // A client notified of the expiry now would find its old znodes with a new session. Its member responds
@@ -255,8 +266,8 @@ public final class SessionOwners {
         }
     }
 
-    /** Like {@link #move}, but refuses if a newer connection has resumed the session after a zxid. */
-    public void moveIfLatest(long link, long sessionId, int timeoutMillis, int token, long cursor) {
+    /** Returns the refusal of a conditional move, or {@code null} if no newer connection has resumed the session after its cursor. */
+    private @Nullable Txn refusal(long sessionId, int token, long cursor) {
         Txn refusal = moves.refusal(sessionId, cursor, token);
         // The move log holds only applied moves, so check the proposed ones too.
         for (InFlight proposed : proposals.queue()) {
@@ -269,11 +280,7 @@ public final class SessionOwners {
                 refusal = MoveRecords.SUPERSEDED;
             }
         }
-        if (refusal == null) {
-            move(link, sessionId, timeoutMillis, token);
-        } else {
-            propose.propose(propose.nextHeader(sessionId, token), refusal);
-        }
+        return refusal;
     }
 
     /**

@@ -17,8 +17,6 @@ import io.zookit.pipeline.connection.Closure;
  * </pre>
  */
 public final class MoveRecords {
-    /** The operation code with which a learner forwards a move. The body is the negotiated timeout, and the cursor of a conditional move. No client can send it. */
-    public static final int OP_CODE = 1001;
 
     private static final int COUNTER_BITS = 22;
 

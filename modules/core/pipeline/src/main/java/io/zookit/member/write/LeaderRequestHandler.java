@@ -3,36 +3,42 @@ package io.zookit.member.write;
 import io.zookit.member.session.SessionOwners;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
-import io.zookit.member.state.MoveRecords;
+import io.zookit.member.state.SessionMove;
+import io.zookit.member.write.LearnerRequest.CreateSession;
+import io.zookit.member.write.LearnerRequest.Dropped;
+import io.zookit.member.write.LearnerRequest.Malformed;
+import io.zookit.member.write.LearnerRequest.Move;
+import io.zookit.member.write.LearnerRequest.Revalidation;
+import io.zookit.member.write.LearnerRequest.Sync;
+import io.zookit.member.write.LearnerRequest.Write;
 import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
 import io.zookit.model.OpCode;
-import io.zookit.model.Txn;
-import io.zookit.model.TxnHeader;
 import io.zookit.operation.Operation;
 import io.zookit.operation.Operations;
 import io.zookit.operation.Request;
 import io.zookit.operation.WriteRequest;
+import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
-import io.zookit.pipeline.stage.propose.TxnFactory;
-import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.wire.JuteReader;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * The PREPARE stage for the requests that learners send to the leader. Queues them in order until there is a proposal
- * credit, and turns each write into a transaction.
+ * Handles the requests that learners send to the leader. Queues them in order until there is a proposal credit, and then passes each
+ * write to the same {@link PrepareStage} as the writes of the leader's own clients.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class LeaderRequestHandler implements TimedTask {
+public final class LeaderRequestHandler {
     private final MemberRole role;
     private final MemberContext server;
     private final OutstandingProposals proposals;
     private final ProposeStage propose;
-    private final TxnFactory txnFactory;
+    private final PrepareStage prepare;
     private final SessionOwners owners;
     private final Operations operations;
 
@@ -42,7 +48,7 @@ public final class LeaderRequestHandler implements TimedTask {
             MemberContext server,
             OutstandingProposals proposals,
             ProposeStage propose,
-            TxnFactory txnFactory,
+            PrepareStage prepare,
             SessionOwners owners,
             Operations operations,
             LearnerRequestQueue waiting) {
@@ -52,37 +58,56 @@ public final class LeaderRequestHandler implements TimedTask {
         this.server = server;
         this.proposals = proposals;
         this.propose = propose;
-        this.txnFactory = txnFactory;
+        this.prepare = prepare;
         this.owners = owners;
     }
 
-    /** Queues a request that a learner has forwarded. */
+    /** Queues a request that a learner has forwarded. {@link #processQueued} continues with it. */
     public void requested(long learner, ForwardedRequest request) {
         if (!role.leads()) {
             return;
         }
         long sessionId = request.sessionId();
         int cxid = request.cxid();
-        if (request.opCode() == MoveRecords.OP_CODE) {
+        if (request.opCode() == SessionMove.OP_CODE) {
             owners.moveQueued(sessionId);
         }
         if (request.opCode() == OpCode.SYNC.code()) {
-            waiting.add(() -> server.ensemble().syncFor(learner));
+            waiting.add(new Sync(learner));
         } else if (request.opCode() == OpCode.CLOSE_SESSION.code()) {
             // Without the identities, which it does not need, a close always fits.
-            ForwardedRequest close = new ForwardedRequest(sessionId, cxid, request.opCode(), new byte[0], null);
-            waiting.add(() -> process(learner, close));
-        } else if (!waiting.offer(request, () -> process(learner, request))) {
-            waiting.add(() -> refuse(learner, sessionId, cxid));
+            waiting.add(new Write(learner, new ForwardedRequest(sessionId, cxid, request.opCode(), new byte[0], null)));
+        } else if (!waiting.offer(request, decode(learner, request))) {
+            waiting.add(new Dropped(learner, sessionId, cxid));
         }
     }
 
-    /** Proposes the error for a write that did not fit. A learner expects a transaction for each of its writes. */
-    private void refuse(long learner, long sessionId, int cxid) {
-        boolean hasMoved = !owners.claim(learner, sessionId);
-        propose.propose(
-                propose.nextHeader(sessionId, cxid),
-                TxnFactory.rejected(hasMoved ? ErrorCode.SESSION_MOVED : txnFactory.capacityError()));
+    private static LearnerRequest decode(long learner, ForwardedRequest request) {
+        long sessionId = request.sessionId();
+        int cxid = request.cxid();
+        if (request.opCode() == SessionMove.OP_CODE) {
+            SessionMove move = SessionMove.decode(request).orElse(null);
+            return move == null ? new Malformed(sessionId, cxid, ErrorCode.UNIMPLEMENTED) : new Move(learner, move);
+        }
+        if (request.opCode() == OpCode.CREATE_SESSION.code()) {
+            return request.body().length < Integer.BYTES
+                    ? new Malformed(sessionId, cxid, ErrorCode.MARSHALLING_ERROR)
+                    : new CreateSession(
+                            learner,
+                            sessionId,
+                            cxid,
+                            JuteReader.of(request.body()).readInt());
+        }
+        return new Write(learner, request);
+    }
+
+    /** Queues a session revalidation, in order with the learner's earlier requests. */
+    public void revalidate(long learner, long sessionId, int timeoutMillis) {
+        if (role.leads()) {
+            owners.revalidationQueued(sessionId, timeoutMillis);
+            waiting.add(new Revalidation(learner, sessionId, timeoutMillis));
+            processQueued();
+        }
     }
 
     /** Sends the revalidation responses that are due, and processes as many queued requests as learners get credits. */
@@ -92,16 +117,51 @@ public final class LeaderRequestHandler implements TimedTask {
         for (int left = (proposals.unusedCredits() + 1) / 2;
                 left > 0 && !waiting.isEmpty() && proposals.hasCredit();
                 left--) {
-            waiting.remove().run();
+            process(waiting.remove());
         }
     }
 
-    @Override
-    public void run(long nowMillis) {
-        processQueued();
+    private void process(LearnerRequest request) {
+        if (request instanceof Write write) {
+            prepareWrite(write.learner(), write.request());
+        } else if (request instanceof Dropped write) {
+            boolean isOwner = owners.claim(write.learner(), write.sessionId());
+            prepare.reject(
+                    write.sessionId(), write.cxid(), isOwner ? prepare.capacityError() : ErrorCode.SESSION_MOVED);
+        } else if (request instanceof Sync sync) {
+            server.ensemble().syncFor(sync.learner());
+        } else if (request instanceof CreateSession create) {
+            propose.propose(
+                    propose.nextHeader(create.sessionId(), create.cxid()),
+                    owners.createFor(create.learner(), create.sessionId(), create.timeoutMillis()));
+        } else if (request instanceof Move move) {
+            owners.move(move.learner(), move.move());
+        } else if (request instanceof Revalidation check) {
+            owners.revalidate(check.learner(), check.sessionId(), check.timeoutMillis());
+        } else if (request instanceof Malformed malformed) {
+            prepare.reject(malformed.sessionId(), malformed.cxid(), malformed.error());
+        } else {
+            throw new IllegalStateException("unhandled request: " + request);
+        }
     }
 
-    @Override
+    private void prepareWrite(long learner, ForwardedRequest request) {
+        long sessionId = request.sessionId();
+        int cxid = request.cxid();
+        Operation<?> operation = operations.find(request.opCode());
+        Request decoded =
+                operation == null ? null : Request.decode(operation, cxid, ByteBuffer.wrap(request.body()), 0, false);
+        if (!(decoded instanceof WriteRequest<?> write)) {
+            prepare.reject(sessionId, cxid, ErrorCode.UNIMPLEMENTED);
+        } else if (!owners.claim(learner, sessionId)) {
+            prepare.reject(sessionId, cxid, ErrorCode.SESSION_MOVED);
+        } else {
+            List<Id> identities = Objects.requireNonNullElse(request.ids(), List.of());
+            prepare.prepare(sessionId, cxid, owners.writer(sessionId), identities, write, null);
+        }
+    }
+
+    /** Returns the given time if a queued request can be processed now, and {@link Long#MAX_VALUE} otherwise. */
     public long nextDeadlineMillis(long nowMillis) {
         return hasQueued() && proposals.hasCredit() ? nowMillis : Long.MAX_VALUE;
     }
@@ -109,53 +169,6 @@ public final class LeaderRequestHandler implements TimedTask {
     /** Returns whether requests of learners are queued. */
     public boolean hasQueued() {
         return !waiting.isEmpty();
-    }
-
-    private void process(long learner, ForwardedRequest request) {
-        // The body of a move is the session timeout. A conditional move adds the zxid of its cursor.
-        if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES) {
-            owners.move(
-                    learner, request.sessionId(), JuteReader.of(request.body()).readInt(), request.cxid());
-            return;
-        }
-        if (request.opCode() == MoveRecords.OP_CODE && request.body().length == Integer.BYTES + Long.BYTES) {
-            JuteReader body = JuteReader.of(request.body());
-            owners.moveIfLatest(learner, request.sessionId(), body.readInt(), request.cxid(), body.readLong());
-            return;
-        }
-        TxnHeader header = propose.nextHeader(request.sessionId(), request.cxid());
-        propose.propose(header, transaction(learner, request, header));
-    }
-
-    private Txn transaction(long learner, ForwardedRequest request, TxnHeader header) {
-        if (request.opCode() == OpCode.CREATE_SESSION.code()) {
-            return request.body().length < Integer.BYTES
-                    ? TxnFactory.rejected(ErrorCode.MARSHALLING_ERROR)
-                    : owners.createFor(
-                            learner,
-                            request.sessionId(),
-                            JuteReader.of(request.body()).readInt());
-        }
-        Operation<?> operation = operations.find(request.opCode());
-        if (operation == null
-                || !(Request.decode(operation, request.cxid(), ByteBuffer.wrap(request.body()), 0, false)
-                        instanceof WriteRequest<?> write)) {
-            return TxnFactory.rejected(ErrorCode.UNIMPLEMENTED);
-        }
-        if (!owners.claim(learner, request.sessionId())) {
-            return TxnFactory.rejected(ErrorCode.SESSION_MOVED);
-        }
-        return txnFactory.prepare(
-                owners.writer(request.sessionId()), write, header, request.ids() == null ? List.of() : request.ids());
-    }
-
-    /** Queues a session revalidation, in order with the learner's earlier requests. */
-    public void revalidate(long learner, long sessionId, int timeoutMillis) {
-        if (role.leads()) {
-            owners.revalidationQueued(sessionId, timeoutMillis);
-            waiting.add(() -> owners.revalidate(learner, sessionId, timeoutMillis));
-            processQueued();
-        }
     }
 
     /** Discards the queue when the role ends. Learners send their requests to the next leader. */

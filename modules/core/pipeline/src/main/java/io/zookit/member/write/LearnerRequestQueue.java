@@ -30,7 +30,7 @@ public final class LearnerRequestQueue {
     /** A larger array can leave up to half of its heap region unused, so it counts as the next power of two. */
     private static final int DENSE_ARRAY_BYTES = 256 << 10;
 
-    private record Entry(Runnable action, long bytes, long sessionId) {}
+    private record Entry(LearnerRequest request, long bytes, long sessionId) {}
 
     /** The number of large writes in the queue, by session id. */
     private final Map<Long, Integer> largeWrites = new HashMap<>();
@@ -44,21 +44,21 @@ public final class LearnerRequestQueue {
         this.limits = limits;
     }
 
-    /** Queues an action that retains little memory. */
-    void add(Runnable action) {
-        add(action, OVERHEAD_BYTES, 0);
+    /** Queues a request that retains little memory. */
+    void add(LearnerRequest request) {
+        add(request, OVERHEAD_BYTES, 0);
     }
 
-    private void add(Runnable action, long bytes, long sessionId) {
+    private void add(LearnerRequest request, long bytes, long sessionId) {
         memory.chargeForwarded(bytes);
-        entries.add(new Entry(action, bytes, sessionId));
+        entries.add(new Entry(request, bytes, sessionId));
         if (bytes > SMALL_WRITE_BYTES) {
             largeWrites.merge(sessionId, 1, Integer::sum);
         }
     }
 
-    /** Queues an action that retains a write. Returns false if there is no memory for it. */
-    boolean offer(ForwardedRequest write, Runnable action) {
+    /** Queues a request, and charges it with the size in which it was forwarded. Returns false if there is no memory for it. */
+    boolean offer(ForwardedRequest write, LearnerRequest request) {
         long bytes = heapBytes(write);
         if (bytes > SMALL_WRITE_BYTES
                 && !entries.isEmpty()
@@ -69,7 +69,7 @@ public final class LearnerRequestQueue {
                             + " from another member. Increase the heap, or pipeline fewer large writes");
             return false;
         }
-        add(action, bytes, write.sessionId());
+        add(request, bytes, write.sessionId());
         return true;
     }
 
@@ -91,14 +91,14 @@ public final class LearnerRequestQueue {
         return entries.isEmpty();
     }
 
-    /** Removes and returns the oldest action. */
-    Runnable remove() {
+    /** Removes and returns the oldest request. */
+    LearnerRequest remove() {
         Entry oldest = entries.remove();
         memory.chargeForwarded(-oldest.bytes());
         if (oldest.bytes() > SMALL_WRITE_BYTES) {
             largeWrites.computeIfPresent(oldest.sessionId(), (session, count) -> count == 1 ? null : count - 1);
         }
-        return oldest.action();
+        return oldest.request();
     }
 
     void clear() {

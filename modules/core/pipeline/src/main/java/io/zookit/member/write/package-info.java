@@ -1,4 +1,4 @@
-/** The way of a write to the leader: from a local client, or from a learner. */
+/** The requests that learners send to the leader. */
 @NullMarked
 package io.zookit.member.write;
 

@@ -1,6 +1,7 @@
 package io.zookit.pipeline.connection;
 
 import io.zookit.model.Id;
+import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.spi.transport.PeerFacts;
 import io.zookit.wire.ConnectRequest;
 import io.zookit.wire.JuteReader;
@@ -9,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the {@link ConnectionProtocol} of each connection from its first frame. Called on the transport threads. */
-public interface ProtocolSelector {
+public interface ProtocolSelector extends TimedTask {
     /** Treats every peer as an ordinary client. */
     ProtocolSelector PLAIN = new ProtocolSelector() {};
 
@@ -34,4 +35,8 @@ public interface ProtocolSelector {
     default boolean mayBeProxy(PeerFacts peer, Supplier<List<Id>> identities) {
         return false;
     }
+
+    /** Sends the notices of the protocols that are due. Called on the state thread. */
+    @Override
+    default void run(long nowMillis) {}
 }

@@ -71,7 +71,7 @@ public final class ClosedConnections {
         this.observer = observer;
     }
 
-    void poll() {
+    public void poll() {
         ClientConnection closed;
         while ((closed = accept.closedConnections().poll()) != null) {
             handshakes.remove(closed);
@@ -99,7 +99,7 @@ public final class ClosedConnections {
         }
     }
 
-    void removeIfClosing(ClientConnection connection) {
+    public void removeIfClosing(ClientConnection connection) {
         Boolean interrupted = closing.remove(connection);
         if (interrupted != null) {
             remove(connection);

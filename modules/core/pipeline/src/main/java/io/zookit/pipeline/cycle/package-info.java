@@ -1,4 +1,4 @@
-/** The duty cycle of the state thread, which runs the stages in order. */
+/** The duties of the state thread that belong to no stage: closed connections and slow clients. */
 @NullMarked
 package io.zookit.pipeline.cycle;
 

@@ -29,7 +29,10 @@ public final class StateThread {
         return tasks;
     }
 
-    /** Sets the work of a cycle, which returns whether it has left some for the next. Call before any thread starts. */
+    /**
+     * Sets the work of a cycle, which returns whether it has left some for the next. It is {@link
+     * io.zookit.pipeline.RequestPipeline#runCycle}. Call before any thread starts.
+     */
     public void cycle(BooleanSupplier work) {
         cycle = work;
     }

@@ -1,8 +1,5 @@
 package io.zookit.pipeline.thread;
 
-import java.util.function.LongConsumer;
-import java.util.function.LongUnaryOperator;
-
 /**
  * A task that the state thread runs in every cycle. The task can also set a deadline, which triggers a cycle even if
  * the server is idle.
@@ -22,20 +19,5 @@ public interface TimedTask {
      */
     default long nextDeadlineMillis(long nowMillis) {
         return Long.MAX_VALUE;
-    }
-
-    /** Returns a task made of the given implementations of {@link #run} and {@link #nextDeadlineMillis}. */
-    static TimedTask of(LongConsumer work, LongUnaryOperator deadline) {
-        return new TimedTask() {
-            @Override
-            public void run(long nowMillis) {
-                work.accept(nowMillis);
-            }
-
-            @Override
-            public long nextDeadlineMillis(long nowMillis) {
-                return deadline.applyAsLong(nowMillis);
-            }
-        };
     }
 }

@@ -10,18 +10,7 @@ import io.zookit.member.MemberFixture.Client;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.operation.Request;
-import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.limits.Limits;
-import io.zookit.pipeline.limits.RateLimits;
-import io.zookit.pipeline.limits.RateReport;
-import io.zookit.pipeline.limits.RateRules;
-import io.zookit.pipeline.schedule.RequestScheduler;
-import io.zookit.pipeline.stage.prepare.AdmissionControl;
-import io.zookit.pipeline.stage.prepare.PrepareStage;
-import io.zookit.pipeline.stage.prepare.RequestRouter;
-import io.zookit.pipeline.stage.prepare.StartConditions;
-import io.zookit.pipeline.stage.prepare.WriteAuthorization;
-import io.zookit.pipeline.stage.prepare.WriteRoute;
+import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.spi.consensus.Role;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -57,32 +46,8 @@ class LearnerBacklogTest {
         fixture.memory.chargeRequest(client.connection.memory(), write.heapBytes());
         client.connection.queue().add(write);
         fixture.runQueue.wake(client.connection);
-        scheduler().run(emptied -> {});
+        StandaloneFixture.pipeline(fixture.core, fixture.member.pipeline);
+        fixture.core.executor.runInline();
         assertEquals(1, client.connection.forwardedWrites().size());
-    }
-
-    private RequestScheduler scheduler() {
-        PipelineCore core = fixture.core;
-        WriteRoute writes = fixture.member.writes();
-        StartConditions conditions = new StartConditions(
-                core.runQueue,
-                core.proposals,
-                fixture.tracker,
-                core.reads,
-                core.replies.unread(),
-                core.memory,
-                fixture.clock,
-                core.violations,
-                writes);
-        RateLimits rates = new RateLimits(RateRules.NONE, core.access.users(), new RateReport(core.violations));
-        AdmissionControl admission =
-                new AdmissionControl(Limits.none(), core.diskSpace, true, core.violations, rates, core.replies);
-        WriteAuthorization authorization = new WriteAuthorization(core.access.control(), core.violations, core.audit);
-        RequestRouter router =
-                new RequestRouter(fixture.role, core.cycleClock, admission, authorization, writes, core.responses);
-        return new RequestScheduler(
-                core.runQueue,
-                new PrepareStage(conditions, fixture.connects, router, core.responses, core.replies),
-                fixture.clock);
     }
 }

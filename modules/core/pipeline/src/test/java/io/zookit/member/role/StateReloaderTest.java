@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class StateReloaderTest {
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = (EnsembleReplica) fixture.member.replica();
+    private final EnsembleReplica replica = (EnsembleReplica) fixture.member.pipeline.replica();
 
     @Test
     void aTruncationThatKeepsTheStateCausesASnapshot() {

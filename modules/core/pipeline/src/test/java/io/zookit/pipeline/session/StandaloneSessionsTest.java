@@ -200,7 +200,8 @@ class StandaloneSessionsTest {
         Client first = open();
         fixture.write(first, OpCode.CREATE, Requests.create("/a", false));
         Client second = fixture.resume(first.sessionId());
-        fixture.router.route(second.connection, Requests.request(OpCode.EXISTS, 7, Requests.read("/a", false)));
+        second.connection.queue().add(Requests.request(OpCode.EXISTS, 7, Requests.read("/a", false)));
+        StandaloneFixture.pipeline(fixture.core, fixture.standalone).startNext(second.connection);
         assertAttached(first.sessionId(), second);
 
         fixture.commit();

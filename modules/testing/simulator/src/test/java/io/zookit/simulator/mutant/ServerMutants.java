@@ -72,17 +72,25 @@ final class ServerMutants {
                             "zxid + 1, state.tree().hashSalt(),"))),
             entry(
                     Mutant.ANSWERED_BEFORE_COMMIT,
-                    List.of(new Edit(
-                            PIPELINE,
-                            "WriteProposer",
-                            "propose.propose(header, txn, connection, request);",
-                            "if (txn instanceof Txn.Delete) {\n"
-                                    + "            responses.respondOrQueue(connection, request.refused(io.zookit.model.ErrorCode.OK),"
-                                    + " io.zookit.pipeline.connection.InFlight.AT_FRONT);\n"
-                                    + "            propose.propose(header, txn);\n"
-                                    + "            return;\n"
-                                    + "        }\n"
-                                    + "        propose.propose(header, txn, connection, request);"))),
+                    List.of(
+                            new Edit(
+                                    PIPELINE,
+                                    "PrepareStage",
+                                    "private RequestLimits limits;",
+                                    "private RequestLimits limits; public io.zookit.pipeline.stage.reply.ResponseSequencer responses;"),
+                            new Edit(
+                                    PIPELINE,
+                                    "PipelineCore",
+                                    "reaper = new",
+                                    "prepare.responses = responses; reaper = new"),
+                            new Edit(
+                                    PIPELINE,
+                                    "PrepareStage",
+                                    "propose.propose(header, txn, connection, connection == null ? null : request);",
+                                    "if (connection != null && txn instanceof Txn.Delete) {\n"
+                                            + " responses.respondOrQueue(connection, request.refused(ErrorCode.OK), 0);\n"
+                                            + " propose.propose(header, txn);\n return;\n }\n"
+                                            + " propose.propose(header, txn, connection, connection == null ? null : request);"))),
             entry(
                     Mutant.READ_OVERTAKES_WRITE,
                     List.of(
@@ -100,8 +108,8 @@ final class ServerMutants {
                     Mutant.SYNC_ANSWERED_AT_ONCE,
                     List.of(new Edit(
                             PIPELINE,
-                            "RequestRouter",
-                            "writes.sync(connection, request);",
+                            "RequestPipeline",
+                            "replication.sync(connection, request);",
                             "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,

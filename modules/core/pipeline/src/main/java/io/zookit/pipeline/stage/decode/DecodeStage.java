@@ -14,8 +14,8 @@ import io.zookit.operation.WriteOperation;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.ConnectionInput.Phase;
 import io.zookit.pipeline.connection.ProtocolSelector;
+import io.zookit.pipeline.connection.RequestEvent;
 import io.zookit.pipeline.memory.MemoryAccount;
-import io.zookit.pipeline.schedule.RequestEvent;
 import io.zookit.pipeline.stage.authenticate.AuthenticateStage;
 import io.zookit.pipeline.state.ServerRole;
 import io.zookit.session.SessionPasswords;
@@ -366,6 +366,7 @@ public final class DecodeStage {
         return true;
     }
 
+    /** Publishes a request to {@link io.zookit.pipeline.RequestPipeline#onEvent}. Returns false if the ring is full. */
     private boolean publish(ClientConnection connection, Request request) {
         long sequence;
         try {

@@ -1,132 +1,137 @@
 package io.zookit.pipeline.stage.prepare;
 
-import io.zookit.operation.Request;
-import io.zookit.pipeline.auth.AuthInfo;
-import io.zookit.pipeline.auth.AuthVerdict;
+import io.zookit.model.ErrorCode;
+import io.zookit.model.Id;
+import io.zookit.model.Txn;
+import io.zookit.model.TxnHeader;
+import io.zookit.operation.AccessCheck;
+import io.zookit.operation.AccessControl;
+import io.zookit.operation.DataLimit;
+import io.zookit.operation.MemberChange;
+import io.zookit.operation.PrepareContext;
+import io.zookit.operation.RequestLimits;
+import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.InFlight;
-import io.zookit.pipeline.connection.RequestQueue;
-import io.zookit.pipeline.connection.RequestQueue.Authentication;
-import io.zookit.pipeline.schedule.RequestScheduler;
-import io.zookit.pipeline.stage.reply.ReplyStage;
-import io.zookit.pipeline.stage.reply.ResponseSequencer;
-import io.zookit.wire.ConnectRequest;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.zookit.pipeline.stage.propose.ProposeStage;
+import io.zookit.pipeline.state.ReplicaState;
+import io.zookit.session.Session;
+import io.zookit.session.SessionEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The PREPARE stage. Starts the oldest entry of a connection's {@link RequestQueue}, by passing it to the component
- * that handles its type.
+ * The PREPARE stage. Turns a write into a transaction by validating it against the state that includes all proposed transactions. A write
+ * that fails becomes a rejection transaction. Only the leader runs this stage, for its own clients and for those of the learners.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
-public final class PrepareStage implements RequestScheduler.Starter {
-    private static final Logger LOG = LoggerFactory.getLogger(PrepareStage.class);
+public final class PrepareStage {
+    /**
+     * The minimum value of the limit on a transaction's ACL size. Apache ZooKeeper can read log records that exceed its
+     * request size limit by this many bytes.
+     */
+    private static final int ACL_BYTES_MIN = 1 << 10;
 
-    private final StartConditions conditions;
-    private final ConnectHandler connects;
-    private final RequestRouter router;
-    private final ResponseSequencer responses;
-    private final ReplyStage replies;
+    private final ReplicaState state;
+    private final ProposeStage propose;
+    private final AccessControl access;
+    private RequestLimits limits;
+    private final DataLimit dataLimit;
+    private final boolean extendedTypes;
+    private final long aclBytesMax;
+    private final MemberChange members;
 
+    /**
+     * Creates the stage.
+     *
+     * @param frameBytesMax the maximum size of a request. The ACLs of its transaction may add the same amount,
+     *     which the servers and tools of Apache ZooKeeper can still read.
+     */
     public PrepareStage(
-            StartConditions conditions,
-            ConnectHandler connects,
-            RequestRouter router,
-            ResponseSequencer responses,
-            ReplyStage replies) {
-        this.conditions = conditions;
-        this.connects = connects;
-
-        this.router = router;
-        this.responses = responses;
-        this.replies = replies;
+            ReplicaState state,
+            ProposeStage propose,
+            AccessControl access,
+            RequestLimits limits,
+            DataLimit dataLimit,
+            boolean extendedTypes,
+            int frameBytesMax,
+            MemberChange members) {
+        this.state = state;
+        this.propose = propose;
+        this.access = access;
+        this.limits = limits;
+        this.dataLimit = dataLimit;
+        this.extendedTypes = extendedTypes;
+        this.aclBytesMax = Math.max(ACL_BYTES_MIN, frameBytesMax);
+        this.members = members;
     }
 
-    @Override
-    public void wakeHeld() {
-        conditions.wakeHeld();
+    /** Replaces the limits for later requests. */
+    public void limits(RequestLimits changed) {
+        limits = changed;
     }
 
-    @Override
-    public boolean wakeNext() {
-        return conditions.wakeNext();
-    }
-
-    /** Starts the oldest entry of a connection. Returns false if there is none, or if it has to wait. */
-    @Override
-    public boolean startNext(ClientConnection connection) {
-        RequestQueue queue = connection.queue();
-        if (queue.isEmpty() || !conditions.mayStart(connection)) {
-            // The identities of a result that has to wait already take memory.
-            Authentication waiting = queue.authentication();
-            if (waiting != null && !connection.isClosed()) {
-                replies.chargeIdentities(connection, waiting.verdict().identityBytes());
-            }
-            return false;
-        }
-        Request request = queue.first();
-        ConnectRequest connect = request == null ? queue.takeConnect() : null;
-        if (request != null && mustReauthenticate(connection)) {
-            // The protocol cannot request credentials, but every client resends them after a reconnect.
-            LOG.info(
-                    "Closing the connection from {}: its credentials must be verified again",
-                    connection.peer().remoteAddress());
-            replies.unread().abort(connection);
-        } else if (request != null) {
-            start(connection, request);
-        } else if (connect != null) {
-            connects.connect(connection, connect);
-        } else {
-            Authentication result = queue.takeAuthentication();
-            if (!connection.isClosed() && !connection.isAbandoned()) {
-                authenticated(connection, result);
-            }
-        }
-        return true;
-    }
-
-    private static boolean mustReauthenticate(ClientConnection connection) {
-        AuthInfo authInfo = connection.authInfo();
-        return authInfo != null && !connection.isClosed() && authInfo.takeReauthentication();
-    }
-
-    private void start(ClientConnection connection, Request request) {
-        RequestQueue queue = connection.queue();
-        long responseBytes = queue.responseBytes();
-        queue.removeFirst();
-        // Track the largest pending write, which bounds how much a znode can grow before a later read is executed.
-        int earlierBytes = connection.waitingCount() == 0 ? 0 : queue.largestWriteBytes();
-        queue.largestWriteBytes(request.needsLeader() ? Math.max(earlierBytes, request.frameBytes()) : earlierBytes);
-        router.route(connection, request);
-        if (responseBytes > 0) {
-            responses.reserve(connection, request, responseBytes);
-        }
+    /** Prepares and proposes a write of a client of this server. */
+    public void prepare(ClientConnection connection, WriteRequest<?> request, int cxid) {
+        prepare(connection.sessionId(), cxid, connection.session(), connection.identities(), request, connection);
     }
 
     /**
-     * Applies an authentication result, sends the response, and resumes reading unless the client is denied. The
-     * response to an auth packet carries no zxid; the response to a SASL request does. Peers that support it get the
-     * {@linkplain AuthVerdict#renewalKey renewal key} in that field.
+     * Prepares and proposes a write, for which a proposal credit is available.
+     *
+     * @param session the session that sent the write, or {@code null} if it does not exist
+     * @param connection the connection that waits for the response, or {@code null} if a learner has forwarded the write
      */
-    private void authenticated(ClientConnection connection, Authentication result) {
-        AuthVerdict verdict = result.verdict();
-        if (!connection.authenticate(verdict)) {
-            replies.deny(connection, result.xid(), result.saslRequest());
-            return;
+    public void prepare(
+            long sessionId,
+            int cxid,
+            @Nullable Session<ClientConnection> session,
+            List<Id> identities,
+            WriteRequest<?> request,
+            @Nullable ClientConnection connection) {
+        TxnHeader header = propose.nextHeader(sessionId, cxid);
+        Txn txn = transaction(session, request, header, identities);
+        propose.propose(header, txn, connection, connection == null ? null : request);
+    }
+
+    /** Proposes the rejection of a forwarded write, because its learner expects a transaction for each write. */
+    public void reject(long sessionId, int cxid, ErrorCode reason) {
+        propose.propose(propose.nextHeader(sessionId, cxid), rejected(reason));
+    }
+
+    private Txn transaction(
+            @Nullable Session<ClientConnection> session,
+            WriteRequest<?> request,
+            TxnHeader header,
+            List<Id> identities) {
+        if (session == null || session.isClosing()) {
+            return rejected(ErrorCode.SESSION_EXPIRED);
         }
-        if (!replies.chargeIdentities(connection, 0)) {
-            return;
+        Txn txn = request.prepare(new PrepareContext(
+                header,
+                state.pending(),
+                identities,
+                !session.isLocal(),
+                extendedTypes,
+                members,
+                limits,
+                new AccessCheck(access, limits.listener())));
+        if (AclBytes.of(txn) > aclBytesMax) {
+            return rejected(ErrorCode.INVALID_ACL);
         }
-        connection.protocol().authenticated();
-        if (result.saslRequest()) {
-            Request request = Request.sasl(
-                    result.xid(), verdict.token(), connection.input().readNanos());
-            responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
-        } else if (!connection.isClosed()) {
-            long renewalKey = connection.acceptsRenewalKeys() ? verdict.renewalKey() : 0;
-            replies.end(connection, verdict.writeToken(replies.begin(connection, result.xid(), renewalKey)));
+        if (txn instanceof Txn.CloseSession) {
+            session.on(SessionEvent.CLOSE_REQUESTED);
         }
-        connection.acceptRequests();
+        return request.finish(
+                dataLimit.admit(state.pending(), header, txn, state.sessions().size()));
+    }
+
+    /** Returns the code for a write that the server has no room for. */
+    public ErrorCode capacityError() {
+        return dataLimit.error();
+    }
+
+    private static Txn rejected(ErrorCode reason) {
+        return new Txn.Rejected(reason.code());
     }
 }

@@ -16,6 +16,7 @@ import io.zookit.pipeline.session.SessionRoute;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ReadExecutor;
+import io.zookit.pipeline.stage.reply.ReplyStage;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.spi.ServerClock;
 import java.util.Iterator;
@@ -50,6 +51,7 @@ public final class StartConditions {
     private final OutstandingProposals proposals;
     private final SessionTracker sessions;
     private final ReadExecutor reads;
+    private final ReplyStage replies;
     private final OutboundBufferTracker unread;
     private final MemoryAccount memory;
     private final ServerClock clock;
@@ -68,7 +70,7 @@ public final class StartConditions {
             OutstandingProposals proposals,
             SessionTracker sessions,
             ReadExecutor reads,
-            OutboundBufferTracker unread,
+            ReplyStage replies,
             MemoryAccount memory,
             ServerClock clock,
             LimitListener limits,
@@ -77,15 +79,29 @@ public final class StartConditions {
         this.proposals = proposals;
         this.sessions = sessions;
         this.reads = reads;
-        this.unread = unread;
+        this.replies = replies;
+        this.unread = replies.unread();
         this.memory = memory;
         this.clock = clock;
         this.limits = limits;
         this.route = route;
     }
 
-    /** Returns whether the oldest entry of a connection can start. The connection must have an entry. */
+    /** Returns whether a connection has an entry that can start. */
     boolean mayStart(ClientConnection connection) {
+        RequestQueue queue = connection.queue();
+        if (!queue.isEmpty() && isOldestReady(connection)) {
+            return true;
+        }
+        // The identities of a result that has to wait already take memory.
+        Authentication waiting = queue.authentication();
+        if (waiting != null && !connection.isClosed()) {
+            replies.chargeIdentities(connection, waiting.verdict().identityBytes());
+        }
+        return false;
+    }
+
+    private boolean isOldestReady(ClientConnection connection) {
         Request request = connection.queue().first();
         if (connection.isAbandoned()) {
             // The entry is discarded, which needs no resources.
@@ -100,7 +116,7 @@ public final class StartConditions {
             return false;
         }
         if (request != null) {
-            return mayStart(connection, request);
+            return isReady(connection, request);
         }
         // The entry is an authentication result, or else a connect request.
         Authentication result = connection.queue().authentication();
@@ -110,7 +126,7 @@ public final class StartConditions {
                 : hasLease(connection, result.receivedNanos()) && connection.waitingCount() == 0;
     }
 
-    private boolean mayStart(ClientConnection connection, Request request) {
+    private boolean isReady(ClientConnection connection, Request request) {
         if (!hasLease(connection, request.receivedNanos())) {
             return false;
         }
@@ -212,7 +228,7 @@ public final class StartConditions {
     }
 
     /** Wakes the connections that the route no longer holds. Call once in each cycle. */
-    public void wakeHeld() {
+    void wakeHeld() {
         if (awaitingRoute.isEmpty()) {
             return;
         }
@@ -230,7 +246,7 @@ public final class StartConditions {
      *
      * @return whether there was such a connection
      */
-    public boolean wakeNext() {
+    boolean wakeNext() {
         boolean credit = !awaitingCredit.isEmpty() && proposals.hasCredit() && wakeFirst(awaitingCredit);
         boolean spare = !awaitingSpareCredit.isEmpty() && proposals.hasSpareCredit() && wakeFirst(awaitingSpareCredit);
         boolean output = !awaitingMemory.isEmpty()

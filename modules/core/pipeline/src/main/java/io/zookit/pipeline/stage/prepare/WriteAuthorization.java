@@ -33,7 +33,7 @@ public final class WriteAuthorization {
     }
 
     /** Returns the request, or a replacement that responds with the denial. */
-    Request filter(ClientConnection connection, Request request) {
+    public Request filter(ClientConnection connection, Request request) {
         if (!access.hasAuthorizers() || !(request instanceof WriteRequest<?> write)) {
             return request;
         }

@@ -5,8 +5,8 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 
 /**
- * Takes the requests that must be ordered with all writes. On a standalone server this is the {@link WriteProposer}. Called on the state
- * thread.
+ * Takes the requests that must be ordered with all writes. The leader passes a write to {@link PrepareStage}, and any other
+ * member forwards it. Called on the state thread.
  */
 public interface WriteRoute {
     /** Starts a write, for which a proposal credit is available. Its response follows when its transaction has been applied here. */

@@ -1,4 +1,4 @@
-/** PREPARE, stage 4: decides when a request starts, enforces limits, and routes it. */
+/** PREPARE, stage 4: decides when a request starts, enforces limits, and turns a write into a transaction. */
 @NullMarked
 package io.zookit.pipeline.stage.prepare;
 

@@ -1,4 +1,4 @@
-/** PROPOSE, stage 5: turns a write into a transaction with the next zxid, and bounds the outstanding ones. */
+/** PROPOSE, stage 5: passes each transaction to the consensus, and bounds the outstanding ones. */
 @NullMarked
 package io.zookit.pipeline.stage.propose;
 

@@ -1,8 +1,7 @@
-package io.zookit.pipeline.schedule;
+package io.zookit.pipeline.connection;
 
 import io.zookit.operation.Request;
 import io.zookit.pipeline.auth.AuthVerdict;
-import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.wire.ConnectRequest;
 import org.jspecify.annotations.Nullable;
 

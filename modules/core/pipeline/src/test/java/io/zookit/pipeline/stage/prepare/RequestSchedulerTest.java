@@ -1,4 +1,4 @@
-package io.zookit.pipeline.schedule;
+package io.zookit.pipeline.stage.prepare;
 
 import static io.zookit.fixtures.Requests.TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,9 +18,6 @@ import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.OutboundBufferTracker;
 import io.zookit.pipeline.cycle.SlowClients;
 import io.zookit.pipeline.stage.decode.PausedConnections;
-import io.zookit.pipeline.stage.prepare.PrepareStage;
-import io.zookit.pipeline.stage.prepare.StartConditions;
-import io.zookit.pipeline.stage.prepare.WriteRoute;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import java.nio.ByteBuffer;
@@ -64,19 +61,19 @@ class RequestSchedulerTest {
             fixture.proposals,
             fixture.tracker,
             fixture.core.reads,
-            outboundBuffers,
+            fixture.replies,
             fixture.memory,
             clock,
             fixture.violations,
             new WriteRoute() {
                 @Override
                 public void write(ClientConnection connection, WriteRequest<?> request) {
-                    throw new AssertionError("only the router writes");
+                    throw new AssertionError("only the pipeline writes");
                 }
 
                 @Override
                 public void sync(ClientConnection connection, Request request) {
-                    throw new AssertionError("only the router syncs");
+                    throw new AssertionError("only the pipeline syncs");
                 }
 
                 @Override
@@ -85,9 +82,7 @@ class RequestSchedulerTest {
                 }
             });
     private final RequestScheduler scheduler = new RequestScheduler(
-            fixture.runQueue,
-            new PrepareStage(conditions, fixture.connects, fixture.router, fixture.responses, fixture.replies),
-            clock);
+            fixture.runQueue, conditions, StandaloneFixture.pipeline(fixture.core, fixture.standalone), clock);
     private final PausedConnections paused = new PausedConnections(fixture.memory, fixture.standalone.largeWrites());
     private final SlowClients slowClients =
             new SlowClients(outboundBuffers, paused, fixture.runQueue, conditions, fixture.tracker, fixture.violations);

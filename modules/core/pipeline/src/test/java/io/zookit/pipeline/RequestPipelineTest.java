@@ -1,4 +1,4 @@
-package io.zookit.pipeline.stage.prepare;
+package io.zookit.pipeline;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.zookit.fixtures.Requests;
 import io.zookit.model.OpCode;
 import io.zookit.operation.Request;
-import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.StandaloneFixture.Client;
 import io.zookit.spi.consensus.Role;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class RequestRouterTest {
+class RequestPipelineTest {
     private final StandaloneFixture fixture = new StandaloneFixture();
 
     /** The write was still queued when its client disconnected, and then the role ended. */
@@ -27,7 +26,8 @@ class RequestRouterTest {
         fixture.role.become(next, 2);
         Request write = Requests.request(OpCode.CLOSE_SESSION, 1, new byte[0]);
         fixture.memory.chargeRequest(client.connection.memory(), write.heapBytes());
-        fixture.router.route(client.connection, write);
+        client.connection.queue().add(write);
+        StandaloneFixture.pipeline(fixture.core, fixture.standalone).startNext(client.connection);
         assertTrue(fixture.proposals.queue().isEmpty());
         assertEquals(1, fixture.proposals.lastZxid());
         assertEquals(0, fixture.memory.clientBytes());

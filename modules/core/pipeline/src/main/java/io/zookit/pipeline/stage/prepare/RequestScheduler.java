@@ -1,4 +1,4 @@
-package io.zookit.pipeline.schedule;
+package io.zookit.pipeline.stage.prepare;
 
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
@@ -23,25 +23,21 @@ public final class RequestScheduler {
     /** The number of simple requests after which the clock is read. After any other request it is always read. */
     private static final int CLOCK_INTERVAL = 16;
 
-    /** What the scheduler needs from the PREPARE stage. */
+    /** Starts what the scheduler selects. {@link io.zookit.pipeline.RequestPipeline#startNext} implements it. */
     public interface Starter {
-        /** Starts the oldest request of a connection. Returns false if it has to wait, or if there is none. */
-        boolean startNext(ClientConnection connection);
-
-        /** Wakes the connections that the write route has held, if it no longer does. */
-        void wakeHeld();
-
-        /** Wakes one connection whose resource has become available, and returns whether there was one. */
-        boolean wakeNext();
+        /** Starts the oldest entry of a connection's queue. */
+        void startNext(ClientConnection connection);
     }
 
     private final RunQueue runQueue;
-    private final Starter prepare;
+    private final StartConditions conditions;
+    private final Starter starter;
     private final ServerClock clock;
 
-    public RequestScheduler(RunQueue runQueue, Starter prepare, ServerClock clock) {
+    public RequestScheduler(RunQueue runQueue, StartConditions conditions, Starter starter, ServerClock clock) {
         this.runQueue = runQueue;
-        this.prepare = prepare;
+        this.conditions = conditions;
+        this.starter = starter;
         this.clock = clock;
     }
 
@@ -51,7 +47,7 @@ public final class RequestScheduler {
      * @param emptied called for a closed connection when its last request has started
      */
     public void run(Consumer<ClientConnection> emptied) {
-        prepare.wakeHeld();
+        conditions.wakeHeld();
         if (!hasWork()) {
             return;
         }
@@ -74,9 +70,9 @@ public final class RequestScheduler {
 
     /** Returns whether a connection is runnable, after waking those whose resources have become available. */
     public boolean hasWork() {
-        boolean woken = prepare.wakeNext();
+        boolean woken = conditions.wakeNext();
         while (woken && runQueue.isEmpty()) {
-            woken = prepare.wakeNext();
+            woken = conditions.wakeNext();
         }
         return !runQueue.isEmpty();
     }
@@ -85,9 +81,10 @@ public final class RequestScheduler {
     private boolean turn(ClientConnection connection, long endNanos) {
         for (int count = 1; count <= TURN_REQUESTS_MAX; count++) {
             Request request = connection.queue().first();
-            if (!prepare.startNext(connection)) {
+            if (!conditions.mayStart(connection)) {
                 return false;
             }
+            starter.startNext(connection);
             boolean simple = request != null && request.isSimple();
             if ((!simple || count % CLOCK_INTERVAL == 0) && clock.monotonicNanos() >= endNanos) {
                 break;

@@ -1,4 +1,4 @@
-package io.zookit.pipeline.stage.propose;
+package io.zookit.pipeline.stage.prepare;
 
 import io.zookit.model.Acl;
 import io.zookit.model.Txn;
