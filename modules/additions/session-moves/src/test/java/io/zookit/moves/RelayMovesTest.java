@@ -17,7 +17,7 @@ import io.zookit.moves.RelayFixture.Relay;
 import io.zookit.operation.MultiReadLimits;
 import io.zookit.operation.RequestLimits;
 import io.zookit.operation.WatchLimits;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
@@ -67,7 +67,7 @@ class RelayMovesTest {
 
         assertEquals(
                 List.of(MOVED, MOVED, MOVED, MoveRecords.SUPERSEDED),
-                fixture.core.proposals.queue().stream().map(InFlight::txn).toList());
+                fixture.core.proposals.queue().stream().map(PendingTxn::txn).toList());
         assertFalse(fixture.member.owners.claim(LEARNER, SESSION));
     }
 

@@ -41,7 +41,7 @@ import io.zookit.operation.MemberControl;
 import io.zookit.operation.Operations;
 import io.zookit.persistence.Recovery;
 import io.zookit.pipeline.PipelineCore;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.session.ConnectResponder;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.setup.ConsensusHooks;
@@ -244,7 +244,7 @@ public final class Member {
         return new ConsensusHooks(consensus::changeMembers, consensus::snapshotTaken, options.logSlotsMin());
     }
 
-    private void applied(InFlight write, long wallMillis) {
+    private void applied(PendingTxn write, long wallMillis) {
         commitLatency.add(wallMillis - write.header().timeMillis(), role.leads());
         digests.applied(write, core.server.state().tree());
         sessions.applied(write.header(), write.txn(), write.connection());

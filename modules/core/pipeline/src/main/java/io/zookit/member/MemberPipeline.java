@@ -12,7 +12,6 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.Replication;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.memory.monitor.DataBudget;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.stage.decode.LargeWriteGate;
@@ -75,7 +74,7 @@ public final class MemberPipeline implements Replication {
     }
 
     private void respondHere(ClientConnection connection, Request request) {
-        core.responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
+        core.responses.respondOrQueue(connection, request);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.auth.AuthInfo;
 import io.zookit.pipeline.auth.AuthVerdict;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.ProtocolSelector;
 import io.zookit.pipeline.connection.RequestEvent;
 import io.zookit.pipeline.connection.RequestQueue;
@@ -296,7 +295,7 @@ public final class RequestPipeline
         request = authorization.filter(connection, request);
         request.started(cycleNanos);
         if (!request.needsLeader()) {
-            responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
+            responses.respondOrQueue(connection, request);
         } else if (request instanceof WriteRequest<?> write) {
             replication.write(connection, write);
         } else {
@@ -322,7 +321,7 @@ public final class RequestPipeline
         if (result.saslRequest()) {
             Request request = Request.sasl(
                     result.xid(), verdict.token(), connection.input().readNanos());
-            responses.respondOrQueue(connection, request, InFlight.AT_FRONT);
+            responses.respondOrQueue(connection, request);
         } else if (!connection.isClosed()) {
             long renewalKey = connection.acceptsRenewalKeys() ? verdict.renewalKey() : 0;
             replies.end(connection, verdict.writeToken(replies.begin(connection, result.xid(), renewalKey)));

@@ -36,7 +36,6 @@ import io.zookit.persistence.SnapshotPolicy;
 import io.zookit.pipeline.PipelineCore;
 import io.zookit.pipeline.auth.AccessPlugins;
 import io.zookit.pipeline.connection.ClientConnection;
-import io.zookit.pipeline.connection.InFlight;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.limits.Limits;
 import io.zookit.pipeline.memory.MemoryAccount;
@@ -251,7 +250,7 @@ public final class MemberFixture {
     public boolean write(Client client, OpCode code, byte[] body) {
         Request request = sessions.filter(client.connection, Requests.request(code, 1, body));
         if (!(request instanceof WriteRequest<?> write)) {
-            responses.respondOrQueue(client.connection, request, InFlight.AT_FRONT);
+            responses.respondOrQueue(client.connection, request);
             return true;
         }
         if (role.forwards()) {

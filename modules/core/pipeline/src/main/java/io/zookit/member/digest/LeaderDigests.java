@@ -2,7 +2,7 @@ package io.zookit.member.digest;
 
 import io.zookit.model.Zxid;
 import io.zookit.persistence.DigestComparison;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.tree.DataTree;
 import io.zookit.wire.LoggedTxn;
 import java.util.function.LongConsumer;
@@ -50,7 +50,7 @@ public final class LeaderDigests {
     }
 
     /** Samples the digest after a transaction, and compares it with the one that the leader has recorded, if any. */
-    public void applied(InFlight write, DataTree tree) {
+    public void applied(PendingTxn write, DataTree tree) {
         long zxid = write.header().zxid();
         if (zxid % DigestSamples.INTERVAL == 0 && enabled) {
             samples.add(zxid, tree.digest());

@@ -48,7 +48,7 @@ final class ForwardedCxids {
      * Returns whether a transaction is the result of a forwarded write of the same session. The type is compared too,
      * because a client of another member can choose any xid.
      */
-    static boolean matches(InFlight write, TxnHeader header, Txn txn) {
+    static boolean matches(InFlight.Write write, TxnHeader header, Txn txn) {
         Request request = write.request();
         return request != null && write.cxid() == header.cxid() && canResultIn(request.code(), txn);
     }

@@ -22,7 +22,7 @@ final class OrphanedWrites {
     private static final int SESSIONS_MAX = 10_000;
 
     private final ResponseSequencer responses;
-    private final Map<Long, ArrayDeque<InFlight>> bySession = new LinkedHashMap<>();
+    private final Map<Long, ArrayDeque<InFlight.Write>> bySession = new LinkedHashMap<>();
 
     OrphanedWrites(ResponseSequencer responses) {
         this.responses = responses;
@@ -37,20 +37,19 @@ final class OrphanedWrites {
                 .computeIfAbsent(connection.sessionId(), unused -> new ArrayDeque<>())
                 .addAll(connection.forwardedWrites());
         if (bySession.size() > SESSIONS_MAX) {
-            Iterator<ArrayDeque<InFlight>> oldest = bySession.values().iterator();
+            Iterator<ArrayDeque<InFlight.Write>> oldest = bySession.values().iterator();
             forget(oldest.next());
             oldest.remove();
         }
     }
 
     /** Removes and returns the orphaned write that produced a transaction, or {@code null} if there is none. */
-    @Nullable
-    InFlight match(TxnHeader header, Txn txn) {
-        ArrayDeque<InFlight> left = bySession.get(header.sessionId());
+    InFlight.@Nullable Write match(TxnHeader header, Txn txn) {
+        ArrayDeque<InFlight.Write> left = bySession.get(header.sessionId());
         if (left == null || !ForwardedCxids.matches(left.element(), header, txn)) {
             return null;
         }
-        InFlight oldest = left.remove();
+        InFlight.Write oldest = left.remove();
         if (left.isEmpty()) {
             bySession.remove(header.sessionId());
         }
@@ -74,14 +73,14 @@ final class OrphanedWrites {
 
     /** Discards the orphaned writes of one session, which will never be executed, and releases their resources. */
     void forget(long sessionId) {
-        ArrayDeque<InFlight> left = bySession.remove(sessionId);
+        ArrayDeque<InFlight.Write> left = bySession.remove(sessionId);
         if (left != null) {
             forget(left);
         }
     }
 
-    private void forget(ArrayDeque<InFlight> left) {
-        for (InFlight write : left) {
+    private void forget(ArrayDeque<InFlight.Write> left) {
+        for (InFlight.Write write : left) {
             ClientConnection connection = write.connection();
             // A write without a connection was abandoned earlier, and its resources are already released.
             if (connection != null) {

@@ -1,5 +1,6 @@
 package io.zookit.member.forward;
 
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
@@ -53,7 +54,7 @@ public final class RequestForwarder {
     private final Summary proposalLatency;
     private final OrphanedWrites orphans;
     private final ForwardedCxids cxids;
-    private final ArrayDeque<InFlight> syncs = new ArrayDeque<>();
+    private final ArrayDeque<InFlight.Sync> syncs = new ArrayDeque<>();
     private @Nullable Runnable afterFirstSync;
 
     /** By session, the zxid of the newest move that is logged and not yet applied. */
@@ -79,7 +80,7 @@ public final class RequestForwarder {
 
     /** Forwards a write to the leader. */
     public void forward(ClientConnection connection, Request request) {
-        InFlight write = InFlight.forwarded(
+        InFlight.Write write = new InFlight.Write(
                 connection, request, cxids.next(connection.protocol().cxid(request.xid())));
         connection.waiting().add(write);
         connection.forwardedWrites().add(write);
@@ -110,37 +111,33 @@ public final class RequestForwarder {
         if (logged.txn() instanceof Txn.Rejected rejected && MoveRecords.isMove(logged.header(), rejected)) {
             loggedMoves.put(logged.header().sessionId(), zxid);
         }
-        InFlight write = matchToWrite(logged);
-        write.leaderDigest(logged.digest());
+        PendingTxn txn = matchToWrite(logged); txn.leaderDigest(logged.digest());
         proposalLatency.add(Math.max(0, clock.wallMillis() - logged.header().timeMillis()));
-        proposals.addReceived(write, record);
+        proposals.addReceived(txn, record);
     }
 
-    /** Returns the local write that produced this transaction, or a new entry if no local client waits for it. */
-    private InFlight matchToWrite(LoggedTxn logged) {
+    /** Connects a transaction to the write of a local client that has produced it, if there is one. */
+private PendingTxn matchToWrite(LoggedTxn logged) {
         TxnHeader header = logged.header();
         if (isMoving(header.sessionId()) || cxids.rejectsEarlierConnection(logged.txn())) {
-            return InFlight.write(null, null, header, logged.txn());
+            return new PendingTxn(header, logged.txn());
         }
         // A createSession transaction, even that of an upgraded local session, matches no client request.
         boolean createsSession = logged.txn() instanceof Txn.CreateSession;
         // Match the writes of closed connections first, because clients may restart their xids on each connection.
-        InFlight write = createsSession ? null : orphans.match(header, logged.txn());
+        InFlight.Write write = createsSession ? null : orphans.match(header, logged.txn());
         if (write != null) {
-            write.markDecided(header, logged.txn());
-            return write;
+            return write.decide(header, logged.txn());
         }
         Session<ClientConnection> session = createsSession ? null : state.findSession(header.sessionId());
         ClientConnection connection = session == null ? null : session.connection();
-        InFlight oldest =
-                connection == null ? null : connection.forwardedWrites().peek();
+        InFlight.Write oldest = connection == null ? null : connection.forwardedWrites().peek();
         if (connection == null || oldest == null || !ForwardedCxids.matches(oldest, header, logged.txn())) {
-            return InFlight.write(null, null, header, logged.txn());
+            return new PendingTxn(header, logged.txn());
         }
         connection.forwardedWrites().remove();
         proposals.addForwarded(-1);
-        oldest.markDecided(header, logged.txn());
-        return oldest;
+        return oldest.decide(header, logged.txn());
     }
 
     /**
@@ -179,20 +176,21 @@ public final class RequestForwarder {
 
     /** Starts a sync, which completes when all earlier writes, through any server, have been applied here. */
     public void sync(ClientConnection connection, Request request) {
-        InFlight sync = InFlight.forwarded(connection, request, cxids.next(request.xid()));
+        int cxid = cxids.next(request.xid());
+InFlight.Sync sync = new InFlight.Sync(connection, request);
         connection.waiting().add(sync);
         syncs.add(sync);
         if (role.leads()) {
             server.ensemble().sync();
         } else {
-            server.ensemble().forward(forwarded(connection, request, sync.cxid()));
+            server.ensemble().forward(forwarded(connection, request, cxid));
         }
     }
 
     /** Delays the responses of a new connection until the orphaned writes of its session have been applied. */
     public void awaitOrphanedWrites(ClientConnection connection) {
         if (role.forwards() && orphans.has(connection.sessionId())) {
-            InFlight barrier = InFlight.barrier(connection);
+            InFlight.Sync barrier = new InFlight.Sync(connection, null);
             connection.waiting().add(barrier);
             syncs.add(barrier);
             server.ensemble()
@@ -220,9 +218,9 @@ public final class RequestForwarder {
             first.run();
             return;
         }
-        InFlight oldest = syncs.poll();
+        InFlight.Sync oldest = syncs.poll();
         if (oldest != null) {
-            oldest.markDecided();
+            oldest.confirm();
             responses.release(Objects.requireNonNull(oldest.connection(), "connection"));
         }
     }
@@ -277,8 +275,7 @@ public final class RequestForwarder {
      * Turns a discarded proposal back into a write that awaits its transaction, as if it had been forwarded to a
      * leader.
      */
-    private void revertToForwarded(InFlight write) {
-        write.markUndecided();
+    private void revertToForwarded(PendingTxn discarded) { InFlight.Write write = discarded.write(); if (write == null) { return; } write.undecide();
         ClientConnection connection = write.connection();
         if (connection != null) {
             connection.forwardedWrites().addFirst(write);

@@ -31,7 +31,19 @@ import org.slf4j.LoggerFactory;
  * are disconnected and try another one. If the other members have no leader either, a client stays for half of its
  * session timeout. That covers its lease, and still leaves it time to find a member that does serve.
  *
- * <p>Local sessions survive if each of their earlier requests has been applied or will never execute.
+ * <pre>
+ *   Wait       Event                                          Next       Connections
+ *   any        a role ends, or the state is reloaded          ALL
+ *   ALL        its deadline, and some clients may stay        SESSIONS   the others are closed
+ *   SESSIONS   a recheck, and some clients may stay           SESSIONS   the others are closed
+ *   not NONE   its deadline otherwise, or read-only mode      NONE       all are closed
+ *   any        a role starts, and no request is in doubt      NONE       kept, if their sessions allow that
+ *   any        the same leader is rejoined directly           ALL        only local sessions stay, until a sync has completed
+ *   any        any other role starts, or that sync times out  NONE       all are closed
+ * </pre>
+ *
+ * <p>A request is <em>in doubt</em> while a leader that has stayed in its epoch may still execute it. Local sessions survive only if each
+ * of their earlier requests has been applied or will never execute.
  *
  * <p>Not thread-safe; used only by the state thread.
  */
@@ -47,7 +59,16 @@ public final class ConnectionRetention implements TimedTask {
     /** The interval at which an extended wait is reconsidered. */
     private static final int RECHECK_MILLIS = 200;
 
-    private static final long NOT_WAITING = Long.MAX_VALUE;
+    /** The connections whose requests stay queued until there is a leader. */
+    private enum Wait {
+        NONE,
+        ALL,
+        /** The regular wait has ended, and only connections with a session still wait. */
+        SESSIONS
+    }
+
+    /** A role that this member has had, and whether its leader logged session moves. */
+    private record EarlierRole(long epoch, boolean fenced) {}
 
     private final MemberRole role;
     private final MemberContext server;
@@ -61,20 +82,18 @@ public final class ConnectionRetention implements TimedTask {
     private final ReplyStage replies;
     private final MoveLog moves;
 
+    private Wait wait = Wait.NONE;
     private long waitStartMillis;
-    /** When the regular wait, which applies to all connections, ends. {@link #NOT_WAITING} during an extended wait. */
-    private long waitEndMillis = NOT_WAITING;
 
-    /** When the extended wait, which applies only to connections with a session, is next reconsidered. */
-    private long recheckMillis = NOT_WAITING;
+    /** When the current wait ends or is reconsidered. */
+    private long deadlineMillis;
+
+    private EarlierRole lastRole = new EarlierRole(0, false);
+
 
     private boolean outageShared;
 
-    /** The epoch of the last role. */
-    private long lastEpoch;
 
-    /** Whether the leader of the last role logged session moves. */
-    private boolean lastRoleFenced;
 
     /** Whether the leader of the last role may still execute a request that this server has forwarded. */
     private boolean requestsInDoubt;
@@ -110,8 +129,7 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Returns whether the requests of a connection stay queued until there is a leader. */
     public boolean waitsForLeader(ClientConnection connection) {
-        return waitEndMillis != NOT_WAITING
-                || (recheckMillis != NOT_WAITING && connection.session() != null && !connection.isAbandoned());
+        return switch (wait) { case NONE -> false; case ALL -> true; case SESSIONS -> connection.session() != null && !connection.isAbandoned(); };
     }
 
     /** Records whether the other members are probably without a leader too. */
@@ -121,7 +139,7 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Returns whether an election is in progress, or has ended since the last call. */
     public boolean pollElection() {
-        boolean electing = !role.serves() || nextDeadlineMillis(0) != NOT_WAITING;
+        boolean electing = !role.serves() || wait != Wait.NONE;
         boolean electionEnded = !electing && (wasElecting || polledTerm != role.term());
         if (electionEnded) {
             // The new role does not retry their requests, but their sockets may close only later.
@@ -134,9 +152,7 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Starts or restarts the wait for a leader. */
     public void startWait(long nowMillis) {
-        waitStartMillis = nowMillis;
-        waitEndMillis = nowMillis + options.leaderWaitMillis();
-        recheckMillis = waitEndMillis;
+        wait = Wait.ALL; waitStartMillis = nowMillis; deadlineMillis = nowMillis + options.leaderWaitMillis();
     }
 
     /** Records whether requests are pending at the end of a role, before any of them is discarded. */
@@ -149,7 +165,7 @@ public final class ConnectionRetention implements TimedTask {
     /** Closes the connections that no later role could keep. */
     public void roleEnded() {
         disconnectClients("their connections cannot be kept across the election", connection -> {
-            boolean mayKeepSession = lastRoleFenced || connection.hasLocalSession();
+            boolean mayKeepSession = lastRole.fenced() || connection.hasLocalSession();
             return !mayKeepSession || !sessions.isAttached(connection);
         });
     }
@@ -157,16 +173,15 @@ public final class ConnectionRetention implements TimedTask {
     /** Keeps or closes each connection. All transactions of earlier roles must have been applied. */
     public void roleStarted(long epoch, OptionalLong previousEpoch) {
         boolean reachesLeaderDirectly = role.now() == Role.FOLLOWING || !options.observerMasters();
-        if (epoch > lastEpoch || !requestsInDoubt) {
+        if (epoch > lastRole.epoch() || !requestsInDoubt) {
             resumeClients(knowsAllMoves(epoch, previousEpoch));
         } else if (reachesLeaderDirectly && role.fencesSessions() && hasLocalSessions()) {
             resumeAfterSync();
         } else {
             resumeWithoutClients();
         }
-        lastEpoch = epoch;
-        lastRoleFenced = role.fencesSessions();
-        if (!lastRoleFenced) {
+        lastRole = new EarlierRole(epoch, role.fencesSessions());
+        if (!lastRole.fenced()) {
             moves.unloggedUpTo(Zxid.of(epoch, Zxid.COUNTER_MAX));
         }
     }
@@ -183,7 +198,7 @@ public final class ConnectionRetention implements TimedTask {
      * received over the lost connection to this server.
      */
     private boolean knowsAllMoves(long epoch, OptionalLong previousEpoch) {
-        return lastRoleFenced && epoch > lastEpoch && previousEpoch.equals(OptionalLong.of(lastEpoch));
+        return lastRole.fenced() && epoch > lastRole.epoch() && previousEpoch.equals(OptionalLong.of(lastRole.epoch()));
     }
 
     /**
@@ -194,7 +209,7 @@ public final class ConnectionRetention implements TimedTask {
         disconnectClients("this server has rejoined the same leader", connection -> !connection.hasLocalSession());
         startWait(server.clock().monotonicMillis());
         forwarder.syncFirst(() -> {
-            if (waitEndMillis != NOT_WAITING) {
+            if (wait == Wait.ALL) {
                 resumeClients(false);
             }
         });
@@ -211,8 +226,7 @@ public final class ConnectionRetention implements TimedTask {
      */
     private void resumeClients(boolean knowsAllMoves) {
         requestsInDoubt = false;
-        waitEndMillis = NOT_WAITING;
-        recheckMillis = NOT_WAITING;
+        wait = Wait.NONE;
         forwarder.clearOrphans();
         sessions.continueLocalSessions();
         boolean servesClients = options.leaderServes() || !role.leads();
@@ -256,8 +270,8 @@ public final class ConnectionRetention implements TimedTask {
         for (InFlight each : connection.waiting()) {
             if (each.isUndecided()) {
                 decided = Math.min(decided, index);
-                writeLost |= each.isWrite();
-            } else if (each.isWrite()) {
+                writeLost |= each instanceof InFlight.Write;
+            } else if (each instanceof InFlight.Write) {
                 Check.state(!writeLost, "a write was decided before an earlier one");
                 decided = connection.waitingCount();
             }
@@ -279,8 +293,7 @@ public final class ConnectionRetention implements TimedTask {
             resumeWithoutClients();
         } else if (!role.readsOnly() && connections.stream().anyMatch(hasTimedOut.negate())) {
             // Some connections may wait longer. Start or continue the extended wait, and disconnect the others.
-            waitEndMillis = NOT_WAITING;
-            recheckMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
+            wait = Wait.SESSIONS; deadlineMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
             responses.abandon(proposals.queue(), hasTimedOut);
             disconnectClients(reason, hasTimedOut);
         } else {
@@ -300,7 +313,7 @@ public final class ConnectionRetention implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        return recheckMillis != NOT_WAITING && role.readsOnly() ? nowMillis : Math.min(waitEndMillis, recheckMillis);
+        if (wait == Wait.NONE) { return Long.MAX_VALUE; } return role.readsOnly() ? nowMillis : deadlineMillis;
     }
 
     /** Ends the sessions of read-only mode. */
@@ -326,8 +339,7 @@ public final class ConnectionRetention implements TimedTask {
     }
 
     private void endWait(String reason) {
-        waitEndMillis = NOT_WAITING;
-        recheckMillis = NOT_WAITING;
+        wait = Wait.NONE;
         responses.abandon(proposals.queue(), connection -> true);
         forwarder.clearOrphans();
         disconnectClients(reason, connection -> true);

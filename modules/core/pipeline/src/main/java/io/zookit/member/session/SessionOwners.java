@@ -11,7 +11,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.operation.CloseSessionOperation;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;
@@ -270,7 +270,7 @@ public final class SessionOwners {
     private @Nullable Txn refusal(long sessionId, int token, long cursor) {
         Txn refusal = moves.refusal(sessionId, cursor, token);
         // The move log holds only applied moves, so check the proposed ones too.
-        for (InFlight proposed : proposals.queue()) {
+        for (PendingTxn proposed : proposals.queue()) {
             TxnHeader header = proposed.header();
             if (header.sessionId() == sessionId
                     && header.zxid() > cursor
@@ -321,7 +321,7 @@ public final class SessionOwners {
         if (accepted && role.fencesSessions()) {
             proposeMove(sessionId, timeoutMillis, MoveRecords.NO_TOKEN);
         }
-        long afterZxid = accepted && !proposals.queue().isEmpty() ? proposals.lastZxid() : InFlight.AT_FRONT;
+        long afterZxid = accepted && !proposals.queue().isEmpty() ? proposals.lastZxid() : 0;
         pendingRevalidations.add(new Revalidation(learner, sessionId, accepted, afterZxid));
         respondToRevalidations();
     }

@@ -78,7 +78,7 @@ public final class ClientConnection implements Caller, CommandClient {
     private final ConnectionStatistics statistics = new ConnectionStatistics();
     private long reservedBytes;
     private boolean abandoned;
-    private @Nullable ArrayDeque<InFlight> forwardedWrites;
+    private @Nullable ArrayDeque<InFlight.Write> forwardedWrites;
 
     /**
      * The options that the connect request has negotiated.
@@ -512,7 +512,7 @@ public final class ClientConnection implements Caller, CommandClient {
      * Returns the forwarded writes whose transaction has not yet arrived from the leader, in order. They are also in
      * {@link #waiting}.
      */
-    public ArrayDeque<InFlight> forwardedWrites() {
+    public ArrayDeque<InFlight.Write> forwardedWrites() {
         if (forwardedWrites == null) {
             forwardedWrites = new ArrayDeque<>();
         }

@@ -4,7 +4,7 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.pipeline.stage.reply.ReplyStage;
@@ -81,7 +81,7 @@ public final class StandaloneSessions implements SessionRoute {
     }
 
     /** Handles an applied transaction, if it creates or closes a session. */
-    public void applied(InFlight write) {
+    public void applied(PendingTxn write) {
         if (write.txn() instanceof Txn.CreateSession create) {
             created(write.header(), create.timeoutMillis(), write.connection());
         } else if (write.txn() instanceof Txn.CloseSession) {

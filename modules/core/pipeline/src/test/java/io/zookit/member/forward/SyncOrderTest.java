@@ -7,7 +7,6 @@ import io.zookit.member.MemberFixture;
 import io.zookit.member.MemberFixture.Client;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
-import io.zookit.pipeline.connection.InFlight;
 import io.zookit.spi.consensus.Role;
 import io.zookit.watch.WatchEventType;
 import io.zookit.wire.ReplyHeader;
@@ -29,7 +28,7 @@ class SyncOrderTest {
 
         fixture.forwarder.sync(client.connection, fixture.receive(OpCode.SYNC));
         fixture.responses.respondOrQueue(
-                client.connection, Requests.request(OpCode.EXISTS, 2, Requests.read("/x", true)), InFlight.AT_FRONT);
+                client.connection, Requests.request(OpCode.EXISTS, 2, Requests.read("/x", true)));
         fixture.write(client, OpCode.CREATE, Requests.create("/x", false));
         fixture.commit();
         fixture.replies.flush();

@@ -9,7 +9,7 @@ import io.zookit.member.MemberFixture;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
 import io.zookit.spi.consensus.ForwardedRequest;
@@ -49,7 +49,7 @@ class LearnerRequestQueueTest {
         List<Txn> transactions = new ArrayList<>();
         while (fixture.leader.hasQueued()) {
             fixture.leader.processQueued();
-            for (InFlight write : fixture.proposals.queue()) {
+            for (PendingTxn write : fixture.proposals.queue()) {
                 cxids.add(write.header().cxid());
                 transactions.add(write.txn());
             }

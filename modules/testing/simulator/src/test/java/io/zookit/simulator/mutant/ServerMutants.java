@@ -88,7 +88,7 @@ final class ServerMutants {
                                     "PrepareStage",
                                     "propose.propose(header, txn, connection, connection == null ? null : request);",
                                     "if (connection != null && txn instanceof Txn.Delete) {\n"
-                                            + " responses.respondOrQueue(connection, request.refused(ErrorCode.OK), 0);\n"
+                                            + " responses.respondOrQueue(connection, request.refused(ErrorCode.OK));\n"
                                             + " propose.propose(header, txn);\n return;\n }\n"
                                             + " propose.propose(header, txn, connection, connection == null ? null : request);"))),
             entry(
@@ -110,7 +110,7 @@ final class ServerMutants {
                             PIPELINE,
                             "RequestPipeline",
                             "replication.sync(connection, request);",
-                            "responses.respondOrQueue(connection, request, InFlight.AT_FRONT);"))),
+                            "responses.respondOrQueue(connection, request);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
                     List.of(new Edit(PIPELINE, "RequestForwarder", "server.ensemble().sync();", "synced();"))),

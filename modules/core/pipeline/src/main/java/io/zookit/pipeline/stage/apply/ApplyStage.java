@@ -10,7 +10,7 @@ import io.zookit.monitoring.metrics.NamespaceCounters;
 import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.Caller;
 import io.zookit.operation.EventAccess;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
@@ -47,7 +47,7 @@ public final class ApplyStage {
     @FunctionalInterface
     public interface Listener {
         /** @param wallMillis when the server began to apply the batch of this transaction */
-        void applied(InFlight write, long wallMillis);
+        void applied(PendingTxn write, long wallMillis);
     }
 
     public ApplyStage(
@@ -88,7 +88,7 @@ public final class ApplyStage {
         }
         long wallMillis = clock.wallMillis();
         boolean stopped = false;
-        InFlight next;
+        PendingTxn next;
         for (int count = 1; !stopped && (next = proposals.pollCommitted(committed)) != null; count++) {
             apply(next, wallMillis);
             boolean mayBeLarge = next.txn() instanceof Txn.Multi || next.txn() instanceof Txn.CloseSession;
@@ -101,7 +101,7 @@ public final class ApplyStage {
         return stopped;
     }
 
-    private void apply(InFlight write, long wallMillis) {
+    private void apply(PendingTxn write, long wallMillis) {
         TxnHeader header = write.header();
         Txn txn = write.txn();
         // The tree itself accepts any zxid, because recovery replays transactions over a fuzzy snapshot.

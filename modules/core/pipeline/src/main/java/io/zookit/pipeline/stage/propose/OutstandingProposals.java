@@ -4,7 +4,7 @@ import io.zookit.model.Check;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.model.Zxid;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryAccount.Priority;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
@@ -41,7 +41,7 @@ public final class OutstandingProposals {
     private final LogGrowthCounter logGrowth;
 
     /** Invariant: the zxids continue that of the tree without a gap. */
-    private final ArrayDeque<InFlight> proposed = new ArrayDeque<>();
+    private final ArrayDeque<PendingTxn> proposed = new ArrayDeque<>();
 
     /** The credits that forwarded writes hold. Invariant: never negative. */
     private int forwarded;
@@ -136,13 +136,13 @@ public final class OutstandingProposals {
     }
 
     /** Returns the transactions that are proposed but not yet applied, in zxid order. */
-    public Queue<InFlight> queue() {
+    public Queue<PendingTxn> queue() {
         return proposed;
     }
 
     /** Returns whether the transaction with this zxid is proposed but not yet applied. */
     public boolean isInFlight(long zxid) {
-        for (InFlight write : proposed) {
+        for (PendingTxn write : proposed) {
             if (write.header().zxid() == zxid) {
                 return true;
             }
@@ -152,7 +152,7 @@ public final class OutstandingProposals {
 
     /** Returns the zxid of the newest transaction of a session that is proposed and not yet applied, or 0 if there is none. */
     public long newestInFlight(long sessionId) {
-        for (Iterator<InFlight> writes = proposed.descendingIterator(); writes.hasNext(); ) {
+        for (Iterator<PendingTxn> writes = proposed.descendingIterator(); writes.hasNext(); ) {
             TxnHeader header = writes.next().header();
             if (header.sessionId() == sessionId) {
                 return header.zxid();
@@ -166,7 +166,7 @@ public final class OutstandingProposals {
      *
      * @param recordBytes the size of its log record
      */
-    public void addProposed(InFlight write, int recordBytes) {
+    public void addProposed(PendingTxn write, int recordBytes) {
         int ephemerals = write.txn() instanceof Txn.CloseSession close && close.paths() != null && role.leads()
                 ? close.paths().size()
                 : 0;
@@ -177,7 +177,7 @@ public final class OutstandingProposals {
      * Registers a transaction that the leader has proposed. Such a transaction cannot be refused, so only its log record
      * is kept if memory is short.
      */
-    public void addReceived(InFlight write, byte[] record) {
+    public void addReceived(PendingTxn write, byte[] record) {
         if (memory.admitsProposal(Priority.PIPELINED)) {
             addProposed(write, record.length);
         } else {
@@ -186,7 +186,7 @@ public final class OutstandingProposals {
         }
     }
 
-    private void add(InFlight write, int recordBytes, long heapBytes) {
+    private void add(PendingTxn write, int recordBytes, long heapBytes) {
         long previous = proposed.isEmpty()
                 ? state.tree().lastZxid()
                 : proposed.getLast().header().zxid();
@@ -200,9 +200,9 @@ public final class OutstandingProposals {
     }
 
     /** Removes and returns the oldest transaction if it is committed, and returns {@code null} otherwise. */
-    public @Nullable InFlight pollCommitted(long committedZxid) {
-        InFlight oldest = proposed.peek();
-        if (oldest == null || oldest.readyZxid() > committedZxid) {
+    public @Nullable PendingTxn pollCommitted(long committedZxid) {
+        PendingTxn oldest = proposed.peek();
+        if (oldest == null || oldest.header().zxid() > committedZxid) {
             return null;
         }
         memory.chargeProposal(-oldest.heapBytes());
@@ -222,9 +222,9 @@ public final class OutstandingProposals {
      * @param loggedZxid the newest zxid that was sent to the log
      * @param discarded receives each discarded proposal, newest first
      */
-    public void endEpoch(long loggedZxid, Consumer<InFlight> discarded) {
-        while (!proposed.isEmpty() && proposed.getLast().readyZxid() > loggedZxid) {
-            InFlight write = proposed.removeLast();
+    public void endEpoch(long loggedZxid, Consumer<PendingTxn> discarded) {
+        while (!proposed.isEmpty() && proposed.getLast().header().zxid() > loggedZxid) {
+            PendingTxn write = proposed.removeLast();
             memory.chargeProposal(-write.heapBytes());
             discarded.accept(write);
         }

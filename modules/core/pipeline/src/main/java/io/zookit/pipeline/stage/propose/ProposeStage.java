@@ -1,5 +1,6 @@
 package io.zookit.pipeline.stage.propose;
 
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.model.Check;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -98,11 +99,10 @@ public final class ProposeStage {
         // The format has no digest for a session close without a list.
         boolean hasDigest = digest && !(txn instanceof Txn.Rejected) && !pending.hasDeferredClose();
         TxnCodec.write(record, header, txn, hasDigest ? pending.digest() : null);
-        InFlight write = InFlight.write(connection, request, header, txn);
-        proposals.addProposed(write, record.size());
-        if (connection != null) {
-            connection.waiting().add(write);
-        }
+        if (connection == null) { proposals.addProposed(new PendingTxn(header, txn), record.size()); } else {
+InFlight.Write write = new InFlight.Write(connection, request, header.cxid());
+proposals.addProposed(write.decide(header, txn), record.size());
+connection.waiting().add(write); }
         statistics.countProposal(record.size());
         passToConsensus(header.zxid());
     }

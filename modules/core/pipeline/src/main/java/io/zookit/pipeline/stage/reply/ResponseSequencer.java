@@ -1,5 +1,6 @@
 package io.zookit.pipeline.stage.reply;
 
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.audit.AuditedWrites;
@@ -37,7 +38,7 @@ public final class ResponseSequencer {
     private final ResponseRecorder recorder;
 
     /** The reads and barriers of all connections that wait for a zxid to be applied, oldest first. */
-    private final ArrayDeque<InFlight> barriers = new ArrayDeque<>();
+    private final ArrayDeque<InFlight.Barrier> barriers = new ArrayDeque<>();
 
     public ResponseSequencer(
             ReplicaState state,
@@ -56,18 +57,19 @@ public final class ResponseSequencer {
         this.audit = audit;
     }
 
-    /**
-     * Responds to a read, or queues it if it has to wait.
-     *
-     * @param readyZxid the zxid that must be applied before the response
-     */
+    /** Responds to a read, or queues it behind the pending requests of its connection. */
+    public void respondOrQueue(ClientConnection connection, Request request) {
+        respondOrQueue(connection, request, 0);
+    }
+
+    /** Responds to a read, or queues it until a zxid has been applied and no earlier request is pending. */
     public void respondOrQueue(ClientConnection connection, Request request, long readyZxid) {
         if ((connection.waitingCount() == 0 || connection.mayOvertake(request))
                 && readyZxid <= state.tree().lastZxid()) {
             respond(connection, (ReadRequest<?>) request);
             return;
         }
-        InFlight waiting = InFlight.read(connection, request, readyZxid);
+        InFlight.Read waiting = new InFlight.Read(connection, request, readyZxid);
         connection.waiting().add(waiting);
         if (readyZxid > state.tree().lastZxid()) {
             barriers.add(waiting);
@@ -89,7 +91,7 @@ public final class ResponseSequencer {
         ArrayDeque<InFlight> waiting = connection.waiting();
         InFlight first;
         while ((first = waiting.peek()) != null
-                && first.readyZxid() <= state.tree().lastZxid()) {
+                && first.isReady(state.tree().lastZxid())) {
             waiting.poll();
             releaseReservation(connection, first);
             Request request = first.request();
@@ -98,7 +100,8 @@ public final class ResponseSequencer {
                 // it is empty, because the connection may stay idle from now on.
                 connection.endWaiting();
             } else if (request instanceof WriteRequest<?> write) {
-                respondToWrite(connection, write, first.txn(), first.outcome());
+                PendingTxn applied = ((InFlight.Write) first).txn();
+respondToWrite(connection, write, applied.txn(), applied.outcome());
             } else {
                 respond(connection, (ReadRequest<?>) request);
             }
@@ -108,7 +111,7 @@ public final class ResponseSequencer {
 
     /** Delays the responses of a connection until a zxid has been applied. */
     public void awaitApplied(ClientConnection connection, long zxid) {
-        InFlight barrier = InFlight.barrier(connection, zxid);
+        InFlight.Barrier barrier = new InFlight.Barrier(connection, zxid);
         connection.waiting().add(barrier);
         barriers.add(barrier);
     }
@@ -122,21 +125,19 @@ public final class ResponseSequencer {
      * method does nothing if the write was rejected with SESSION_MOVED, because that rejection may belong to a request
      * with the same xid from another connection.
      */
-    public void respondAheadOf(InFlight write) {
-        ClientConnection connection = write.connection();
-        if (connection == null || connection.waiting().peek() == write) {
+    public void respondAheadOf(PendingTxn next) {
+        ClientConnection connection = next.connection();
+        if (connection == null || connection.waiting().peek() == next.write()) {
             return;
         }
-        if (write.txn() instanceof Txn.Rejected rejected && rejected.code() == ErrorCode.SESSION_MOVED.code()) {
+        if (next.txn() instanceof Txn.Rejected rejected && rejected.code() == ErrorCode.SESSION_MOVED.code()) {
             return;
         }
         for (InFlight earlier : connection.waiting()) {
-            if (earlier == write) {
+            if (earlier == next.write()) {
                 break;
             }
-            if (earlier.isUndecided() && !earlier.isWrite()) {
-                earlier.markDecided();
-            }
+            if (earlier instanceof InFlight.Sync sync) { sync.confirm(); }
         }
         release(connection);
     }
@@ -145,7 +146,7 @@ public final class ResponseSequencer {
     public void releaseBarriers() {
         InFlight first;
         while ((first = barriers.peek()) != null
-                && first.readyZxid() <= state.tree().lastZxid()) {
+                && first.isReady(state.tree().lastZxid())) {
             releaseBarrier(barriers.remove());
         }
     }
@@ -157,10 +158,10 @@ public final class ResponseSequencer {
         }
     }
 
-    private void releaseBarrier(InFlight barrier) {
+    private void releaseBarrier(InFlight.Barrier barrier) {
         ClientConnection connection = barrier.connection();
         if (connection != null) {
-            barrier.markDecided();
+            barrier.lift();
             release(connection);
         }
     }
@@ -169,10 +170,8 @@ public final class ResponseSequencer {
      * Abandons the pending requests of each connection that waits for one of the given writes and matches the
      * predicate.
      */
-    public void abandon(Queue<InFlight> proposed, Predicate<ClientConnection> shouldAbandon) {
-        for (InFlight write : proposed) {
-            ClientConnection connection = write.connection();
-            if (connection != null && shouldAbandon.test(connection)) {
+    public void abandon(Queue<PendingTxn> proposed, Predicate<ClientConnection> shouldAbandon) {
+        for (PendingTxn txn : proposed) { InFlight.Write write = txn.write(); ClientConnection connection = txn.connection(); if (write != null && connection != null && shouldAbandon.test(connection)) {
                 abandon(connection);
                 write.detachConnection();
             }

@@ -10,7 +10,7 @@ import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.Accounts;
-import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.setup.ReaperPolicy;
 import io.zookit.pipeline.stage.log.LogGrowthCounter;
 import io.zookit.pipeline.stage.log.RecordRing;
@@ -69,7 +69,7 @@ class ContainerReaperTest {
     /** Applies all proposals, and returns the paths that the sweep has deleted. */
     private List<String> applyAll() {
         List<String> removed = new ArrayList<>();
-        InFlight next;
+        PendingTxn next;
         while ((next = proposals.queue().poll()) != null) {
             tree.apply(next.header(), next.txn(), TreeListener.NONE);
             if (next.txn() instanceof Txn.Delete delete && delete.type() == OpCode.DELETE_CONTAINER) {

@@ -6,7 +6,6 @@ import io.zookit.fixtures.Requests;
 import io.zookit.model.OpCode;
 import io.zookit.pipeline.StandaloneFixture;
 import io.zookit.pipeline.StandaloneFixture.Client;
-import io.zookit.pipeline.connection.InFlight;
 import io.zookit.spi.consensus.Role;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ class RequestOrderTest {
     /** The read leaves a watch, which the write consumes only if the read came first. */
     private void readThenWrite() {
         fixture.responses.respondOrQueue(
-                client.connection, Requests.request(OpCode.EXISTS, 2, Requests.read("/x", true)), InFlight.AT_FRONT);
+                client.connection, Requests.request(OpCode.EXISTS, 2, Requests.read("/x", true)));
         fixture.write(client, OpCode.CREATE, Requests.create("/x", false));
         fixture.commit();
 
