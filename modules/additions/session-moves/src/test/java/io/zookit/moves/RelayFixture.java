@@ -182,7 +182,7 @@ final class RelayFixture {
     /** Logs and applies a transaction of the leader at this learner. */
     void commitFromLeader(long sessionId, int cxid, Txn txn) {
         TxnHeader header = core.propose.nextHeader(sessionId, cxid);
-        member.pipeline.replica().log(header.zxid(), Requests.record(header, txn));
+        member.pipeline.log(header.zxid(), Requests.record(header, txn));
         core.tasks.drain();
         apply.applyUpTo(header.zxid());
     }

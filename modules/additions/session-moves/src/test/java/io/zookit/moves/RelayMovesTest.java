@@ -21,9 +21,9 @@ import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.memory.MemoryLimits;
 import io.zookit.spi.MemoryBudget;
-import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.JuteWriter;
@@ -207,7 +207,7 @@ class RelayMovesTest {
         fixture.core.replies.flush();
         assertEquals(List.of(), relay.transport().frames());
 
-        ((EnsembleReplica) fixture.member.pipeline.replica()).responseReceived(LeaseMessages.response(List.of()));
+        fixture.member.pipeline.handle(new ReplicaEvent.ResponseReceived(LeaseMessages.response(List.of())));
         fixture.core.tasks.drain();
         fixture.core.replies.flush();
 

@@ -50,10 +50,10 @@ import io.zookit.pipeline.snapshot.SessionRecovery;
 import io.zookit.pipeline.snapshot.StateLoader;
 import io.zookit.pipeline.stage.apply.ApplyStage;
 import io.zookit.pipeline.state.ServerRole;
-import io.zookit.pipeline.thread.BackgroundTasks;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.EnsemblePasswords;
 import io.zookit.session.SessionIds;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -86,7 +86,6 @@ public final class Member {
     final ApplyStage apply;
     final ReadOnlyMode readOnly;
     final StateReloader reloader;
-    final BackgroundTasks bookkeeping;
     final ConsensusMetrics consensusMetrics;
 
     private final PipelineCore core;
@@ -97,7 +96,6 @@ public final class Member {
     final LargeWritePermit largeWrites;
     private final CommitLatency commitLatency;
     final TimedTask divergence;
-    final EnsembleReplicaAdapter replica;
 
     /**
      * Builds the components without starting them.
@@ -129,14 +127,13 @@ public final class Member {
         sharedSettings = new SharedSettings(options.sharedSettings(), attributes);
         extensions = new ExtensionSupport(core::newExtensions, role, attributes, authorization);
         configNode = new ConfigNodeUpdater(server.state(), core.proposals, server.clock());
-        bookkeeping = core.bookkeeping;
         voters = new VoterBudgets(
                 server,
                 serverId,
                 attributes,
                 core.dataLimit,
                 configNode::text,
-                new StoredVoterLimits(parts.storage().values(), bookkeeping::add));
+                new StoredVoterLimits(parts.storage().values(), core.bookkeeping::add));
         mailbox = new MemberMailbox(server, channel, attributes, serverId);
         largeWrites = new LargeWritePermit(server, channel, core.memory, serverId);
         secret = parts.passwords() instanceof EnsemblePasswords passwords
@@ -147,7 +144,7 @@ public final class Member {
                         attributes,
                         configNode,
                         passwords,
-                        new StoredSecret(parts.storage(), bookkeeping, core.tasks, server.clock()),
+                        new StoredSecret(parts.storage(), core.bookkeeping, core.tasks, server.clock()),
                         new PasswordRollback(server, passwords, core.server.connections(), core.replies))
                 : null;
 
@@ -219,19 +216,7 @@ public final class Member {
                         new ComparisonRequests(server, channel))
                 : nowMillis -> {};
         consensusMetrics = server.metrics().register(new ConsensusMetrics());
-        replica = new EnsembleReplicaAdapter(
-                this,
-                parts,
-                core.stateThread,
-                core.log,
-                core.logQueue,
-                core.commit,
-                core.proposals,
-                core.memory,
-                core.snapshots,
-                core.port,
-                loader.preloader());
-        pipeline = new MemberPipeline(core, this);
+        pipeline = new MemberPipeline(core, this, loader.preloader());
     }
 
     /** Returns the role for the context of a member. */
@@ -241,7 +226,10 @@ public final class Member {
 
     /** Returns what the pipeline core of a member needs from its consensus. */
     public static ConsensusHooks hooks(EnsembleConsensus consensus, EnsembleOptions options) {
-        return new ConsensusHooks(consensus::changeMembers, consensus::snapshotTaken, options.logSlotsMin());
+        return new ConsensusHooks(
+                consensus::changeMembers,
+                () -> consensus.handle(new ConsensusEvent.SnapshotTaken()),
+                options.logSlotsMin());
     }
 
     private void applied(PendingTxn write, long wallMillis) {

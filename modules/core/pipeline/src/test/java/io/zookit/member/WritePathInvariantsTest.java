@@ -11,6 +11,7 @@ import io.zookit.model.Zxid;
 import io.zookit.pipeline.stage.propose.ProposeStage;
 import io.zookit.pipeline.thread.StateThread;
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -20,7 +21,7 @@ class WritePathInvariantsTest {
     private static final Txn TXN = new Txn.CreateSession(500);
 
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = (EnsembleReplica) fixture.member.pipeline.replica();
+    private final EnsembleReplica replica = fixture.member.pipeline;
 
     private static byte[] record(long zxid) {
         return Requests.record(new TxnHeader(1, 1, zxid, 1), TXN);
@@ -99,7 +100,7 @@ class WritePathInvariantsTest {
     @Test
     void anOlderEpochContinuesAfterATruncation() {
         log(1, Zxid.of(1, 1));
-        replica.truncated(1);
+        replica.handle(new ReplicaEvent.Truncated(1));
         log(2);
         fixture.core.tasks.drain();
         fixture.commit();

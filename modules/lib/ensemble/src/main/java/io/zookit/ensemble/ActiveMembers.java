@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
@@ -134,7 +135,7 @@ final class ActiveMembers {
         if (newLine != null
                 && !newLine.client().isEmpty()
                 && (oldLine == null || !oldLine.client().equals(newLine.client()))) {
-            replica.clientAddressChanged(newLine.client());
+            replica.handle(new ReplicaEvent.ClientAddressChanged(newLine.client()));
         }
     }
 }

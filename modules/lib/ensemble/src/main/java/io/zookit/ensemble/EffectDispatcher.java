@@ -7,6 +7,7 @@ import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MemberReport;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.wire.ElectionNotification;
@@ -76,7 +77,7 @@ final class EffectDispatcher implements ZabEffects {
     void begin(ZabNode node) {
         this.node = node;
         status.update(node);
-        replica.membershipChanged(node.membership().text());
+        replica.handle(new ReplicaEvent.MembershipChanged(node.membership().text()));
     }
 
     /** Publishes the ensemble status. Called before any notification whose listener may query the membership. */
@@ -90,7 +91,7 @@ final class EffectDispatcher implements ZabEffects {
     void reportWait(ZabNode waiting) {
         Wait wait = waiting.pollWait(electionCause).orElse(null);
         if (wait != null) {
-            replica.waiting(wait.reason().code(), wait.detail(), wait.logDetail());
+            replica.handle(new ReplicaEvent.Waiting(wait.reason().code(), wait.detail(), wait.logDetail()));
         }
     }
 
@@ -167,7 +168,7 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void replay(long zxid) {
-        replica.replay(zxid);
+        replica.handle(new ReplicaEvent.Replay(zxid));
     }
 
     @Override
@@ -179,7 +180,7 @@ final class EffectDispatcher implements ZabEffects {
             LOG.info("{} in epoch {}, the leader is server {}", mode, epoch, leader);
             missingData.isOver();
         }
-        replica.roleChanged(role, epoch);
+        replica.handle(new ReplicaEvent.RoleChanged(role, epoch));
     }
 
     private static Role role(PeerState state) {
@@ -202,33 +203,33 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void deliver(long link, QuorumMessage message) {
+        replica.handle(eventOf(link, message));
+    }
+
+    private static ReplicaEvent eventOf(long link, QuorumMessage message) {
         if (message instanceof QuorumMessage.Request request) {
-            replica.requested(
+            return new ReplicaEvent.Forwarded(
                     link,
                     new ForwardedRequest(
                             request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
         } else if (message instanceof QuorumMessage.Sync) {
-            replica.synced();
+            return new ReplicaEvent.Synced();
         } else if (message instanceof QuorumMessage.ChannelRequest request) {
-            replica.requestReceived(link, new ChannelMessage(request.type(), request.body()));
+            return new ReplicaEvent.RequestReceived(link, new ChannelMessage(request.type(), request.body()));
         } else if (message instanceof QuorumMessage.ChannelResponse response) {
-            replica.responseReceived(new ChannelMessage(response.type(), response.body()));
+            return new ReplicaEvent.ResponseReceived(new ChannelMessage(response.type(), response.body()));
         } else if (message instanceof QuorumMessage.Pong pong) {
-            replica.touched(
-                    link,
-                    pong.sessions().stream()
-                            .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
-                            .toList());
+            return new ReplicaEvent.Touched(pong.sessions().stream()
+                    .map(each -> new TouchedSession(each.sessionId(), each.timeoutMillis()))
+                    .toList());
         } else if (message instanceof QuorumMessage.Revalidate request) {
-            replica.revalidate(link, request.sessionId(), request.timeoutMillis());
+            return new ReplicaEvent.RevalidationRequested(link, request.sessionId(), request.timeoutMillis());
         } else if (message instanceof QuorumMessage.Revalidated response) {
-            replica.revalidated(response.sessionId(), response.valid());
+            return new ReplicaEvent.Revalidated(response.sessionId(), response.valid());
         } else if (message instanceof QuorumMessage.SessionFencing fencing) {
-            replica.channelOpened(Set.copyOf(fencing.channelTypes()));
-            replica.sessionFencingEnabled(fencing.previousEpoch());
-        } else {
-            throw new IllegalStateException("not a message for the replica: " + message);
+            return new ReplicaEvent.FencingEnabled(fencing.previousEpoch(), Set.copyOf(fencing.channelTypes()));
         }
+        throw new IllegalStateException("not a message for the replica: " + message);
     }
 
     @Override
@@ -245,7 +246,7 @@ final class EffectDispatcher implements ZabEffects {
     public void membershipChanged(Membership membership) {
         updateStatus();
         members.change(membership);
-        replica.membershipChanged(membership.text());
+        replica.handle(new ReplicaEvent.MembershipChanged(membership.text()));
     }
 
     @Override
@@ -260,19 +261,19 @@ final class EffectDispatcher implements ZabEffects {
             reports.add(new MemberReport(
                     state.serverId(), membership.isVoter(state.serverId()), state.connected(), state.attributes()));
         }
-        replica.membersReported(List.copyOf(reports));
+        replica.handle(new ReplicaEvent.MembersReported(List.copyOf(reports)));
     }
 
     @Override
     public void electionStarted(String reason) {
         LOG.info("Looking for a leader: {}", reason);
         electionCause = reason;
-        replica.electionStarted(reason);
+        replica.handle(new ReplicaEvent.ElectionStarted(reason));
     }
 
     @Override
     public void synchronizationStarted() {
-        replica.synchronizationStarted();
+        replica.handle(new ReplicaEvent.SynchronizationStarted());
     }
 
     @Override
@@ -325,12 +326,12 @@ final class EffectDispatcher implements ZabEffects {
 
     @Override
     public void abstains(long serverId) {
-        replica.dataIncomplete();
+        replica.handle(new ReplicaEvent.DataIncomplete());
     }
 
     @Override
     public void awaitsRest() {
-        replica.dataIncomplete();
+        replica.handle(new ReplicaEvent.DataIncomplete());
     }
 
     @Override
@@ -342,6 +343,6 @@ final class EffectDispatcher implements ZabEffects {
     public void stopped(String reason) {
         LOG.error("This server has stopped participating in the ensemble: {}", reason);
         mode = "stopped";
-        replica.stopped(reason);
+        replica.handle(new ReplicaEvent.Stopped(reason));
     }
 }

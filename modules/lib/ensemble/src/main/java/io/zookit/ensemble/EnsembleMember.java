@@ -1,6 +1,7 @@
 package io.zookit.ensemble;
 
 import io.zookit.spi.consensus.ChannelMessage;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
@@ -8,6 +9,7 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.TransferResult;
 import io.zookit.wire.MemberInfo;
 import io.zookit.wire.MembershipRules;
@@ -20,14 +22,22 @@ import io.zookit.zab.storage.EmptyVote;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs this server as a member of an ensemble, by connecting the Zab state machine to the storage, the peer connections
- * and the rest of the local server. The local server may call this class on any thread, and its calls are queued on the
- * member's event loop. The peer connections report their events directly on the event loop. A subclass supplies the
- * event loop and the connections, and closes them.
+ * Runs this server as a member of an ensemble, by connecting the Zab state machine (the node) to the storage, the peer connections and the
+ * replica. Only the member's event loop calls the node:
+ *
+ * <ul>
+ *   <li>The replica calls {@link #propose}, {@link #logged} and {@link #handle}, which queue their events on that loop.
+ *   <li>The peer connections run on the loop, and call {@link #received} and {@link #dispatch}.
+ *   <li>The node's effects leave through {@link EffectDispatcher} and {@link StorageBridge}.
+ * </ul>
+ *
+ * <p>The two subclasses, of the plugin and of the simulator, differ in their {@link MemberParts}: the event loop, the connections, the clock
+ * and the randomness.
  */
 public abstract class EnsembleMember implements EnsembleConsensus {
 
@@ -189,7 +199,7 @@ public abstract class EnsembleMember implements EnsembleConsensus {
             member.bridge().proceed();
             if (outageShared != member.node().isOutageShared()) {
                 outageShared = !outageShared;
-                member.replica().outageShared(outageShared);
+                member.replica().handle(new ReplicaEvent.OutageShared(outageShared));
             }
             if (editUnapplied != member.members().isEditUnapplied()) {
                 editUnapplied = !editUnapplied;
@@ -229,74 +239,74 @@ public abstract class EnsembleMember implements EnsembleConsensus {
 
     /** Stops the replica because the event loop has died from an unexpected exception. */
     public void broken(Throwable bug) {
-        ifRunning(member -> member.replica().stopped("internal error in the consensus protocol: " + bug));
+        ifRunning(member ->
+                member.replica().handle(new ReplicaEvent.Stopped("internal error in the consensus protocol: " + bug)));
     }
 
     @Override
     public void propose(long zxid, byte[] record) {
         changes.proposes(zxid, record);
-        parts().requests().execute(() -> {
-            Running member = running;
-            if (member != null) {
-                member.latencies().proposed(zxid, cycleMillis);
-                member.node().propose(zxid, record);
-            }
-        });
+        parts().requests().execute(() -> onPropose(zxid, record));
     }
 
-    /** Like {@link #submit}, for a call that the replica makes during one of its own cycles. */
-    private void request(Consumer<ZabNode> event) {
-        parts().requests().execute(() -> dispatch(event));
+    private void onPropose(long zxid, byte[] record) {
+        Running member = running;
+        if (member != null) {
+            member.latencies().proposed(zxid, cycleMillis);
+            member.node().propose(zxid, record);
+        }
     }
 
-    private void respond(long learner, QuorumMessage response) {
-        request(node -> node.respond(learner == LOCAL ? ZabEffects.LOCAL : learner, response));
+    @Override
+    public void handle(ConsensusEvent event) {
+        Executor queue = event instanceof ConsensusEvent.Message ? parts().requests() : parts().loop();
+        queue.execute(() -> onEvent(event));
+    }
+
+    /** Processes an event of the replica, on the event loop. */
+    private void onEvent(ConsensusEvent event) {
+        Running member = running;
+        if (member == null) {
+            return;
+        }
+        ZabNode node = member.node();
+        if (event instanceof ConsensusEvent.Forward forward) {
+            ForwardedRequest request = forward.request();
+            node.request(new QuorumMessage.Request(
+                    request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids()));
+        } else if (event instanceof ConsensusEvent.Revalidate check) {
+            node.request(new QuorumMessage.Revalidate(check.sessionId(), check.timeoutMillis()));
+        } else if (event instanceof ConsensusEvent.Touch touch) {
+            node.touched(touch.sessionId(), touch.timeoutMillis());
+        } else if (event instanceof ConsensusEvent.SendRequest send) {
+            node.request(new QuorumMessage.ChannelRequest(
+                    send.request().type(), send.request().body()));
+        } else if (event instanceof ConsensusEvent.Sync sync) {
+            node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
+        } else if (event instanceof ConsensusEvent.AnswerRevalidation answer) {
+            node.respond(linkOf(answer.learner()), new QuorumMessage.Revalidated(answer.sessionId(), answer.valid()));
+        } else if (event instanceof ConsensusEvent.SendResponse send) {
+            ChannelMessage response = send.response();
+            node.respond(linkOf(send.learner()), new QuorumMessage.ChannelResponse(response.type(), response.body()));
+        } else if (event instanceof ConsensusEvent.StateReloaded) {
+            member.bridge().stateReloaded();
+        } else if (event instanceof ConsensusEvent.SnapshotTaken) {
+            member.transfer().snapshotTaken();
+            member.members().snapshotTaken();
+        } else if (event instanceof ConsensusEvent.DataDiverged) {
+            node.dataDiverged();
+        } else {
+            throw new IllegalStateException("unhandled event: " + event);
+        }
+    }
+
+    private static long linkOf(long learner) {
+        return learner == LOCAL ? ZabEffects.LOCAL : learner;
     }
 
     @Override
     public void logged(long zxid) {
         submit(node -> node.appended(zxid));
-    }
-
-    @Override
-    public void forward(ForwardedRequest request) {
-        request(node -> node.request(new QuorumMessage.Request(
-                request.sessionId(), request.cxid(), request.opCode(), request.body(), request.ids())));
-    }
-
-    @Override
-    public void sync() {
-        syncFor(LOCAL);
-    }
-
-    @Override
-    public void syncFor(long learner) {
-        respond(learner, new QuorumMessage.Sync());
-    }
-
-    @Override
-    public void revalidate(long sessionId, int timeoutMillis) {
-        request(node -> node.request(new QuorumMessage.Revalidate(sessionId, timeoutMillis)));
-    }
-
-    @Override
-    public void revalidated(long learner, long sessionId, boolean valid) {
-        respond(learner, new QuorumMessage.Revalidated(sessionId, valid));
-    }
-
-    @Override
-    public void touched(long sessionId, int timeoutMillis) {
-        request(node -> node.touched(sessionId, timeoutMillis));
-    }
-
-    @Override
-    public void sendRequest(ChannelMessage request) {
-        request(node -> node.request(new QuorumMessage.ChannelRequest(request.type(), request.body())));
-    }
-
-    @Override
-    public void sendResponse(long learner, ChannelMessage response) {
-        respond(learner, new QuorumMessage.ChannelResponse(response.type(), response.body()));
     }
 
     @Override
@@ -344,25 +354,6 @@ public abstract class EnsembleMember implements EnsembleConsensus {
     @Override
     public boolean supportsRepair() {
         return true;
-    }
-
-    @Override
-    public void dataDiverged() {
-        submit(ZabNode::dataDiverged);
-    }
-
-    @Override
-    public void stateReloaded() {
-        parts().loop().execute(() -> ifRunning(member -> member.bridge().stateReloaded()));
-    }
-
-    @Override
-    public void snapshotTaken() {
-        parts().loop()
-                .execute(() -> ifRunning(member -> {
-                    member.transfer().snapshotTaken();
-                    member.members().snapshotTaken();
-                }));
     }
 
     @Override

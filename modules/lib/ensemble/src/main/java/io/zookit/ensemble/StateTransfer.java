@@ -2,6 +2,7 @@ package io.zookit.ensemble;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.Storage;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,7 +92,8 @@ final class StateTransfer {
 
     private void takeSnapshot(long name, long atLeastZxid, boolean blocks) {
         waiting.put(name, new Request(name, atLeastZxid, blocks));
-        replica.takeSnapshot(atLeastZxid, snapshot -> bridge.report(node -> sendFromMemory(snapshot)));
+        replica.handle(new ReplicaEvent.SnapshotWanted(
+                atLeastZxid, Optional.of(snapshot -> bridge.report(node -> sendFromMemory(snapshot)))));
     }
 
     /** Sends a snapshot that the replica cannot store to the learner that has waited longest. The others request another. */

@@ -10,6 +10,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.Zxid;
 import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.StreamedSnapshot;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -58,9 +59,10 @@ class StateTransferTest {
     });
     private final EnsembleReplica replica = of(EnsembleReplica.class, (method, arguments) -> switch (method) {
         case "storage" -> of(Storage.class, (call, unused) -> call.equals("log") ? storage.log() : snapshots);
-        case "takeSnapshot" -> {
-            requestedSnapshots.add((Long) arguments[0]);
-            streamedSnapshotConsumer = arguments[1];
+        case "handle" -> {
+            ReplicaEvent.SnapshotWanted wanted = (ReplicaEvent.SnapshotWanted) arguments[0];
+            requestedSnapshots.add(wanted.atLeastZxid());
+            streamedSnapshotConsumer = wanted.fallback().orElseThrow();
             yield null;
         }
         default -> null;

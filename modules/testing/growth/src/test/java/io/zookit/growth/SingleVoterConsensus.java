@@ -1,6 +1,6 @@
 package io.zookit.growth;
 
-import io.zookit.spi.consensus.ChannelMessage;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.EnsembleFacts;
 import io.zookit.spi.consensus.EnsembleReplica;
@@ -8,7 +8,9 @@ import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
 import io.zookit.spi.consensus.Replica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -23,27 +25,26 @@ final class SingleVoterConsensus implements EnsembleConsensus {
     }
 
     void lead() {
-        replica.channelOpened(replica.channelTypes());
-        replica.sessionFencingEnabled(epoch);
-        replica.roleChanged(Role.LEADING, ++epoch);
+        replica.handle(new ReplicaEvent.FencingEnabled(epoch, replica.channelTypes()));
+        replica.handle(new ReplicaEvent.RoleChanged(Role.LEADING, ++epoch));
     }
 
     void stepDown() {
-        replica.roleChanged(Role.LOOKING, 0);
+        replica.handle(new ReplicaEvent.RoleChanged(Role.LOOKING, 0));
     }
 
     /** Makes the member rebuild its state from its snapshot and its log, as after a synchronization with another leader. */
     void reload() {
-        replica.reload();
+        replica.handle(new ReplicaEvent.Reload());
     }
 
     void takeSnapshot(long atLeastZxid) {
-        replica.takeSnapshot(atLeastZxid);
+        replica.handle(new ReplicaEvent.SnapshotWanted(atLeastZxid, Optional.empty()));
     }
 
     /** Delivers a request as if an observer had forwarded it. */
     void requested(long link, ForwardedRequest request) {
-        later(() -> replica.requested(link, request));
+        later(() -> replica.handle(new ReplicaEvent.Forwarded(link, request)));
     }
 
     private void later(Runnable event) {
@@ -69,20 +70,15 @@ final class SingleVoterConsensus implements EnsembleConsensus {
     }
 
     @Override
-    public void sync() {
-        later(replica::synced);
+    public void handle(ConsensusEvent event) {
+        if (event instanceof ConsensusEvent.Sync sync && sync.learner() == LOCAL) {
+            later(() -> replica.handle(new ReplicaEvent.Synced()));
+        } else if (event instanceof ConsensusEvent.SendResponse send) {
+            later(() -> replica.handle(new ReplicaEvent.ResponseReceived(send.response())));
+        } else if (event instanceof ConsensusEvent.Message) {
+            throw noLearner();
+        }
     }
-
-    @Override
-    public void sendResponse(long learner, ChannelMessage response) {
-        later(() -> replica.responseReceived(response));
-    }
-
-    @Override
-    public void stateReloaded() {}
-
-    @Override
-    public void snapshotTaken() {}
 
     @Override
     public void facts(Consumer<EnsembleFacts> consumer) {}
@@ -94,31 +90,6 @@ final class SingleVoterConsensus implements EnsembleConsensus {
 
     @Override
     public void close() {}
-
-    @Override
-    public void forward(ForwardedRequest request) {
-        throw noLearner();
-    }
-
-    @Override
-    public void syncFor(long learner) {
-        throw noLearner();
-    }
-
-    @Override
-    public void revalidate(long sessionId, int timeoutMillis) {
-        throw noLearner();
-    }
-
-    @Override
-    public void revalidated(long learner, long sessionId, boolean valid) {
-        throw noLearner();
-    }
-
-    @Override
-    public void touched(long sessionId, int timeoutMillis) {
-        throw noLearner();
-    }
 
     @Override
     public MembershipAnswer changeMembers(MembershipRequest request, long zxid) {

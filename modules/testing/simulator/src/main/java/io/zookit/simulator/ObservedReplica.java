@@ -1,19 +1,13 @@
 package io.zookit.simulator;
 
-import io.zookit.spi.consensus.ChannelMessage;
 import io.zookit.spi.consensus.EnsembleReplica;
-import io.zookit.spi.consensus.ForwardedRequest;
-import io.zookit.spi.consensus.MemberReport;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
-import io.zookit.spi.consensus.StreamedSnapshot;
-import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Intercepts the calls from a server's ZAB implementation to its request pipeline, and reports them to the event trace
@@ -25,7 +19,7 @@ final class ObservedReplica implements EnsembleReplica {
     private final ServerProcess process;
     private final EnsembleReplica shipped;
 
-    /** The number of transactions that {@link #logDeferred} has delivered and {@link #log} has not received yet. */
+    /** The number of transactions that {@link ReplicaEvent.Proposed} has delivered and {@link #log} has not received yet. */
     private int deferred;
 
     ObservedReplica(World world, SimulatedServer server, ServerProcess process, EnsembleReplica shipped) {
@@ -47,14 +41,6 @@ final class ObservedReplica implements EnsembleReplica {
     @Override
     public long recoveredSnapshotZxid() {
         return shipped.recoveredSnapshotZxid();
-    }
-
-    @Override
-    public void logDeferred(long zxid, byte[] record) {
-        trace("defers", zxid, 0);
-        deferred++;
-        received(zxid, record);
-        shipped.logDeferred(zxid, record);
     }
 
     @Override
@@ -100,12 +86,6 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
-    public void truncated(long lastZxid) {
-        trace("truncates", lastZxid, 0);
-        shipped.truncated(lastZxid);
-    }
-
-    @Override
     public void committed(long zxid) {
         trace("commits", zxid, 0);
         process.replica().committed(zxid);
@@ -118,36 +98,44 @@ final class ObservedReplica implements EnsembleReplica {
     }
 
     @Override
-    public void replay(long zxid) {
-        trace("replays", zxid, 0);
-        shipped.replay(zxid);
+    public void handle(ReplicaEvent event) {
+        if (event instanceof ReplicaEvent.SnapshotWanted wanted) {
+            takeSnapshot(wanted.atLeastZxid());
+        } else if (event instanceof ReplicaEvent.Stopped stop) {
+            stopped(stop.reason());
+        } else if (!(event instanceof ReplicaEvent.FencingEnabled
+                && process.apache().isOn())) {
+            observe(event);
+            shipped.handle(event);
+        }
     }
 
-    @Override
-    public void outageShared(boolean shared) {
-        process.replica().outageShared(shared);
-        shipped.outageShared(shared);
+    private void observe(ReplicaEvent event) {
+        if (event instanceof ReplicaEvent.Proposed proposed) {
+            trace("defers", proposed.zxid(), 0);
+            deferred++;
+            received(proposed.zxid(), proposed.record());
+        } else if (event instanceof ReplicaEvent.RoleChanged change) {
+            observeRole(change.role(), change.epoch());
+        } else if (event instanceof ReplicaEvent.Truncated truncated) {
+            trace("truncates", truncated.lastKeptZxid(), 0);
+        } else if (event instanceof ReplicaEvent.Replay replay) {
+            trace("replays", replay.zxid(), 0);
+        } else if (event instanceof ReplicaEvent.Reload) {
+            trace("reloads", 0, 0);
+        } else if (event instanceof ReplicaEvent.OutageShared outage) {
+            process.replica().outageShared(outage.shared());
+        } else if (event instanceof ReplicaEvent.RevalidationRequested check) {
+            process.apache().revalidationRequested(check.learner(), check.sessionId());
+        } else if (event instanceof ReplicaEvent.MembershipChanged change) {
+            world.trace.log(
+                    "server " + server.id() + " goes by " + change.text().replace("\n", " "));
+        } else if (event instanceof ReplicaEvent.RepairRefused refusal) {
+            process.repair().refused(refusal.reason());
+        }
     }
 
-    @Override
-    public void reload() {
-        trace("reloads", 0, 0);
-        shipped.reload();
-    }
-
-    @Override
-    public void takeSnapshot(long atLeastZxid) {
-        shipped.takeSnapshot(atLeastZxid);
-    }
-
-    /** Omits the fallback, because reading a streamed snapshot would block the simulation's only thread. */
-    @Override
-    public void takeSnapshot(long atLeastZxid, Consumer<StreamedSnapshot> fallback) {
-        takeSnapshot(atLeastZxid);
-    }
-
-    @Override
-    public void roleChanged(Role role, long epoch) {
+    private void observeRole(Role role, long epoch) {
         trace("role " + role, epoch, 0);
         if (role != Role.LOOKING) {
             process.repair().requireTrust("serves");
@@ -159,71 +147,25 @@ final class ObservedReplica implements EnsembleReplica {
             server.servesWithEverything();
         }
         process.replica().roleChanged(role, epoch);
-        shipped.roleChanged(role, epoch);
     }
 
-    @Override
-    public void requested(long learner, ForwardedRequest request) {
-        shipped.requested(learner, request);
+    /** Omits the fallback, because reading a streamed snapshot would block the simulation's only thread. */
+    void takeSnapshot(long atLeastZxid) {
+        shipped.handle(new ReplicaEvent.SnapshotWanted(atLeastZxid, Optional.empty()));
     }
 
-    @Override
-    public void synced() {
-        shipped.synced();
-    }
-
-    @Override
-    public void touched(long learner, List<TouchedSession> sessions) {
-        shipped.touched(learner, sessions);
-    }
-
-    @Override
-    public void revalidate(long learner, long sessionId, int timeoutMillis) {
-        process.apache().revalidationRequested(learner, sessionId);
-        shipped.revalidate(learner, sessionId, timeoutMillis);
-    }
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {
-        shipped.revalidated(sessionId, valid);
-    }
-
-    @Override
-    public void sessionFencingEnabled(long previousEpoch) {
-        if (!process.apache().isOn()) {
-            shipped.sessionFencingEnabled(previousEpoch);
+    /** Only a disk failure justifies stopping; any other cause is a bug. */
+    private void stopped(String reason) {
+        trace("stops", 0, 0);
+        if (!server.disk().hasFailed()) {
+            throw server.breaks("I21", "stops, and its disk is sound: " + reason);
         }
+        process.exit(reason);
     }
 
     @Override
     public Set<Integer> channelTypes() {
         return shipped.channelTypes();
-    }
-
-    @Override
-    public void channelOpened(Set<Integer> types) {
-        shipped.channelOpened(types);
-    }
-
-    @Override
-    public void requestReceived(long learner, ChannelMessage request) {
-        shipped.requestReceived(learner, request);
-    }
-
-    @Override
-    public void responseReceived(ChannelMessage response) {
-        shipped.responseReceived(response);
-    }
-
-    @Override
-    public void membershipChanged(String text) {
-        world.trace.log("server " + server.id() + " goes by " + text.replace("\n", " "));
-        shipped.membershipChanged(text);
-    }
-
-    @Override
-    public void clientAddressChanged(String address) {
-        shipped.clientAddressChanged(address);
     }
 
     @Override
@@ -241,50 +183,9 @@ final class ObservedReplica implements EnsembleReplica {
         shipped.storageFailed();
     }
 
-    /** Only a disk failure justifies stopping; any other cause is a bug. */
-    @Override
-    public void stopped(String reason) {
-        trace("stops", 0, 0);
-        if (!server.disk().hasFailed()) {
-            throw server.breaks("I21", "stops, and its disk is sound: " + reason);
-        }
-        process.exit(reason);
-    }
-
     @Override
     public Map<String, String> initialAttributes() {
         return shipped.initialAttributes();
-    }
-
-    @Override
-    public void membersReported(List<MemberReport> members) {
-        shipped.membersReported(members);
-    }
-
-    @Override
-    public void electionStarted(String reason) {
-        shipped.electionStarted(reason);
-    }
-
-    @Override
-    public void synchronizationStarted() {
-        shipped.synchronizationStarted();
-    }
-
-    @Override
-    public void waiting(String reason, String detail, String logDetail) {
-        shipped.waiting(reason, detail, logDetail);
-    }
-
-    @Override
-    public void dataIncomplete() {
-        shipped.dataIncomplete();
-    }
-
-    @Override
-    public void repairRefused(String reason) {
-        process.repair().refused(reason);
-        shipped.repairRefused(reason);
     }
 
     @Override

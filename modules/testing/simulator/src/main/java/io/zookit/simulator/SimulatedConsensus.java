@@ -6,6 +6,7 @@ import io.zookit.ensemble.MemberSettings;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.simulator.storage.StoredTxn;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
@@ -46,9 +47,17 @@ final class SimulatedConsensus extends EnsembleMember {
     }
 
     @Override
-    public void dataDiverged() {
-        process.repair().diverged();
-        super.dataDiverged();
+    public void handle(ConsensusEvent event) {
+        if (event instanceof ConsensusEvent.AnswerRevalidation answer
+                && process.apache().dropsResponse(answer.learner())) {
+            return;
+        }
+        if (event instanceof ConsensusEvent.DataDiverged) {
+            process.repair().diverged();
+        } else if (event instanceof ConsensusEvent.StateReloaded) {
+            process.report(() -> process.replica().reloaded());
+        }
+        super.handle(event);
     }
 
     @Override
@@ -73,16 +82,9 @@ final class SimulatedConsensus extends EnsembleMember {
         super.logged(zxid);
     }
 
-    @Override
-    public void revalidated(long learner, long sessionId, boolean valid) {
-        if (!process.apache().dropsResponse(learner)) {
-            super.revalidated(learner, sessionId, valid);
-        }
-    }
-
     /** Accepts a revalidation ahead of the pipeline, as an Apache leader does. */
     void revalidateEarly(long learner, long sessionId) {
-        super.revalidated(learner, sessionId, true);
+        super.handle(new ConsensusEvent.AnswerRevalidation(learner, sessionId, true));
     }
 
     @Override
@@ -92,12 +94,6 @@ final class SimulatedConsensus extends EnsembleMember {
             world.trace(server.id(), "reconfiguration refused", refused.error().code(), 0);
         }
         return answer;
-    }
-
-    @Override
-    public void stateReloaded() {
-        process.report(() -> process.replica().reloaded());
-        super.stateReloaded();
     }
 
     @Override

@@ -161,7 +161,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     }
 
     /**
-     * Stops the consensus. Must not be called on one of its threads, for example from {@code EnsembleReplica.stopped}.
+     * Stops the consensus. Must not be called on one of its threads, for example in response to {@code ReplicaEvent.Stopped}.
      */
     @Override
     public void close() {

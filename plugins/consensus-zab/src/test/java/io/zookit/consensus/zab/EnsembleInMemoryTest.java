@@ -11,6 +11,8 @@ import io.zookit.model.Id;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.spi.consensus.ConsensusEvent;
+import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.Role;
@@ -258,22 +260,24 @@ class EnsembleInMemoryTest {
             assertEquals("observer", observer.consensus().mode());
 
             observer.consensus()
-                    .forward(new ForwardedRequest(
-                            7, 1, OpCode.CREATE.code(), createBody("/b"), List.of(new Id("ip", "::1"))));
+                    .handle(new ConsensusEvent.Forward(new ForwardedRequest(
+                            7, 1, OpCode.CREATE.code(), createBody("/b"), List.of(new Id("ip", "::1")))));
             ensemble.awaitEverywhere("/b");
-            observer.consensus().forward(new ForwardedRequest(7, 2, OpCode.SYNC.code(), new byte[0], null));
+            observer.consensus()
+                    .handle(new ConsensusEvent.Forward(
+                            new ForwardedRequest(7, 2, OpCode.SYNC.code(), new byte[0], null)));
             Waiting.until(() -> observer.syncedCount() == 1, () -> "the sync is answered");
-            observer.consensus().touched(7, 4000);
+            observer.consensus().handle(new ConsensusEvent.Touch(7, 4000));
             TinyServer leader = ensemble.server(ensemble.leader());
             Waiting.until(
                     () -> leader.touchedSessions().contains(new TouchedSession(7, 4000)),
                     () -> "the leader receives the session activity");
             observer.consensus()
-                    .sendRequest(
-                            LeaseMessages.request(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1))));
+                    .handle(new ConsensusEvent.SendRequest(
+                            LeaseMessages.request(List.of(new TouchedSession(7, 4000), new TouchedSession(-8, 1)))));
             Waiting.until(
                     () -> observer.refusedLeases.equals(List.of(-8L)), () -> "the leader responds over the channel");
-            leader.consensus().sync();
+            leader.consensus().handle(new ConsensusEvent.Sync(EnsembleConsensus.LOCAL));
             Waiting.until(() -> leader.syncedCount() == 1, () -> "the leader's own sync is answered");
             assertSameState(ensemble);
         }

@@ -8,12 +8,13 @@ import io.zookit.model.TxnHeader;
 import io.zookit.model.ZnodePath;
 import io.zookit.model.Zxid;
 import io.zookit.spi.PeerSockets;
-import io.zookit.spi.consensus.ChannelMessage;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.MembershipAnswer;
 import io.zookit.spi.consensus.MembershipRequest;
+import io.zookit.spi.consensus.ReplicaEvent;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.storage.LogReader;
@@ -107,7 +108,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         tree.apply(logged.header(), logged.txn(), TreeListener.NONE);
         if (logged.txn() instanceof Txn.CreateSession open) {
             sessions.put(logged.header().sessionId(), open.timeoutMillis());
-            consensus.touched(logged.header().sessionId(), open.timeoutMillis());
+            consensus.handle(new ConsensusEvent.Touch(logged.header().sessionId(), open.timeoutMillis()));
         } else if (logged.txn() instanceof Txn.CloseSession) {
             sessions.remove(logged.header().sessionId());
         }
@@ -235,9 +236,37 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
     // ---- callbacks of the consensus
 
     @Override
-    public synchronized void roleChanged(Role changed, long epoch) {
-        role = changed;
-        proposed = Zxid.of(epoch, 0);
+    public synchronized void handle(ReplicaEvent event) {
+        if (event instanceof ReplicaEvent.RoleChanged change) {
+            role = change.role();
+            proposed = Zxid.of(change.epoch(), 0);
+        } else if (event instanceof ReplicaEvent.Reload || event instanceof ReplicaEvent.Truncated) {
+            recover();
+            reloads++;
+            consensus.handle(new ConsensusEvent.StateReloaded());
+        } else if (event instanceof ReplicaEvent.SnapshotWanted) {
+            snapshot();
+            consensus.handle(new ConsensusEvent.SnapshotTaken());
+        } else if (event instanceof ReplicaEvent.Forwarded forwarded) {
+            requested(forwarded.learner(), forwarded.request());
+        } else if (event instanceof ReplicaEvent.Synced) {
+            synced++;
+        } else if (event instanceof ReplicaEvent.Touched shown) {
+            touched.addAll(shown.sessions());
+        } else if (event instanceof ReplicaEvent.RevalidationRequested check) {
+            consensus.handle(new ConsensusEvent.AnswerRevalidation(
+                    check.learner(), check.sessionId(), sessions.containsKey(check.sessionId())));
+        } else if (event instanceof ReplicaEvent.RequestReceived received) {
+            long refused = LeaseMessages.sessions(received.request()).get(1).sessionId();
+            consensus.handle(
+                    new ConsensusEvent.SendResponse(received.learner(), LeaseMessages.response(List.of(refused))));
+        } else if (event instanceof ReplicaEvent.ResponseReceived received) {
+            refusedLeases = LeaseMessages.refused(received.response());
+        } else if (event instanceof ReplicaEvent.MembershipChanged change) {
+            members = change.text();
+        } else if (event instanceof ReplicaEvent.Stopped stop) {
+            stopped = stop.reason();
+        }
     }
 
     @Override
@@ -264,23 +293,9 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         log.after(work);
     }
 
-    @Override
-    public synchronized void reload() {
-        recover();
-        reloads++;
-        consensus.stateReloaded();
-    }
-
-    @Override
-    public void takeSnapshot(long atLeastZxid) {
-        snapshot();
-        consensus.snapshotTaken();
-    }
-
-    @Override
-    public synchronized void requested(long learner, ForwardedRequest request) {
+    private void requested(long learner, ForwardedRequest request) {
         if (request.opCode() == SYNC) {
-            consensus.syncFor(learner);
+            consensus.handle(new ConsensusEvent.Sync(learner));
         } else {
             propose(request.sessionId(), request.cxid(), txn(request));
         }
@@ -305,47 +320,6 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         byte[] data = body.readBuffer();
         body.readAcls();
         return create(path, data, (body.readInt() & 1) != 0);
-    }
-
-    @Override
-    public synchronized void synced() {
-        synced++;
-    }
-
-    @Override
-    public synchronized void touched(long learner, List<TouchedSession> shown) {
-        touched.addAll(shown);
-    }
-
-    @Override
-    public synchronized void revalidate(long learner, long sessionId, int timeoutMillis) {
-        consensus.revalidated(learner, sessionId, sessions.containsKey(sessionId));
-    }
-
-    @Override
-    public void revalidated(long sessionId, boolean valid) {
-        // There are no clients.
-    }
-
-    @Override
-    public void requestReceived(long learner, ChannelMessage request) {
-        long refused = LeaseMessages.sessions(request).get(1).sessionId();
-        consensus.sendResponse(learner, LeaseMessages.response(List.of(refused)));
-    }
-
-    @Override
-    public void responseReceived(ChannelMessage response) {
-        refusedLeases = LeaseMessages.refused(response);
-    }
-
-    @Override
-    public synchronized void membershipChanged(String text) {
-        members = text;
-    }
-
-    @Override
-    public synchronized void stopped(String reason) {
-        stopped = reason;
     }
 
     @Override

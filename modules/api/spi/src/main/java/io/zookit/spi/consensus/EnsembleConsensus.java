@@ -9,15 +9,18 @@ import java.util.function.Consumer;
  *
  * <p>On every server, a transaction passes through {@link Replica#log}, and then {@link #logged} and
  * {@link Replica#committed}. The commit may come first if the transaction is durable on a quorum of other servers. On the leader, {@link #propose} comes first. A learner (a follower or an observer) sends a client's
- * write to the leader with {@link #forward} and receives the write back as a transaction with the same session id and
+ * write to the leader as a {@link ConsensusEvent.Forward}, and receives the write back as a transaction with the same session id and
  * cxid.
  *
  * <p>The methods neither block nor fail. If the server's role has changed so that a call no longer applies, the call is
- * ignored. The caller is notified of the change through {@link Replica#roleChanged}. The methods are thread-safe unless
+ * ignored. The caller is notified of the change through {@link ReplicaEvent.RoleChanged}. The methods are thread-safe unless
  * documented otherwise.
+ *
+ * <p>This interface, {@link EnsembleReplica} and their events connect the server to the bundled ZAB plugin. They are not part of the public
+ * API, and may change in any release.
  */
 public interface EnsembleConsensus extends Consensus {
-    /** Identifies the leader itself as the recipient of {@link #sendResponse}. No learner has this id. */
+    /** Identifies the leader itself as the recipient of a {@link ConsensusEvent}. No learner has this id. */
     long LOCAL = Long.MIN_VALUE;
 
     /**
@@ -29,51 +32,8 @@ public interface EnsembleConsensus extends Consensus {
     @Override
     void start(Replica replica, long lastZxid);
 
-    /** Forwards a client's write or sync request to the leader. Call only on a learner, in request order. */
-    void forward(ForwardedRequest request);
-
-    /**
-     * Starts a sync for a client of this server, so that the client can read the result of every earlier write.
-     * {@link EnsembleReplica#synced} reports completion. Call only on the leader.
-     */
-    void sync();
-
-    /** Starts a sync for a client of a learner. The learner is notified on completion. Call only on the leader. */
-    void syncFor(long learner);
-
-    /**
-     * Requests that the leader check whether a session may resume on this server. {@link EnsembleReplica#revalidated}
-     * delivers the result. Call only on a learner.
-     */
-    void revalidate(long sessionId, int timeoutMillis);
-
-    /** Responds to {@link EnsembleReplica#revalidate}. Call only on the leader. */
-    void revalidated(long learner, long sessionId, boolean valid);
-
-    /** Reports a new or active session to the leader so that the session does not expire. Call only on a learner. */
-    void touched(long sessionId, int timeoutMillis);
-
-    /**
-     * Sends a request to the leader's replica ({@link EnsembleReplica#requestReceived}). Call only on a learner, after
-     * {@link EnsembleReplica#sessionFencingEnabled}, with a lease request or a type from
-     * {@link EnsembleReplica#channelOpened}.
-     *
-     * @throws UnsupportedOperationException by default, for a consensus without session fencing
-     */
-    default void sendRequest(ChannelMessage request) {
-        throw new UnsupportedOperationException("This consensus has no channel between members");
-    }
-
-    /**
-     * Responds to the oldest pending request of a learner or of {@link #LOCAL}. {@link EnsembleReplica#responseReceived}
-     * delivers the response once a quorum has confirmed that this server still led when the request was sent. Call only
-     * on the leader.
-     *
-     * @throws UnsupportedOperationException by default, for a consensus without session fencing
-     */
-    default void sendResponse(long learner, ChannelMessage response) {
-        throw new UnsupportedOperationException("This consensus has no channel between members");
-    }
+    /** Passes an event to the consensus. */
+    void handle(ConsensusEvent event);
 
     /**
      * Validates a reconfiguration request and computes the new membership. Call only on the leader.
@@ -82,7 +42,7 @@ public interface EnsembleConsensus extends Consensus {
      * {@code /zookeeper/config} to the returned text and the znode's data version to -1. The caller must pass the
      * transaction to {@link #propose} before calling this method again; the consensus recognizes the transaction by its
      * type. The change takes effect on commit, and every server then receives
-     * {@link EnsembleReplica#membershipChanged}.
+     * {@link ReplicaEvent.MembershipChanged}.
      *
      * <p>This method checks everything except the client's permissions, which the caller checks afterwards.
      *
@@ -102,7 +62,7 @@ public interface EnsembleConsensus extends Consensus {
     }
 
     /**
-     * Replaces the attributes of this server, such as its heap size, which all members receive through {@link EnsembleReplica#membersReported}.
+     * Replaces the attributes of this server, such as its heap size, which all members receive through {@link ReplicaEvent.MembersReported}.
      * May be called in any role, once the consensus has started. Each change is sent to every member, so attributes should change rarely.
      *
      * @param attributes at most 64 entries, with keys and values of at most 256 characters
@@ -127,22 +87,12 @@ public interface EnsembleConsensus extends Consensus {
     }
 
     /**
-     * Reports that {@link EnsembleReplica#reload} has rebuilt the state from the newest snapshot and the log after it.
-     */
-    void stateReloaded();
-
-    /** Reports that a snapshot is complete. Learners may be waiting for one. */
-    void snapshotTaken();
-
-    /**
-     * Reports the end of a replica cycle (one batch of the replica's work), in which the replica may have called
-     * {@link #propose}, {@link #forward}, {@link #sync}, {@link #syncFor}, {@link #revalidate}, {@link #revalidated},
-     * {@link #touched} or a channel or lease method. The consensus may do the resulting work on the calling thread, which avoids
-     * waking another thread. The consensus may call the replica during this method, including
-     * {@link Replica#roleChanged}.
+     * Reports the end of a replica cycle (one batch of the replica's work). The consensus may process the proposals and the {@linkplain
+     * ConsensusEvent.Message messages} of that cycle on the calling thread, which avoids waking another thread. It may call the replica
+     * meanwhile, even to change its role.
      *
-     * <p>A replica that uses this method must call it after every cycle, and must call the methods above only within a
-     * cycle. If the replica never calls it, the consensus wakes one of its own threads.
+     * <p>A replica that uses this method must call it after every cycle, and must propose and send messages only within a cycle. If the
+     * replica never calls it, the consensus wakes one of its own threads.
      */
     default void roundEnded() {}
 
@@ -154,10 +104,4 @@ public interface EnsembleConsensus extends Consensus {
     default boolean supportsRepair() {
         return false;
     }
-
-    /**
-     * Reports that a quorum of the other members has different data. The consensus ends this member's role, and repairs it.
-     * Called only if it {@link #supportsRepair}.
-     */
-    default void dataDiverged() {}
 }

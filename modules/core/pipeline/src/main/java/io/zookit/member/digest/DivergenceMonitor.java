@@ -7,6 +7,7 @@ import io.zookit.member.state.MemberAttributes;
 import io.zookit.member.state.MemberContext;
 import io.zookit.model.Zxid;
 import io.zookit.pipeline.thread.TimedTask;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.MemberReport;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.tree.DataTree;
@@ -252,7 +253,7 @@ public final class DivergenceMonitor implements TimedTask {
                 quorum);
         repairsWhenOutvoted = repair.repairCount();
         onDiverged.run();
-        server.ensemble().dataDiverged();
+        server.ensemble().handle(new ConsensusEvent.DataDiverged());
     }
 
     private void transferTo(long successor) {

@@ -1,6 +1,5 @@
 package io.zookit.member.forward;
 
-import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.member.state.MemberContext;
 import io.zookit.member.state.MemberRole;
 import io.zookit.member.state.MoveRecords;
@@ -13,12 +12,15 @@ import io.zookit.monitoring.metrics.Summary;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.reply.ResponseSequencer;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.session.Session;
 import io.zookit.session.SessionIds;
 import io.zookit.spi.ServerClock;
+import io.zookit.spi.consensus.ConsensusEvent;
+import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
@@ -85,7 +87,7 @@ public final class RequestForwarder {
         connection.waiting().add(write);
         connection.forwardedWrites().add(write);
         proposals.addForwarded(1);
-        server.ensemble().forward(forwarded(connection, request, write.cxid()));
+        server.ensemble().handle(new ConsensusEvent.Forward(forwarded(connection, request, write.cxid())));
         if (Objects.requireNonNull(connection.session(), "session").connection() != connection) {
             // The connection's close was processed before this request, so track the write as orphaned.
             disconnected(connection);
@@ -111,13 +113,14 @@ public final class RequestForwarder {
         if (logged.txn() instanceof Txn.Rejected rejected && MoveRecords.isMove(logged.header(), rejected)) {
             loggedMoves.put(logged.header().sessionId(), zxid);
         }
-        PendingTxn txn = matchToWrite(logged); txn.leaderDigest(logged.digest());
+        PendingTxn txn = matchToWrite(logged);
+        txn.leaderDigest(logged.digest());
         proposalLatency.add(Math.max(0, clock.wallMillis() - logged.header().timeMillis()));
         proposals.addReceived(txn, record);
     }
 
     /** Connects a transaction to the write of a local client that has produced it, if there is one. */
-private PendingTxn matchToWrite(LoggedTxn logged) {
+    private PendingTxn matchToWrite(LoggedTxn logged) {
         TxnHeader header = logged.header();
         if (isMoving(header.sessionId()) || cxids.rejectsEarlierConnection(logged.txn())) {
             return new PendingTxn(header, logged.txn());
@@ -131,7 +134,8 @@ private PendingTxn matchToWrite(LoggedTxn logged) {
         }
         Session<ClientConnection> session = createsSession ? null : state.findSession(header.sessionId());
         ClientConnection connection = session == null ? null : session.connection();
-        InFlight.Write oldest = connection == null ? null : connection.forwardedWrites().peek();
+        InFlight.Write oldest =
+                connection == null ? null : connection.forwardedWrites().peek();
         if (connection == null || oldest == null || !ForwardedCxids.matches(oldest, header, logged.txn())) {
             return new PendingTxn(header, logged.txn());
         }
@@ -177,13 +181,13 @@ private PendingTxn matchToWrite(LoggedTxn logged) {
     /** Starts a sync, which completes when all earlier writes, through any server, have been applied here. */
     public void sync(ClientConnection connection, Request request) {
         int cxid = cxids.next(request.xid());
-InFlight.Sync sync = new InFlight.Sync(connection, request);
+        InFlight.Sync sync = new InFlight.Sync(connection, request);
         connection.waiting().add(sync);
         syncs.add(sync);
         if (role.leads()) {
-            server.ensemble().sync();
+            server.ensemble().handle(new ConsensusEvent.Sync(EnsembleConsensus.LOCAL));
         } else {
-            server.ensemble().forward(forwarded(connection, request, cxid));
+            server.ensemble().handle(new ConsensusEvent.Forward(forwarded(connection, request, cxid)));
         }
     }
 
@@ -194,15 +198,17 @@ InFlight.Sync sync = new InFlight.Sync(connection, request);
             connection.waiting().add(barrier);
             syncs.add(barrier);
             server.ensemble()
-                    .forward(new ForwardedRequest(
-                            connection.sessionId(), cxids.next(0), OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+                    .handle(new ConsensusEvent.Forward(new ForwardedRequest(
+                            connection.sessionId(), cxids.next(0), OpCode.SYNC.code(), SYNC_ROOT, List.of())));
         }
     }
 
     /** Starts the first sync of a learner's role, on behalf of this server. The callback is dropped if the role ends. */
     public void syncFirst(Runnable callback) {
         afterFirstSync = callback;
-        server.ensemble().forward(new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of()));
+        server.ensemble()
+                .handle(new ConsensusEvent.Forward(
+                        new ForwardedRequest(0, 0, OpCode.SYNC.code(), SYNC_ROOT, List.of())));
     }
 
     /** Returns whether a closed connection still has writes at the leader. */
@@ -230,19 +236,20 @@ InFlight.Sync sync = new InFlight.Sync(connection, request);
     /** Requests that the leader create a global session. */
     public void create(long sessionId, int timeoutMillis) {
         server.ensemble()
-                .forward(new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null));
+                .handle(new ConsensusEvent.Forward(
+                        new ForwardedRequest(sessionId, 0, OpCode.CREATE_SESSION.code(), body(timeoutMillis), null)));
     }
 
     /** Requests that the leader confirm a resumed session, without logging a move. */
     public void revalidate(long sessionId, int timeoutMillis) {
         resumedSessions.increment();
-        server.ensemble().revalidate(sessionId, timeoutMillis);
+        server.ensemble().handle(new ConsensusEvent.Revalidate(sessionId, timeoutMillis));
     }
 
     /** Requests that the leader log the move of a session to this server. */
     public void move(SessionMove move) {
         resumedSessions.increment();
-        server.ensemble().forward(move.encode());
+        server.ensemble().handle(new ConsensusEvent.Forward(move.encode()));
     }
 
     private static byte[] body(int timeoutMillis) {
@@ -275,7 +282,12 @@ InFlight.Sync sync = new InFlight.Sync(connection, request);
      * Turns a discarded proposal back into a write that awaits its transaction, as if it had been forwarded to a
      * leader.
      */
-    private void revertToForwarded(PendingTxn discarded) { InFlight.Write write = discarded.write(); if (write == null) { return; } write.undecide();
+    private void revertToForwarded(PendingTxn discarded) {
+        InFlight.Write write = discarded.write();
+        if (write == null) {
+            return;
+        }
+        write.undecide();
         ClientConnection connection = write.connection();
         if (connection != null) {
             connection.forwardedWrites().addFirst(write);

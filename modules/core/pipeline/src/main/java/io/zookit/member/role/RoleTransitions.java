@@ -192,9 +192,4 @@ public final class RoleTransitions implements MetricRegistry.Source {
         clients.prepareForReplay();
         apply.applyUpTo(zxid);
     }
-
-    /** See {@link ConnectionRetention#outageShared}. */
-    public void outageShared(boolean shared) {
-        clients.outageShared(shared);
-    }
 }

@@ -11,6 +11,7 @@ import io.zookit.pipeline.stage.commit.CommitStage;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.session.SessionTable;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.tree.DataTree;
 import java.util.function.Supplier;
@@ -73,7 +74,7 @@ public final class StateReloader {
         } else {
             forwarder.discardProposalsAfter(lastZxid);
             snapshots.logTruncated();
-            consensus.stateReloaded();
+            consensus.handle(new ConsensusEvent.StateReloaded());
         }
     }
 
@@ -93,6 +94,6 @@ public final class StateReloader {
         snapshots.recoveredBlocks(recovered.fromBlocks());
         snapshots.restart(recovered.replayed(), recovered.replayedBytes());
         LOG.info("Reloaded the state from storage: {}", recovered.text());
-        consensus.stateReloaded();
+        consensus.handle(new ConsensusEvent.StateReloaded());
     }
 }

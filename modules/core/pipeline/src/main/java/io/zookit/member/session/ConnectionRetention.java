@@ -90,10 +90,7 @@ public final class ConnectionRetention implements TimedTask {
 
     private EarlierRole lastRole = new EarlierRole(0, false);
 
-
     private boolean outageShared;
-
-
 
     /** Whether the leader of the last role may still execute a request that this server has forwarded. */
     private boolean requestsInDoubt;
@@ -129,7 +126,11 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Returns whether the requests of a connection stay queued until there is a leader. */
     public boolean waitsForLeader(ClientConnection connection) {
-        return switch (wait) { case NONE -> false; case ALL -> true; case SESSIONS -> connection.session() != null && !connection.isAbandoned(); };
+        return switch (wait) {
+            case NONE -> false;
+            case ALL -> true;
+            case SESSIONS -> connection.session() != null && !connection.isAbandoned();
+        };
     }
 
     /** Records whether the other members are probably without a leader too. */
@@ -152,7 +153,9 @@ public final class ConnectionRetention implements TimedTask {
 
     /** Starts or restarts the wait for a leader. */
     public void startWait(long nowMillis) {
-        wait = Wait.ALL; waitStartMillis = nowMillis; deadlineMillis = nowMillis + options.leaderWaitMillis();
+        wait = Wait.ALL;
+        waitStartMillis = nowMillis;
+        deadlineMillis = nowMillis + options.leaderWaitMillis();
     }
 
     /** Records whether requests are pending at the end of a role, before any of them is discarded. */
@@ -293,7 +296,8 @@ public final class ConnectionRetention implements TimedTask {
             resumeWithoutClients();
         } else if (!role.readsOnly() && connections.stream().anyMatch(hasTimedOut.negate())) {
             // Some connections may wait longer. Start or continue the extended wait, and disconnect the others.
-            wait = Wait.SESSIONS; deadlineMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
+            wait = Wait.SESSIONS;
+            deadlineMillis = nowMillis + Math.min(RECHECK_MILLIS, options.leaderWaitMillis());
             responses.abandon(proposals.queue(), hasTimedOut);
             disconnectClients(reason, hasTimedOut);
         } else {
@@ -313,7 +317,10 @@ public final class ConnectionRetention implements TimedTask {
 
     @Override
     public long nextDeadlineMillis(long nowMillis) {
-        if (wait == Wait.NONE) { return Long.MAX_VALUE; } return role.readsOnly() ? nowMillis : deadlineMillis;
+        if (wait == Wait.NONE) {
+            return Long.MAX_VALUE;
+        }
+        return role.readsOnly() ? nowMillis : deadlineMillis;
     }
 
     /** Ends the sessions of read-only mode. */

@@ -12,6 +12,7 @@ import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.session.SessionTracker;
 import io.zookit.pipeline.thread.TimedTask;
 import io.zookit.session.Session;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.LeaseMessages;
 import io.zookit.spi.consensus.TouchedSession;
 import java.util.ArrayDeque;
@@ -96,7 +97,7 @@ public final class SessionLeases implements SessionTracker.ActivityListener, Tim
             urgent |= newest != null && newest.code() != OpCode.PING && !connection.hasLeaseAt(newest.receivedNanos());
         } else if (role.forwards() && NANOSECONDS.toMillis(nowNanos) >= connection.activity().nextReportMillis) {
             connection.activity().nextReportMillis = NANOSECONDS.toMillis(nowNanos) + REPORT_INTERVAL_MILLIS;
-            server.ensemble().touched(session.id(), session.timeoutMillis());
+            server.ensemble().handle(new ConsensusEvent.Touch(session.id(), session.timeoutMillis()));
         }
     }
 

@@ -20,6 +20,7 @@ import io.zookit.session.Session;
 import io.zookit.session.SessionEvent;
 import io.zookit.session.SessionIds;
 import io.zookit.session.SessionTable;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.TouchedSession;
 import io.zookit.spi.session.SessionExpiry;
 import java.util.ArrayDeque;
@@ -337,7 +338,9 @@ public final class SessionOwners {
                 return;
             }
             pendingRevalidations.remove();
-            server.ensemble().revalidated(next.learner(), next.sessionId(), next.accepted() && session != null);
+            server.ensemble()
+                    .handle(new ConsensusEvent.AnswerRevalidation(
+                            next.learner(), next.sessionId(), next.accepted() && session != null));
         }
     }
 

@@ -2,6 +2,7 @@ package io.zookit.member.state;
 
 import io.zookit.model.Check;
 import io.zookit.spi.consensus.ChannelMessage;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.EnsembleConsensus;
 import io.zookit.spi.consensus.LeaseMessages;
 import java.util.ArrayDeque;
@@ -38,7 +39,7 @@ public final class MemberChannel {
         return Set.copyOf(handlers.keySet());
     }
 
-    /** Records the types that the leader of the next role accepts. Called by the consensus between two roles. */
+    /** Records the types that the leader of the next role accepts. */
     public void opened(Set<Integer> types) {
         leaderTypes = types;
     }
@@ -57,14 +58,14 @@ public final class MemberChannel {
         if (role.leads()) {
             requestReceived(EnsembleConsensus.LOCAL, request);
         } else {
-            server.ensemble().sendRequest(request);
+            server.ensemble().handle(new ConsensusEvent.SendRequest(request));
         }
     }
 
     public void requestReceived(long learner, ChannelMessage request) {
         if (role.leads()) {
             UnaryOperator<ChannelMessage> handler = Objects.requireNonNull(handlers.get(request.type()));
-            server.ensemble().sendResponse(learner, handler.apply(request));
+            server.ensemble().handle(new ConsensusEvent.SendResponse(learner, handler.apply(request)));
         }
     }
 

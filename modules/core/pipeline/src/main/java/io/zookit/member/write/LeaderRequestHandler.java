@@ -21,6 +21,7 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.stage.prepare.PrepareStage;
 import io.zookit.pipeline.stage.propose.OutstandingProposals;
 import io.zookit.pipeline.stage.propose.ProposeStage;
+import io.zookit.spi.consensus.ConsensusEvent;
 import io.zookit.spi.consensus.ForwardedRequest;
 import io.zookit.wire.JuteReader;
 import java.nio.ByteBuffer;
@@ -129,7 +130,7 @@ public final class LeaderRequestHandler {
             prepare.reject(
                     write.sessionId(), write.cxid(), isOwner ? prepare.capacityError() : ErrorCode.SESSION_MOVED);
         } else if (request instanceof Sync sync) {
-            server.ensemble().syncFor(sync.learner());
+            server.ensemble().handle(new ConsensusEvent.Sync(sync.learner()));
         } else if (request instanceof CreateSession create) {
             propose.propose(
                     propose.nextHeader(create.sessionId(), create.cxid()),

@@ -5,6 +5,7 @@ import io.zookit.model.TxnHeader;
 import io.zookit.operation.Request;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /**
  * An entry in the queue of a connection's pending responses, which keeps them in request order. The entry at the head leaves the queue when
  * it {@linkplain #isReady is ready}. Each subclass waits for something else.

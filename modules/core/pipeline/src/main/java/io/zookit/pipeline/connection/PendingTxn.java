@@ -1,13 +1,14 @@
 package io.zookit.pipeline.connection;
 
-import io.zookit.tree.Outcome;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.tree.Outcome;
 import io.zookit.wire.JuteReader;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.TxnCodec;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /** A transaction that is proposed but not yet applied. A client of this server may wait for it, through an {@link InFlight.Write}. */
 public final class PendingTxn {
     private final TxnHeader header;

@@ -3,7 +3,10 @@ package io.zookit.pipeline.thread;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A FIFO queue of tasks that the consensus submits to the state thread. */
+/**
+ * A FIFO queue of tasks that other threads submit to the state thread. Nearly all are events of the consensus for {@link
+ * io.zookit.member.MemberPipeline#onEvent}.
+ */
 public final class StateTaskQueue {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Runnable announce;

@@ -9,11 +9,12 @@ import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
 import io.zookit.pipeline.snapshot.Snapshots;
 import io.zookit.spi.consensus.EnsembleReplica;
+import io.zookit.spi.consensus.ReplicaEvent;
 import org.junit.jupiter.api.Test;
 
 class StateReloaderTest {
     private final MemberFixture fixture = new MemberFixture();
-    private final EnsembleReplica replica = (EnsembleReplica) fixture.member.pipeline.replica();
+    private final EnsembleReplica replica = fixture.member.pipeline;
 
     @Test
     void aTruncationThatKeepsTheStateCausesASnapshot() {
@@ -24,7 +25,7 @@ class StateReloaderTest {
             }
             assertFalse(startsSnapshot(snapshots));
 
-            replica.truncated(1);
+            replica.handle(new ReplicaEvent.Truncated(1));
             assertTrue(startsSnapshot(snapshots));
         }
     }

@@ -16,9 +16,9 @@ final class ServerMutants {
                     Mutant.APPLIED_BEFORE_COMMIT,
                     List.of(new Edit(
                             PIPELINE,
-                            "EnsembleReplicaAdapter",
-                            "log.publishNow(zxid, record);",
-                            "log.publishNow(zxid, record);\n        commit.committed(zxid);"))),
+                            "MemberPipeline",
+                            "core.logQueue.publishNow(zxid, record);",
+                            "core.logQueue.publishNow(zxid, record);\n        commit.committed(zxid);"))),
             entry(
                     Mutant.APPLY_SKIPS_ONE,
                     List.of(
@@ -54,7 +54,7 @@ final class ServerMutants {
             entry(
                     Mutant.SNAPSHOT_OF_UNCOMMITTED_STATE,
                     List.of(
-                            new Edit(PIPELINE, "EnsembleReplicaAdapter", "/ 4;\n        snapshots.suspend();", "/ 4;"),
+                            new Edit(PIPELINE, "MemberPipeline", "/ 4;\n        core.snapshots.suspend();", "/ 4;"),
                             new Edit(
                                     PIPELINE,
                                     "SnapshotSchedule",
@@ -113,7 +113,11 @@ final class ServerMutants {
                             "responses.respondOrQueue(connection, request);"))),
             entry(
                     Mutant.SYNC_WITHOUT_A_QUORUM,
-                    List.of(new Edit(PIPELINE, "RequestForwarder", "server.ensemble().sync();", "synced();"))),
+                    List.of(new Edit(
+                            PIPELINE,
+                            "RequestForwarder",
+                            "server.ensemble().handle(new ConsensusEvent.Sync(EnsembleConsensus.LOCAL));",
+                            "synced();"))),
             entry(
                     Mutant.CLIENT_TAKEN_BACK_IN_TIME,
                     List.of(

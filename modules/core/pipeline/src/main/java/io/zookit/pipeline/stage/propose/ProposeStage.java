@@ -1,6 +1,5 @@
 package io.zookit.pipeline.stage.propose;
 
-import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.model.Check;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
@@ -9,6 +8,7 @@ import io.zookit.monitoring.Statistics;
 import io.zookit.operation.Request;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.stage.log.RecordRing;
 import io.zookit.pipeline.state.ReplicaState;
 import io.zookit.pipeline.state.ServerContext;
@@ -99,10 +99,13 @@ public final class ProposeStage {
         // The format has no digest for a session close without a list.
         boolean hasDigest = digest && !(txn instanceof Txn.Rejected) && !pending.hasDeferredClose();
         TxnCodec.write(record, header, txn, hasDigest ? pending.digest() : null);
-        if (connection == null) { proposals.addProposed(new PendingTxn(header, txn), record.size()); } else {
-InFlight.Write write = new InFlight.Write(connection, request, header.cxid());
-proposals.addProposed(write.decide(header, txn), record.size());
-connection.waiting().add(write); }
+        if (connection == null) {
+            proposals.addProposed(new PendingTxn(header, txn), record.size());
+        } else {
+            InFlight.Write write = new InFlight.Write(connection, request, header.cxid());
+            proposals.addProposed(write.decide(header, txn), record.size());
+            connection.waiting().add(write);
+        }
         statistics.countProposal(record.size());
         passToConsensus(header.zxid());
     }

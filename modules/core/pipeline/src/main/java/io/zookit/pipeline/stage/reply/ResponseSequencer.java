@@ -1,6 +1,5 @@
 package io.zookit.pipeline.stage.reply;
 
-import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.model.ErrorCode;
 import io.zookit.model.Txn;
 import io.zookit.monitoring.audit.AuditedWrites;
@@ -10,6 +9,7 @@ import io.zookit.operation.WriteRequest;
 import io.zookit.pipeline.connection.ClientConnection;
 import io.zookit.pipeline.connection.Closure;
 import io.zookit.pipeline.connection.InFlight;
+import io.zookit.pipeline.connection.PendingTxn;
 import io.zookit.pipeline.connection.RunQueue;
 import io.zookit.pipeline.memory.MemoryAccount;
 import io.zookit.pipeline.state.ReplicaState;
@@ -90,8 +90,7 @@ public final class ResponseSequencer {
     public void release(ClientConnection connection) {
         ArrayDeque<InFlight> waiting = connection.waiting();
         InFlight first;
-        while ((first = waiting.peek()) != null
-                && first.isReady(state.tree().lastZxid())) {
+        while ((first = waiting.peek()) != null && first.isReady(state.tree().lastZxid())) {
             waiting.poll();
             releaseReservation(connection, first);
             Request request = first.request();
@@ -101,7 +100,7 @@ public final class ResponseSequencer {
                 connection.endWaiting();
             } else if (request instanceof WriteRequest<?> write) {
                 PendingTxn applied = ((InFlight.Write) first).txn();
-respondToWrite(connection, write, applied.txn(), applied.outcome());
+                respondToWrite(connection, write, applied.txn(), applied.outcome());
             } else {
                 respond(connection, (ReadRequest<?>) request);
             }
@@ -137,7 +136,9 @@ respondToWrite(connection, write, applied.txn(), applied.outcome());
             if (earlier == next.write()) {
                 break;
             }
-            if (earlier instanceof InFlight.Sync sync) { sync.confirm(); }
+            if (earlier instanceof InFlight.Sync sync) {
+                sync.confirm();
+            }
         }
         release(connection);
     }
@@ -145,8 +146,7 @@ respondToWrite(connection, write, applied.txn(), applied.outcome());
     /** Releases the requests that were waiting for a zxid that has now been applied. */
     public void releaseBarriers() {
         InFlight first;
-        while ((first = barriers.peek()) != null
-                && first.isReady(state.tree().lastZxid())) {
+        while ((first = barriers.peek()) != null && first.isReady(state.tree().lastZxid())) {
             releaseBarrier(barriers.remove());
         }
     }
@@ -171,7 +171,10 @@ respondToWrite(connection, write, applied.txn(), applied.outcome());
      * predicate.
      */
     public void abandon(Queue<PendingTxn> proposed, Predicate<ClientConnection> shouldAbandon) {
-        for (PendingTxn txn : proposed) { InFlight.Write write = txn.write(); ClientConnection connection = txn.connection(); if (write != null && connection != null && shouldAbandon.test(connection)) {
+        for (PendingTxn txn : proposed) {
+            InFlight.Write write = txn.write();
+            ClientConnection connection = txn.connection();
+            if (write != null && connection != null && shouldAbandon.test(connection)) {
                 abandon(connection);
                 write.detachConnection();
             }

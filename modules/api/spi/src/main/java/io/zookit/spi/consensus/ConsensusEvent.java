@@ -1,0 +1,49 @@
+package io.zookit.spi.consensus;
+
+/** What a server tells the consensus of its ensemble, through {@link EnsembleConsensus#handle}. */
+public sealed interface ConsensusEvent {
+    /**
+     * A message for the leader or for a learner. The replica sends it during one of its cycles, and the consensus may postpone it until
+     * {@link EnsembleConsensus#roundEnded}.
+     */
+    sealed interface Message extends ConsensusEvent {}
+
+    // ---- from a learner
+
+    /** Forwards a client's write or sync to the leader, in request order. */
+    record Forward(ForwardedRequest request) implements Message {}
+
+    /** Asks the leader whether a session may resume on this server. {@link ReplicaEvent.Revalidated} delivers the result. */
+    record Revalidate(long sessionId, int timeoutMillis) implements Message {}
+
+    /** Reports a new or active session to the leader, so that it does not expire. */
+    record Touch(long sessionId, int timeoutMillis) implements Message {}
+
+    /** Sends a lease request, or one of the types in {@link ReplicaEvent.FencingEnabled}, on the member channel. */
+    record SendRequest(ChannelMessage request) implements Message {}
+
+    // ---- from the leader, to a learner or to EnsembleConsensus.LOCAL
+
+    /** Starts a sync, so that a client of that server can read every earlier write. The server then receives {@link ReplicaEvent.Synced}. */
+    record Sync(long learner) implements Message {}
+
+    /** Responds to {@link ReplicaEvent.RevalidationRequested}. */
+    record AnswerRevalidation(long learner, long sessionId, boolean valid) implements Message {}
+
+    /**
+     * Responds to that server's oldest pending request on the member channel. The response is delivered once a quorum has confirmed that
+     * this server still led when the request was sent.
+     */
+    record SendResponse(long learner, ChannelMessage response) implements Message {}
+
+    // ---- from any thread
+
+    /** Completes {@link ReplicaEvent.Reload} or {@link ReplicaEvent.Truncated}. */
+    record StateReloaded() implements ConsensusEvent {}
+
+    /** A snapshot is complete. Learners may be waiting for one. */
+    record SnapshotTaken() implements ConsensusEvent {}
+
+    /** A quorum of the other members has different data. The consensus ends this member's role, and repairs it. */
+    record DataDiverged() implements ConsensusEvent {}
+}
