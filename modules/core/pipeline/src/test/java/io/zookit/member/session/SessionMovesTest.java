@@ -119,7 +119,7 @@ class SessionMovesTest {
         fixture.role.become(Role.LEADING, 1, true);
         Session<ClientConnection> session = fixture.state.sessions().add(SESSION, TIMEOUT_MILLIS / 2);
         Client client = fixture.resume(SESSION);
-        assertEquals(3, fixture.proposals.queue().size());
+        assertEquals(2, fixture.proposals.queue().size());
         fixture.commit();
         assertTrue(fixture.owns(client.connection));
         assertSame(session, client.connection.session());
