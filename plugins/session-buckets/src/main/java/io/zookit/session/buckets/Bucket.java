@@ -6,16 +6,17 @@ import org.jspecify.annotations.Nullable;
  * The sessions that share one expiry time, in insertion order. They form an intrusive doubly linked list, so removal
  * takes constant time.
  */
-final class Bucket extends Keyed implements Comparable<Bucket> {
+final class Bucket implements Comparable<Bucket> {
+    private final long deadlineMillis;
     private @Nullable TrackedSession first;
     private @Nullable TrackedSession last;
 
     Bucket(long deadlineMillis) {
-        super(deadlineMillis);
+        this.deadlineMillis = deadlineMillis;
     }
 
     long deadlineMillis() {
-        return key;
+        return deadlineMillis;
     }
 
     boolean isEmpty() {
@@ -60,6 +61,6 @@ final class Bucket extends Keyed implements Comparable<Bucket> {
 
     @Override
     public int compareTo(Bucket other) {
-        return Long.compare(key, other.key);
+        return Long.compare(deadlineMillis, other.deadlineMillis);
     }
 }

@@ -2,6 +2,8 @@ package io.zookit.session.buckets;
 
 import io.zookit.model.Check;
 import io.zookit.spi.session.SessionExpiry;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BucketExpiry implements SessionExpiry {
     private final int intervalMillis;
-    private final LongTable<TrackedSession> sessions = new LongTable<>();
-    private final LongTable<Bucket> buckets = new LongTable<>();
+    private final Map<Long, TrackedSession> sessions = new HashMap<>();
+    private final Map<Long, Bucket> buckets = new HashMap<>();
     /** All buckets, earliest deadline first. An empty bucket is removed only when it reaches the head of this queue. */
     private final PriorityQueue<Bucket> order = new PriorityQueue<>();
 
@@ -36,10 +38,10 @@ final class BucketExpiry implements SessionExpiry {
     public void touch(long sessionId, int timeoutMillis, long nowMillis) {
         Check.state(timeoutMillis > 0, "the session timeout must be positive");
         long deadlineMillis = roundUp(nowMillis + timeoutMillis);
-        TrackedSession session = sessions.find(sessionId);
+        TrackedSession session = sessions.get(sessionId);
         if (session == null) {
             session = new TrackedSession(sessionId);
-            sessions.add(session);
+            sessions.put(sessionId, session);
         }
         Bucket current = session.bucket;
         if (current != null) {
@@ -57,10 +59,10 @@ final class BucketExpiry implements SessionExpiry {
     }
 
     private Bucket bucket(long deadlineMillis) {
-        Bucket bucket = buckets.find(deadlineMillis);
+        Bucket bucket = buckets.get(deadlineMillis);
         if (bucket == null) {
             bucket = new Bucket(deadlineMillis);
-            buckets.add(bucket);
+            buckets.put(deadlineMillis, bucket);
             order.add(bucket);
         }
         return bucket;
@@ -81,8 +83,8 @@ final class BucketExpiry implements SessionExpiry {
             // bucket.
             TrackedSession session = due.first();
             if (session != null) {
-                remove(session.key);
-                sessionId.accept(session.key);
+                remove(session.id);
+                sessionId.accept(session.id);
             }
         }
     }
@@ -106,7 +108,7 @@ final class BucketExpiry implements SessionExpiry {
 
     @Override
     public long deadlineMillis(long sessionId) {
-        TrackedSession session = sessions.find(sessionId);
+        TrackedSession session = sessions.get(sessionId);
         return session == null || session.bucket == null ? -1 : session.bucket.deadlineMillis();
     }
 

@@ -3,7 +3,9 @@ package io.zookit.session.buckets;
 import org.jspecify.annotations.Nullable;
 
 /** A session as a node in the linked list of a bucket. */
-final class TrackedSession extends Keyed {
+final class TrackedSession {
+    final long id;
+
     /** The bucket that contains this session. Modified only by {@link Bucket}. */
     @Nullable
     Bucket bucket;
@@ -14,7 +16,7 @@ final class TrackedSession extends Keyed {
     @Nullable
     TrackedSession next;
 
-    TrackedSession(long sessionId) {
-        super(sessionId);
+    TrackedSession(long id) {
+        this.id = id;
     }
 }

@@ -3,8 +3,7 @@
  * visits only the buckets whose deadline has passed.
  *
  * <p>{@code BucketExpiryProvider} is the plugin's entry point. {@code BucketExpiry} rounds deadlines up, moves sessions
- * between buckets and empties the buckets that are due. It uses {@code LongTable} to look up sessions by id and buckets
- * by deadline without boxing.
+ * between buckets and empties the buckets that are due.
  */
 @NullMarked
 package io.zookit.session.buckets;
