@@ -1,6 +1,10 @@
 package io.zookit.auth.ip;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +15,15 @@ final class AddressText {
     private static final int V4_BYTES = 4;
     private static final int V6_BYTES = 16;
     private static final int V4_PARTS = 4;
-    private static final int V6_GROUPS = 8;
-    private static final int GROUP_DIGITS_MAX = 4;
     private static final int DECIMAL_DIGITS_MAX = 3;
     /** The length of {@code ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255}. */
     private static final int CHARACTERS_MAX = 45;
 
     private static final byte[] MAPPED_PREFIX = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
+
+    /** Excludes what the JDK accepts beyond RFC 4291: zone IDs, non-ASCII digits and surplus leading zeros. */
+    private static final Pattern V6_FORM =
+            Pattern.compile("(\\p{XDigit}{0,4}:)+(\\p{XDigit}{0,4}|\\d{1,3}(\\.\\d{1,3}){3})");
 
     private AddressText() {}
 
@@ -38,7 +44,12 @@ final class AddressText {
 
     /** Parses one to {@code digitsMax} decimal digits, or returns -1. Leading zeros do not mean octal. */
     static int decimal(String text, int digitsMax) {
-        return number(text, digitsMax, 10);
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return -1;
+            }
+        }
+        return text.isEmpty() || text.length() > digitsMax ? -1 : Integer.parseInt(text);
     }
 
     private static byte @Nullable [] parseV4(String text) {
@@ -58,67 +69,21 @@ final class AddressText {
     }
 
     private static byte @Nullable [] parseV6(String text) {
-        int gap = text.indexOf("::");
-        if (gap < 0) {
-            byte[] all = groups(text, true);
-            return all != null && all.length == V6_BYTES ? all : null;
-        }
-        byte[] head = groups(text.substring(0, gap), false);
-        byte[] tail = groups(text.substring(gap + 2), true);
-        // The double colon must replace at least one group.
-        if (head == null || tail == null || head.length + tail.length > V6_BYTES - 2) {
+        if (!V6_FORM.matcher(text).matches()) {
             return null;
         }
-        byte[] address = Arrays.copyOf(head, V6_BYTES);
-        System.arraycopy(tail, 0, address, V6_BYTES - tail.length, tail.length);
-        return address;
-    }
-
-    /**
-     * Parses colon-separated groups. Returns an empty array for empty text and {@code null} for invalid text.
-     *
-     * @param endsAddress whether the last group may be an IPv4 address
-     */
-    private static byte @Nullable [] groups(String text, boolean endsAddress) {
-        if (text.isEmpty()) {
-            return new byte[0];
-        }
-        String[] groups = text.split(":", -1);
-        if (groups.length > V6_GROUPS) {
+        try {
+            // The JDK never looks up a text in brackets. It returns an IPv4-mapped address as IPv4, which a prefix
+            // length would not fit.
+            byte[] address = InetAddress.getByName("[" + text + "]").getAddress();
+            return address.length == V6_BYTES
+                    ? address
+                    : ByteBuffer.allocate(V6_BYTES)
+                            .put(MAPPED_PREFIX)
+                            .put(address)
+                            .array();
+        } catch (UnknownHostException invalid) {
             return null;
         }
-        byte[] bytes = new byte[2 * groups.length + V4_BYTES];
-        int length = 0;
-        for (int i = 0; i < groups.length; i++) {
-            boolean dotted = endsAddress && i == groups.length - 1 && groups[i].indexOf('.') >= 0;
-            byte[] group = dotted ? parseV4(groups[i]) : group(groups[i]);
-            if (group == null) {
-                return null;
-            }
-            System.arraycopy(group, 0, bytes, length, group.length);
-            length += group.length;
-        }
-        return Arrays.copyOf(bytes, length);
-    }
-
-    private static byte @Nullable [] group(String text) {
-        int value = number(text, GROUP_DIGITS_MAX, 16);
-        return value < 0 ? null : new byte[] {(byte) (value >> Byte.SIZE), (byte) value};
-    }
-
-    private static int number(String text, int digitsMax, int radix) {
-        if (text.isEmpty() || text.length() > digitsMax) {
-            return -1;
-        }
-        int value = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            int digit = character < 128 ? Character.digit(character, radix) : -1;
-            if (digit < 0) {
-                return -1;
-            }
-            value = value * radix + digit;
-        }
-        return value;
     }
 }
