@@ -2,7 +2,6 @@ package io.zookit.storage.files;
 
 import io.airlift.compress.MalformedInputException;
 import io.airlift.compress.snappy.SnappyDecompressor;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,70 +20,51 @@ final class SnappyBlockInput extends InputStream {
     private static final int HEADER_BYTES = 16;
 
     private final SnappyDecompressor decompressor = new SnappyDecompressor();
-    private final DataInputStream in;
-    private byte[] block = new byte[SnappyBlockOutput.BLOCK_BYTES];
-    private int position;
-    private int limit;
+    private final InputStream in;
+    private ByteBuffer block = ByteBuffer.allocate(0);
 
     SnappyBlockInput(InputStream file) throws IOException {
-        in = new DataInputStream(file);
-        ByteBuffer header = ByteBuffer.wrap(readExactly(HEADER_BYTES));
-        if (header.getLong() != SnappyBlockOutput.MAGIC) {
-            throw new ZipException("not in Snappy format");
-        }
-        int compatibleVersion = header.getInt(HEADER_BYTES - Integer.BYTES);
-        if (compatibleVersion != SnappyBlockOutput.VERSION) {
-            throw new ZipException("unsupported Snappy stream version " + compatibleVersion);
+        in = file;
+        ByteBuffer header = whole(in.readNBytes(HEADER_BYTES), HEADER_BYTES);
+        if (header.getLong() != SnappyBlockOutput.MAGIC
+                || header.getInt(HEADER_BYTES - Integer.BYTES) != SnappyBlockOutput.VERSION) {
+            throw new ZipException("not in version 1 of the Snappy stream format");
         }
     }
 
     @Override
     public int read() throws IOException {
-        return fill() ? block[position++] & 0xff : -1;
+        return fill() ? block.get() & 0xff : -1;
     }
 
     @Override
     public int read(byte[] into, int from, int count) throws IOException {
-        if (count == 0) {
-            return 0;
-        }
-        if (!fill()) {
+        if (count > 0 && !fill()) {
             return -1;
         }
-        int part = Math.min(count, limit - position);
-        System.arraycopy(block, position, into, from, part);
-        position += part;
+        int part = Math.min(count, block.remaining());
+        block.get(into, from, part);
         return part;
     }
 
     /** Decompresses blocks until a byte is available. Returns false at the end of the stream. */
     private boolean fill() throws IOException {
-        while (position == limit) {
-            byte[] length = in.readNBytes(Integer.BYTES);
-            if (length.length == 0) {
+        while (!block.hasRemaining()) {
+            byte[] prefix = in.readNBytes(Integer.BYTES);
+            if (prefix.length == 0) {
                 return false;
             }
-            if (length.length < Integer.BYTES) {
-                throw truncated();
+            int length = checked(whole(prefix, Integer.BYTES).getInt(), 1);
+            byte[] compressed = whole(in.readNBytes(length), length).array();
+            try {
+                byte[] bytes = new byte[checked(SnappyDecompressor.getUncompressedLength(compressed, 0), 0)];
+                block = ByteBuffer.wrap(
+                        bytes, 0, decompressor.decompress(compressed, 0, length, bytes, 0, bytes.length));
+            } catch (MalformedInputException malformed) {
+                throw new ZipException("corrupt Snappy block: " + malformed.getMessage());
             }
-            decompress(readExactly(checked(ByteBuffer.wrap(length).getInt(), 1)));
         }
         return true;
-    }
-
-    private void decompress(byte[] compressed) throws ZipException {
-        try {
-            int length = checked(SnappyDecompressor.getUncompressedLength(compressed, 0), 0);
-            if (length > block.length) {
-                block = new byte[length];
-            }
-            limit = decompressor.decompress(compressed, 0, compressed.length, block, 0, length);
-            position = 0;
-        } catch (MalformedInputException malformed) {
-            ZipException corrupt = new ZipException("corrupt Snappy block: " + malformed.getMessage());
-            corrupt.initCause(malformed);
-            throw corrupt;
-        }
     }
 
     private static int checked(int length, int min) throws ZipException {
@@ -94,16 +74,11 @@ final class SnappyBlockInput extends InputStream {
         return length;
     }
 
-    private byte[] readExactly(int count) throws IOException {
-        byte[] bytes = new byte[count];
-        if (in.readNBytes(bytes, 0, count) < count) {
-            throw truncated();
+    private static ByteBuffer whole(byte[] bytes, int expected) throws EOFException {
+        if (bytes.length < expected) {
+            throw new EOFException("the Snappy stream is truncated");
         }
-        return bytes;
-    }
-
-    private static EOFException truncated() {
-        return new EOFException("the Snappy stream is truncated");
+        return ByteBuffer.wrap(bytes);
     }
 
     @Override

@@ -24,7 +24,8 @@ final class SnapshotCompression {
     /** Returns a stream that compresses into the named file. The call itself does not write to the file. */
     static OutputStream compress(String fileName, OutputStream file) throws IOException {
         if (fileName.endsWith(SnapshotFiles.SNAPPY)) {
-            return new SnappyBlockOutput(new BufferedOutputStream(file, BUFFER_BYTES));
+            return new BufferedOutputStream(
+                    new SnappyBlockOutput(new BufferedOutputStream(file, BUFFER_BYTES)), SnappyBlockOutput.BLOCK_BYTES);
         }
         return fileName.endsWith(SnapshotFiles.GZIP)
                 ? new GZIPOutputStream(new BufferedOutputStream(file, BUFFER_BYTES), BUFFER_BYTES)
