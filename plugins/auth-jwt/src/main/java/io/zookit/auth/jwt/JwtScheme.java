@@ -140,15 +140,14 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         if (keyId.length() > KEY_ID_CHARACTERS_MAX) {
             return Result.denied("the token's key id exceeds " + KEY_ID_CHARACTERS_MAX + " characters");
         }
-        if (keys.find(keyId).isEmpty()) {
+        if (!keys.isPublished(keyId)) {
             ignored.unknownKey(peer, keyId);
-            return new Result(
-                    NO_IDENTITY, () -> !keys.cache().withId(keyId).isEmpty() && clock.wallMillis() < expiryMillis);
+            return new Result(NO_IDENTITY, () -> !keys.withId(keyId).isEmpty() && clock.wallMillis() < expiryMillis);
         }
-        KeyCache.Entry signer = signer(token, keyId);
+        SigningKey signer = signer(token, keyId);
         if (signer == null) {
             // The issuer may have replaced the key without changing its id.
-            keys.refreshUnlessRecent();
+            keys.refresh();
             signer = signer(token, keyId);
         }
         return signer == null
@@ -161,16 +160,16 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
         return (type.contains("/") ? type : "application/" + type).toLowerCase(Locale.ROOT);
     }
 
-    private KeyCache.@Nullable Entry signer(SignedJWT token, String keyId) throws JOSEException {
-        for (KeyCache.Entry entry : keys.cache().withId(keyId)) {
-            if (entry.key().hasSigned(token)) {
-                return entry;
+    private @Nullable SigningKey signer(SignedJWT token, String keyId) throws JOSEException {
+        for (SigningKey key : keys.withId(keyId)) {
+            if (key.hasSigned(token)) {
+                return key;
             }
         }
         return null;
     }
 
-    private Result identities(JWTClaimsSet claims, KeyCache.Entry signer, long expiryMillis, PeerFacts peer) {
+    private Result identities(JWTClaimsSet claims, SigningKey signer, long expiryMillis, PeerFacts peer) {
         if (claims.getNotBeforeTime() != null
                 && claims.getNotBeforeTime().toInstant().toEpochMilli() > clock.wallMillis() + rules.skewMillis()) {
             throw new AuthUnavailableException("the token is not valid yet; compare the clocks");
@@ -188,8 +187,8 @@ record JwtScheme(Rules rules, SigningKeys keys, ServerClock clock, IgnoredTokenL
                 .forEach(ids::add);
         return new Result(
                 new AuthStep.Identities(
-                        List.copyOf(ids), () -> clock.wallMillis() < expiryMillis && !signer.isWithdrawn()),
-                () -> keys.cache().isPublishedAgain(signer) && clock.wallMillis() < expiryMillis);
+                        List.copyOf(ids), () -> clock.wallMillis() < expiryMillis && keys.isCurrent(signer)),
+                () -> keys.isPublishedAgain(signer) && clock.wallMillis() < expiryMillis);
     }
 
     /**

@@ -31,8 +31,7 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
                 new Setting("caFile", null, "A PEM file with the CAs for the URL, instead of those of the JDK."),
                 new Setting("bearerFile", null, "A file with a bearer token to send to the URL."),
                 new Setting("refreshSeconds", "60", "The interval at which the keys are read again."),
-                new Setting(
-                        "fetchTimeoutMillis", "2000", "The timeout for reading the keys from the URL, up to 60000."),
+                new Setting("fetchTimeoutMillis", "2000", "The connect and read timeout for the URL, up to 60000."),
                 new Setting(
                         "algorithms",
                         ALGORITHMS,
@@ -62,11 +61,12 @@ public final class JwtSchemeProvider implements AuthSchemeProvider {
                 required(settings, "groupsClaim"),
                 1000 * settings.number("clockSkewSeconds", 0, 600));
         SigningKeys keys = new SigningKeys(
-                new JwksSource(required(settings, "jwks"), algorithms(settings), settings, context.clock()),
+                new JwksSource(required(settings, "jwks"), settings),
+                algorithms(settings),
                 settings.number("refreshSeconds", 1, 86_400),
                 context);
         context.readinessCheck(keys::readinessFailure);
-        context.gauge("signing_keys", "Number of token signing keys in use.", keys.cache()::size);
+        context.gauge("signing_keys", "Number of token signing keys in use.", keys::size);
         context.gauge("key_set_age_seconds", "Time since the key set was last read successfully.", keys::ageSeconds);
         context.counter("key_set_failures_total", "Number of failed attempts to read the key set.", keys::failures);
         return new JwtScheme(

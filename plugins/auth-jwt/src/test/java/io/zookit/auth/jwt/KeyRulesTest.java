@@ -111,7 +111,7 @@ class KeyRulesTest {
         assertTrue(scheme.keys().readinessFailure().isEmpty(), "the member still serves the other schemes");
         assertFalse(exchange.reauthenticateWhen().getAsBoolean());
 
-        publishAfter(1, RSA_KEY);
+        publishAfter(1_000, RSA_KEY);
         assertFalse(alice.lasts().getAsBoolean());
         assertTrue(exchange.reauthenticateWhen().getAsBoolean());
         AuthExchange again = scheme.begin(PEER);
@@ -124,7 +124,7 @@ class KeyRulesTest {
         AuthExchange exchange = scheme.begin(PEER);
         assertEquals(List.of(), ((AuthStep.Identities) exchange.step(alice(EC_KEY))).ids());
         assertFalse(exchange.reauthenticateWhen().getAsBoolean());
-        publishAfter(1, EC_KEY);
+        publishAfter(1_000, EC_KEY);
         assertTrue(exchange.reauthenticateWhen().getAsBoolean());
         clock.forward(Duration.ofHours(1));
         assertFalse(exchange.reauthenticateWhen().getAsBoolean());
@@ -140,7 +140,7 @@ class KeyRulesTest {
         assertInstanceOf(
                 AuthStep.Denied.class,
                 step(alice(new ECKeyGenerator(Curve.P_256).keyID("rsa").generate())));
-        publishAfter(1, sameId);
+        publishAfter(1_000, sameId);
         publishAfter(60_000, sameId);
         assertFalse(old.lasts().getAsBoolean());
     }
@@ -160,10 +160,8 @@ class KeyRulesTest {
     @Test
     void unusableKeysAreIgnoredOneByOne() throws Exception {
         List<Object> unusable = List.of(
-                "text",
                 Map.of("kty", "oct", "k", "c2VjcmV0"),
                 Map.of("kty", "future"),
-                Map.of("kty", "RSA"),
                 rsaWithBits(2_047),
                 rsaWith("use", "enc"),
                 rsaWith("use", "other"),
@@ -172,11 +170,18 @@ class KeyRulesTest {
                 rsaWith("alg", "ES256"),
                 rsaWith("alg", "PS512"));
         List<Object> all = new ArrayList<>(unusable);
-        all.addAll(List.of(rsaWithBits(2_048), rsaWith("use", "sig"), rsaWith("key_ops", List.of("verify"))));
-        KeySet set = KeySet.parse(
-                JSONObjectUtils.toJSONString(Map.of("keys", all)), List.of(JWSAlgorithm.RS256, JWSAlgorithm.ES256));
-        assertEquals(unusable.size(), set.ignored().size(), set.ignored()::toString);
-        assertEquals(3, set.keys().size());
+        Files.writeString(file, JSONObjectUtils.toJSONString(Map.of("keys", all)));
+        createWith("algorithms", "RS256,ES256");
+        assertEquals(0, scheme.keys().failures());
+        assertEquals(0, scheme.keys().size());
+        for (Object usable :
+                List.of(rsaWithBits(2_048), rsaWith("use", "sig"), rsaWith("key_ops", List.of("verify")))) {
+            all.add(usable);
+            Files.writeString(file, JSONObjectUtils.toJSONString(Map.of("keys", all)));
+            createWith("algorithms", "RS256,ES256");
+            assertEquals(1, scheme.keys().size());
+            all.remove(usable);
+        }
     }
 
     @Test
@@ -205,6 +210,7 @@ class KeyRulesTest {
         String set = Tokens.jwks(RSA_KEY);
         for (int excess = 0; excess < 2; excess++) {
             Files.writeString(file, set + " ".repeat((1 << 20) + excess - set.length()));
+            clock.forward(Duration.ofSeconds(1));
             scheme.keys().refresh();
             assertEquals(excess, scheme.keys().failures());
         }

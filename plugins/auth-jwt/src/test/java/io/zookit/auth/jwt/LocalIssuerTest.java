@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.jwk.JWK;
+import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.zookit.spi.SettingException;
@@ -206,6 +207,7 @@ class LocalIssuerTest {
         // Stops the periodic reads, which would compete with the one below.
         scheme.close();
         jwksBody = Tokens.jwks(RSA_KEY);
+        clock.forward(Duration.ofSeconds(1));
         scheme.keys().refresh();
         assertTrue(scheme.keys().readinessFailure().isEmpty());
     }
@@ -221,18 +223,22 @@ class LocalIssuerTest {
     }
 
     @Test
-    void aSlowResponseIsDiscarded() {
-        for (int excess = 0; excess < 2; excess++) {
-            Duration delay = Duration.ofMillis(60_000 + excess);
-            issuer.createContext("/slow" + excess, exchange -> {
-                clock.forward(delay);
-                exchange.sendResponseHeaders(200, 0);
-                exchange.getResponseBody().write(jwksBody.getBytes(UTF_8));
-                exchange.close();
-            });
-            settings.put("jwks", "https://127.0.0.1:" + issuer.getAddress().getPort() + "/slow" + excess);
+    void aRedirectWithoutTlsIsNotFollowed() throws IOException {
+        HttpServer plain = HttpServer.create(ADDRESS, 0);
+        plain.createContext("/", exchange -> {
+            requests.incrementAndGet();
+            exchange.getResponseHeaders().add("Location", "/elsewhere");
+            exchange.sendResponseHeaders(302, -1);
+            exchange.close();
+        });
+        plain.start();
+        try {
+            settings.put("jwks", "http://127.0.0.1:" + plain.getAddress().getPort());
             create().keys().refresh();
-            assertEquals(excess, scheme.keys().failures(), "only the response after the timeout fails");
+            assertEquals(1, scheme.keys().failures());
+            assertEquals(1, requests.get());
+        } finally {
+            plain.stop(0);
         }
     }
 
