@@ -98,6 +98,7 @@
         <jline.version>4.7.0</jline.version>
         <jspecify.version>1.0.1</jspecify.version>
         <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+        <prometheus.version>1.10.0</prometheus.version>
 
         <!-- Tests only. -->
         <junit.version>5.14.3</junit.version>

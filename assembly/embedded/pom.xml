@@ -167,7 +167,7 @@
                         <configuration>
                             <target>
                                 <property name="notice" location="${project.build.outputDirectory}/META-INF/NOTICE"/>
-                                <replaceregexp file="${notice}" encoding="UTF-8" flags="gm" match="^\S.*\((jline|logback|nimbus|picocli|slf4j|zookit-console)-\*\.jar\).*\n(.+\n)*\n*|^Under the Eclipse.*\n-+\n" replace=""/>
+                                <replaceregexp file="${notice}" encoding="UTF-8" flags="gm" match="^\S.*\((jline|logback|nimbus|picocli|prometheus|slf4j|zookit-console)-\*\.jar\).*\n(.+\n)*\n*|^Under the Eclipse.*\n-+\n" replace=""/>
                                 <replaceregexp file="${notice}" encoding="UTF-8" match="A distribution bundles.*\n.*" replace="This jar contains the following libraries, relocated to the package io.zookit.shaded."/>
                             </target>
                         </configuration>

@@ -1,8 +1,10 @@
 /** Serves metrics to Prometheus, and health checks to liveness and readiness probes. */
 module io.zookit.metrics.prometheus {
+    requires io.prometheus.metrics.instrumentation.jvm;
+    requires io.prometheus.metrics.model;
     requires io.zookit.http;
     requires io.zookit.spi;
-    requires java.management;
+    // The Prometheus library uses jdk.management and, as an automatic module, cannot require it.
     requires jdk.management;
     requires org.slf4j;
     requires static org.jspecify;

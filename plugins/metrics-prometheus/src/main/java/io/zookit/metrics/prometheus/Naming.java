@@ -43,6 +43,14 @@ enum Naming {
         return Stream.of(values()).filter(each -> each.word.equals(word)).findFirst();
     }
 
+    /** Returns the name in ZooKeeper 3.9 of a JVM metric of 3.10. */
+    static String nameIn39(String name) {
+        return RENAMED.keySet().stream()
+                .filter(former -> name.equals(RENAMED.get(former)))
+                .findAny()
+                .orElse(name);
+    }
+
     /** Returns a metric under each name that this convention exports. */
     List<Metric> named(Metric metric) {
         Metric later = renamed(metric);

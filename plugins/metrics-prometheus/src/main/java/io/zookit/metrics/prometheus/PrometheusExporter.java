@@ -25,7 +25,6 @@ final class PrometheusExporter implements MetricsExporter {
     private final List<PluginPort> ports;
     private final boolean withProcess;
     private final Naming naming;
-    private final ProcessMetrics process = new ProcessMetrics();
 
     /**
      * Creates the exporter.
@@ -42,9 +41,6 @@ final class PrometheusExporter implements MetricsExporter {
     @Override
     public void start(WatchedServer server) {
         HealthPages health = new HealthPages(server);
-        if (withProcess) {
-            process.open();
-        }
         for (PluginPort port : ports) {
             port.open(OFFER, request -> answer(request, server, health));
         }
@@ -79,7 +75,7 @@ final class PrometheusExporter implements MetricsExporter {
             return HttpAnswer.text(UNAVAILABLE, busy.getMessage() + "\n");
         }
         if (withProcess) {
-            metrics.addAll(process.metrics());
+            metrics.addAll(ProcessMetrics.read());
         }
         PrometheusText text = new PrometheusText(names);
         metrics.forEach(metric -> naming.named(metric).forEach(text::add));
@@ -89,6 +85,5 @@ final class PrometheusExporter implements MetricsExporter {
     @Override
     public void close() {
         ports.forEach(PluginPort::close);
-        process.close();
     }
 }

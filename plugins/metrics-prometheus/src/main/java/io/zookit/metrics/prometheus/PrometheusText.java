@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * Writes metrics in the Prometheus text format, version 0.0.4.
  *
- * <p>The Prometheus Java library is not used because it always appends {@code _total} to counter names. The counters of
+ * <p>The writer of the Prometheus library is not used because it always appends {@code _total} to counter names. The counters of
  * ZooKeeper 3.9, which existing dashboards and alerts query, do not have that suffix.
  */
 final class PrometheusText {

@@ -177,6 +177,9 @@ class PrometheusExporterTest extends MetricsExporterContract {
                 "jvm_threads_deadlocked 0.0",
                 "jvm_threads_state{state=\"RUNNABLE\"} ",
                 "jvm_classes_loaded ",
+                "jvm_classes_loaded_total ",
+                "jvm_info{",
+                "# TYPE jvm_memory_pool_allocated_bytes_total counter",
                 "jvm_buffer_pool_used_bytes{pool=\"direct\"} ",
                 "process_cpu_seconds_total ",
                 "process_start_time_seconds ")) {
