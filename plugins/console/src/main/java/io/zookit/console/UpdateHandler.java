@@ -7,13 +7,12 @@ import io.zookit.model.AclText;
 import io.zookit.model.Id;
 import io.zookit.model.Permissions;
 import io.zookit.model.Stat;
+import io.zookit.model.Utf8;
 import io.zookit.spi.metrics.PageAnswer;
 import io.zookit.spi.metrics.PageRequest;
 import io.zookit.subtree.SavedZnode;
 import io.zookit.subtree.ZnodeRequest;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -170,14 +169,8 @@ final class UpdateHandler {
     }
 
     private static String text(PageRequest request, int bytesMax) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(body(request, bytesMax)))
-                    .toString();
-        } catch (CharacterCodingException invalid) {
-            throw new RefusedException(RefusedException.BAD_REQUEST, "the text is not valid UTF-8");
-        }
+        return Utf8.decode(body(request, bytesMax))
+                .orElseThrow(() -> new RefusedException(RefusedException.BAD_REQUEST, "the text is not valid UTF-8"));
     }
 
     static byte[] body(PageRequest request, int bytesMax) {

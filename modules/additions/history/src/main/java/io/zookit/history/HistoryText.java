@@ -3,9 +3,7 @@ package io.zookit.history;
 import io.zookit.model.Acl;
 import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.zookit.model.Utf8;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +27,6 @@ public final class HistoryText {
 
     /** Returns the data as text, or {@code null} if it is not UTF-8 or contains a zero byte. */
     static @Nullable String decode(byte[] data) {
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString();
-            return text.indexOf(0) < 0 ? text : null;
-        } catch (CharacterCodingException binary) {
-            return null;
-        }
+        return Utf8.decode(data).filter(text -> text.indexOf(0) < 0).orElse(null);
     }
 }

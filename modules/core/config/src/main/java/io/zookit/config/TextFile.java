@@ -2,9 +2,8 @@ package io.zookit.config;
 
 import io.zookit.model.Escapes;
 import io.zookit.model.TextFiles;
+import io.zookit.model.Utf8;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,13 +51,6 @@ final class TextFile {
         if (text.chars().allMatch(c -> c < 0x80) || text.chars().anyMatch(c -> c > 0xff)) {
             return text;
         }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1)))
-                    .toString();
-        } catch (CharacterCodingException anotherEncoding) {
-            return text;
-        }
+        return Utf8.decode(text.getBytes(StandardCharsets.ISO_8859_1)).orElse(text);
     }
 }

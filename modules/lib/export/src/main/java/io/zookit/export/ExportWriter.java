@@ -4,12 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.zookit.model.Acl;
 import io.zookit.model.AclText;
 import io.zookit.model.Escapes;
+import io.zookit.model.Utf8;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -61,16 +59,8 @@ public final class ExportWriter {
 
     /** Decodes data that is valid UTF-8, and has no control characters other than tabs and line breaks. */
     private static Optional<String> asText(byte[] data) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(data))
-                            .toString())
-                    .filter(text ->
-                            text.chars().noneMatch(each -> Character.isISOControl(each) && "\t\n\r".indexOf(each) < 0));
-        } catch (CharacterCodingException binary) {
-            return Optional.empty();
-        }
+        return Utf8.decode(data).filter(text -> text.chars()
+                .noneMatch(each -> Character.isISOControl(each) && "\t\n\r".indexOf(each) < 0));
     }
 
     private static String object(Fields fields) {

@@ -1,11 +1,10 @@
 package io.zookit.export;
 
+import io.zookit.model.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Reads lines of UTF-8. Unlike a {@code BufferedReader}, it bounds their length, and can return to a line. Not thread-safe. */
@@ -90,19 +89,10 @@ final class LineReader {
     }
 
     private Line decode(long offset, ByteArrayOutputStream bytes, boolean terminated) {
-        String text;
-        try {
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes.toByteArray()))
-                    .toString();
-        } catch (CharacterCodingException invalid) {
-            throw new ExportException(
-                    number,
-                    terminated
-                            ? "is not valid UTF-8; save the file in that encoding"
-                            : "is cut short, or is not valid UTF-8");
-        }
+        String problem = terminated
+                ? "is not valid UTF-8; save the file in that encoding"
+                : "is cut short, or is not valid UTF-8";
+        String text = Utf8.decode(bytes.toByteArray()).orElseThrow(() -> new ExportException(number, problem));
         // Sorting can move the mark away from the first line.
         return new Line(number++, offset, text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text, terminated);
     }

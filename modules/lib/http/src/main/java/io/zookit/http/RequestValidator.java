@@ -9,10 +9,9 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.zookit.model.Utf8;
 import io.zookit.spi.transport.PeerFacts;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -130,14 +129,7 @@ final class RequestValidator {
      * credentials and paths in UTF-8, so that is tried first.
      */
     private static String text(String latin1) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(latin1.getBytes(StandardCharsets.ISO_8859_1)))
-                    .toString();
-        } catch (CharacterCodingException notUtf8) {
-            return latin1;
-        }
+        return Utf8.decode(latin1.getBytes(StandardCharsets.ISO_8859_1)).orElse(latin1);
     }
 
     private static BadRequestException refusal(HttpResponseStatus status, String message) {

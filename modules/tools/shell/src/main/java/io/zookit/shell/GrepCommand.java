@@ -1,5 +1,6 @@
 package io.zookit.shell;
 
+import io.zookit.model.Utf8;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ final class GrepCommand extends ExtendedCommand {
                 shell.client(), shell.path(path.isEmpty() ? shell.currentPath() : path), SubtreeWalk.Content.DATA);
         while (walk.hasNext()) {
             SubtreeWalk.Node node = walk.next();
-            String text = node.data() == null ? null : Json.readable(node.data());
+            String text = node.data() == null ? null : Utf8.decode(node.data()).orElse(null);
             BoundedPattern search = new BoundedPattern(wanted, BoundedPattern.READS_MAX, node.path());
             if (text != null && search.isFoundIn(text)) {
                 found = true;

@@ -3,9 +3,7 @@ package io.zookit.shell;
 import io.zookit.json.JsonWriter;
 import io.zookit.model.Acl;
 import io.zookit.model.Stat;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.zookit.model.Utf8;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,25 +39,13 @@ final class Json {
     /** Returns the data as a text field if it is valid UTF-8, otherwise as a Base64 field. */
     static Map<String, @Nullable Object> data(byte @Nullable [] bytes) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        String readable = bytes == null ? null : readable(bytes);
+        String readable = bytes == null ? null : Utf8.decode(bytes).orElse(null);
         if (bytes == null || readable != null) {
             fields.put("data", readable);
         } else {
             fields.put("dataBase64", Base64.getEncoder().encodeToString(bytes));
         }
         return fields;
-    }
-
-    /** Decodes bytes as UTF-8, or returns {@code null} if they are not valid UTF-8. */
-    static @Nullable String readable(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException binary) {
-            return null;
-        }
     }
 
     static List<Map<String, String>> accessList(List<Acl> entries) {
