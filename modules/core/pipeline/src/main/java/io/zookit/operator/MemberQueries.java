@@ -195,10 +195,8 @@ public final class MemberQueries implements QueryControl, TimedTask {
         while (deadline(relayed, MemberMailbox.EXPIRY_MILLIS) <= nowMillis) {
             removeOldest(relayed)
                     .result()
-                    .complete(
-                            encode(
-                                    failure(
-                                            "it did not respond; it may be down or overloaded, or run Apache ZooKeeper or an earlier build")));
+                    .complete(encode(
+                            failure("it did not respond; it may be down or overloaded, or run Apache ZooKeeper")));
         }
         while (deadline(unfetched, RESULT_RETENTION_MILLIS) <= nowMillis) {
             removeOldest(unfetched);

@@ -33,8 +33,6 @@ public final class RollbackMarker {
             This directory keeps other servers from starting without it. To return to Apache ZooKeeper, run:
 
                 zkTool.sh convert PATH/zoo.cfg files:PATH/zoo.cfg
-
-            To return to Zookit 1.2.0 or earlier, see "Downgrade" in docs/reference/upgrade-steps.md of the later release.
             """;
 
     private static final String CONTENT =

@@ -34,7 +34,7 @@ public final class SnapshotRequestFile {
         Files.createFile(requested);
     }
 
-    /** Like {@link #submit}, for a snapshot that also ends the current log file. Earlier releases ignore that option. */
+    /** Like {@link #submit}, for a snapshot that also ends the current log file. */
     public void submitToReclaim() throws IOException {
         Files.deleteIfExists(reclaims);
         Files.createFile(reclaims);
@@ -63,8 +63,6 @@ public final class SnapshotRequestFile {
 
     /** Removes what is left of a request, and returns the reason why it failed, if it did. Called by the tool. */
     public Optional<String> takeFailure() throws IOException {
-        // A server of an earlier release leaves the option, which must not apply to a later request.
-        Files.deleteIfExists(reclaims);
         if (!Files.exists(failed)) {
             return Optional.empty();
         }

@@ -37,9 +37,10 @@ class SnapshotRequestFileTest {
     }
 
     @Test
-    void anOptionThatTheServerIgnoresEndsWithItsRequest() throws IOException {
+    void theReclaimOptionEndsWithItsRequest() throws IOException {
         tool.submitToReclaim();
         assertTrue(server.accept());
+        assertTrue(server.takeReclaimOption());
         server.succeed();
 
         assertEquals(Optional.empty(), tool.takeFailure());

@@ -49,7 +49,7 @@ public final class VoterBudgets implements DataBudget, TimedTask {
     private static final String COMPRESSED = "heap.compressedReferences";
     private static final String REGION = "heap.regionBytes";
 
-    /** Replaces a published limit that a reload has disabled. Earlier versions read it as a limit that is never reached. */
+    /** Replaces a published limit that a reload has disabled. Members of 1.4.0 read it as a limit that is never reached. */
     private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
 
     /** How long the demand of a voter that is down applies. Without an end, a runaway watcher could block writes long after it has gone. */

@@ -1,6 +1,6 @@
 package io.zookit.zab.vote;
 
-/** A signal in a vote. The flags are sent in this order, because earlier releases recognize a probe only in the first line. */
+/** A signal in a vote. The flags are sent in this order, because members of 1.4.0 recognize a probe only in the first line. */
 public enum VoteFlag {
     /** The sender requests a response. */
     PROBE("#probe\n"),
