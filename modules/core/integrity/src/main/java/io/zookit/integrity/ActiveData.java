@@ -2,7 +2,6 @@ package io.zookit.integrity;
 
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.wire.StoredValue;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -14,7 +13,7 @@ record ActiveData(Storage storage, CachedValues values, PositionRecorder positio
     static ActiveData of(
             Storage storage, Set<String> ignoredValues, LongConsumer onOrigin, Consumer<StorageException> onDeferred) {
         CachedValues values = new CachedValues(storage.values(), ignoredValues, onOrigin, onDeferred);
-        var unused = values.get(StoredValue.UNSYNCED.key());
+        var unused = values.record().unsynced();
         return new ActiveData(storage, values, new PositionRecorder(values));
     }
 

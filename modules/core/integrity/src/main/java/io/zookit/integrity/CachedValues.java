@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.ValueStore;
 import io.zookit.wire.CommitMark;
+import io.zookit.wire.MemberRecordStore;
 import io.zookit.wire.StoredValue;
+import io.zookit.wire.Unsynced;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,20 +65,14 @@ final class CachedValues implements ValueStore {
         return value == null ? null : value.clone();
     }
 
-    String text(String name) {
-        byte[] value = get(name);
-        return value == null ? "" : new String(value, UTF_8).strip();
+    /** Returns the reader and writer of the member's values. */
+    MemberRecordStore record() {
+        return new MemberRecordStore(this::get, this::put, malformed -> {});
     }
 
-    /** Returns a value that has been read or written before, or an empty string. Never waits for the disk. */
-    String cachedText(String name) {
-        return cache.containsKey(name) ? text(name) : "";
-    }
-
-    /** Returns whether the member has no sync mark. */
-    boolean isSynced() {
-        String mark = cachedText(StoredValue.UNSYNCED.key());
-        return mark.isEmpty() || mark.equals(StoredValues.SYNCED);
+    /** Returns the sync mark as it was last read or written. Never waits for the disk. */
+    Unsynced unsynced() {
+        return cache.containsKey(StoredValue.UNSYNCED.key()) ? record().unsynced() : Unsynced.NO;
     }
 
     /** Returns the names of the values that have been read or written. */

@@ -6,9 +6,11 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
-import io.zookit.spi.storage.ValueStore;
 import io.zookit.wire.CommitMark;
+import io.zookit.wire.DurablePosition;
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
+import io.zookit.wire.Unsynced;
 import io.zookit.wire.Wait;
 import io.zookit.wire.WaitReason;
 import java.nio.file.Path;
@@ -101,7 +103,7 @@ public final class DataRepair implements AutoCloseable {
         storage.replace(activeData(data.storage().orElseThrow(), data.values()));
     }
 
-    private ActiveData activeData(Storage open, StoredValues values) {
+    private ActiveData activeData(Storage open, MemberRecord values) {
         return ActiveData.of(open, values.problems().keySet(), location::recordOrigin, this::saveFailed);
     }
 
@@ -163,7 +165,7 @@ public final class DataRepair implements AutoCloseable {
         data.openForWriting();
         files.log().sync();
         files.repairs().forEach(repair -> LOG.warn("Storage repaired: {}", repair));
-        StoredValues values = data.values();
+        MemberRecord values = data.values();
         ActiveData writable = activeData(files, values);
         // The background check can rewrite only the values that are in memory.
         storage.values().cachedNames().forEach(writable.values()::get);
@@ -179,7 +181,7 @@ public final class DataRepair implements AutoCloseable {
     }
 
     /** Rewrites the values that can be derived from others. A full disk must not keep the server from starting. */
-    private void restoreRedundant(StoredValues values) {
+    private void restoreRedundant(MemberRecord values) {
         Map<String, String> restored = new TreeMap<>(Map.of(
                 StoredValue.POSITION.key(), DurablePosition.UNKNOWN.text(), StoredValue.MEMBERSHIP_SETTLED.key(), "0"));
         restored.keySet().retainAll(values.problems().keySet());
@@ -200,9 +202,9 @@ public final class DataRepair implements AutoCloseable {
 
     /** Makes a member wait for a repair on an empty storage, or throws if there is no other member to copy from. */
     private void onStateLost(Damage damage, InspectedData data, boolean checkFindsDamage) {
-        StoredValues values = data.values();
-        String message = damage.text() + ". " + values.remedy(options);
-        if (!values.hasPeers(options)) {
+        MemberRecord values = data.values();
+        String message = damage.text() + ". " + options.remedy(values);
+        if (!options.hasPeers(values)) {
             throw new CorruptStorageException(message);
         }
         LOG.error("Corrupt data: {}", message);
@@ -211,10 +213,10 @@ public final class DataRepair implements AutoCloseable {
         recheck = new DamageRecheck(values.durableZxid(), checkFindsDamage);
         // The leader must continue this history. Data without an intact record is assumed to have a committed
         // transaction.
-        boolean isRecorded = !values.text(StoredValue.COMMITTED).isEmpty();
+        boolean isRecorded = values.committed() != null;
         long committed = Math.max(isRecorded ? values.commitFloor() : 1, data.newestSnapshot());
         long origin = isRecorded ? values.origin() : location.recordedOrigin();
-        Map<String, byte[]> kept = keptValues(values);
+        Map<String, byte[]> kept = keptValues(values.highestEpoch(), values.membership());
         kept.put(
                 StoredValue.COMMITTED.key(),
                 new CommitMark(committed, origin).text().getBytes(UTF_8));
@@ -224,7 +226,7 @@ public final class DataRepair implements AutoCloseable {
     /** Replaces the storage with an empty one that waits for its repair. */
     private void awaitRepair(Map<String, byte[]> kept) {
         Map<String, byte[]> marked = new TreeMap<>(kept);
-        marked.put(StoredValue.UNSYNCED.key(), StoredValues.DAMAGED.getBytes(UTF_8));
+        marked.put(StoredValue.UNSYNCED.key(), Unsynced.DAMAGED.text().getBytes(UTF_8));
         storage.replace(ActiveData.empty(files.location(), marked));
     }
 
@@ -235,30 +237,10 @@ public final class DataRepair implements AutoCloseable {
         awaitRepair(kept);
     }
 
-    /** Returns the values of a member that has no history, but keeps its membership and its promise to a leader. */
-    private static Map<String, byte[]> keptValues(StoredValues values) {
+    private static Map<String, byte[]> keptValues(long acceptedEpoch, String membership) {
         Map<String, byte[]> kept = new TreeMap<>();
-        for (StoredValue value : StoredValue.values()) {
-            String text =
-                    switch (value) {
-                        case UNSYNCED -> StoredValues.LOST;
-                        case ACCEPTED_EPOCH -> Long.toString(values.highestEpoch());
-                        case CURRENT_EPOCH -> "0";
-                        case COMMITTED -> CommitMark.NONE.text();
-                        case MEMBERSHIP -> values.membership();
-                        case FORKED,
-                                BRANCHES,
-                                MEMBERSHIP_COPY,
-                                MEMBERSHIP_SETTLED,
-                                POSITION,
-                                SESSION_SECRET,
-                                VOTER_LIMITS,
-                                CLIENT_DEMAND -> "";
-                    };
-            if (!text.isEmpty()) {
-                kept.put(value.key(), text.getBytes(UTF_8));
-            }
-        }
+        MemberRecord.withoutHistory(acceptedEpoch, membership)
+                .forEach((key, text) -> kept.put(key, text.getBytes(UTF_8)));
         return kept;
     }
 
@@ -331,7 +313,10 @@ public final class DataRepair implements AutoCloseable {
             // A check in progress holds the monitor.
             current.cancel();
         }
-        return replaceFiles(Map.of());
+        synchronized (this) {
+            MemberRecord record = StoredValues.read(storage.values(), files.location());
+            return resync(record.highestEpoch(), record.membership());
+        }
     }
 
     /**
@@ -339,18 +324,8 @@ public final class DataRepair implements AutoCloseable {
      *
      * @param acceptedEpoch the caller must have ruled out that a later promise of this member still counts
      */
-    public List<Path> resync(long acceptedEpoch, String membership) {
-        return replaceFiles(Map.of(
-                StoredValue.ACCEPTED_EPOCH.key(),
-                Long.toString(acceptedEpoch).getBytes(UTF_8),
-                StoredValue.MEMBERSHIP.key(),
-                membership.getBytes(UTF_8)));
-    }
-
-    private synchronized List<Path> replaceFiles(Map<String, byte[]> changed) {
-        ValueStore values = storage.values();
-        Map<String, byte[]> kept = keptValues(new StoredValues(values, files.location()));
-        kept.putAll(changed);
+    public synchronized List<Path> resync(long acceptedEpoch, String membership) {
+        Map<String, byte[]> kept = keptValues(acceptedEpoch, membership);
         storage.replace(ActiveData.empty(files.location(), kept));
         try {
             closeFiles();
@@ -372,8 +347,7 @@ public final class DataRepair implements AutoCloseable {
 
     private void startEmpty(Map<String, byte[]> kept) {
         ActiveData fresh = ActiveData.of(files, Set.of(), location::recordOrigin, this::saveFailed);
-        // The mark comes first, for a build that does not resume an interrupted repair.
-        new TreeMap<>(kept).descendingMap().forEach(fresh.values()::put);
+        fresh.values().record().saveInitial(kept);
         location.finishSetAside();
         storage.replace(fresh);
         recheck = null;
@@ -384,11 +358,11 @@ public final class DataRepair implements AutoCloseable {
 
     /** Returns the state. Never waits for the disk. */
     public DataState state() {
-        CachedValues values = storage.values();
-        if (!options.isMember() || values.isSynced()) {
+        Unsynced mark = storage.values().unsynced();
+        if (!options.isMember() || mark == Unsynced.NO) {
             return (atRisk || writesFindDamage || storage.purgesFindDamage()) ? DataState.AT_RISK : DataState.OK;
         }
-        if (!values.cachedText(StoredValue.UNSYNCED.key()).equals(StoredValues.DAMAGED)) {
+        if (mark != Unsynced.DAMAGED) {
             return DataState.COPYING;
         }
         return filesDamaged ? DataState.DAMAGED : DataState.DIVERGED;

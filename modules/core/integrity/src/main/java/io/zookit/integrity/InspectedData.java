@@ -8,6 +8,7 @@ import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.MemberRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,7 +28,7 @@ public final class InspectedData implements AutoCloseable {
     private Storage view;
     private final boolean isOpen;
     private @Nullable StorageException openFailure;
-    private final StoredValues values;
+    private final MemberRecord values;
     private final long newestSnapshot;
     private final List<Damage> findings;
 
@@ -52,12 +53,12 @@ public final class InspectedData implements AutoCloseable {
         this.view = files;
         try {
             // The log of a running server grows, so its recorded position is read first.
-            Optional<StoredValues> early = unlocked.flatMap(present -> files.archive())
+            Optional<MemberRecord> early = unlocked.flatMap(present -> files.archive())
                     .flatMap(StorageArchive::values)
-                    .map(store -> new StoredValues(store, files.location()));
+                    .map(store -> StoredValues.read(store, files.location()));
             Optional<Damage> unopened = open(unlocked);
             isOpen = unopened.isEmpty();
-            values = early.isPresent() ? early.get() : new StoredValues(valueStore(), files.location());
+            values = early.isPresent() ? early.get() : StoredValues.read(valueStore(), files.location());
             newestSnapshot = findNewestSnapshot();
             findings = unopened.map(List::of).orElseGet(() -> new IntegrityCheck(view, options).values(values));
         } catch (RuntimeException failure) {
@@ -106,7 +107,7 @@ public final class InspectedData implements AutoCloseable {
         return isOpen ? Optional.of(view) : Optional.empty();
     }
 
-    public StoredValues values() {
+    public MemberRecord values() {
         return values;
     }
 

@@ -6,6 +6,7 @@ import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,11 +42,11 @@ public final class IntegrityCheck {
 
     /** Checks the small values, and compares the end of the history with what was durable. Reads no snapshot or log. */
     public List<Damage> values() {
-        return values(new StoredValues(storage.values(), storage.location()));
+        return values(StoredValues.read(storage.values(), storage.location()));
     }
 
     /** Like {@link #values()}. Beside a running server, read the values before opening the storage, because its log grows. */
-    public List<Damage> values(StoredValues values) {
+    public List<Damage> values(MemberRecord values) {
         List<Damage> found = new ArrayList<>();
         for (StoredValue value : StoredValue.values()) {
             String problem = values.problems().get(value.key());
@@ -53,9 +54,8 @@ public final class IntegrityCheck {
                 found.add(new Damage(costOf(value, values), problem));
             }
         }
-        long acceptedEpoch = values.epoch(StoredValue.ACCEPTED_EPOCH);
-        long requiredEpoch = Math.max(
-                values.epoch(StoredValue.CURRENT_EPOCH), values.position().acceptedEpoch());
+        long acceptedEpoch = values.acceptedEpoch();
+        long requiredEpoch = Math.max(values.currentEpoch(), values.position().acceptedEpoch());
         if (options.isMember()
                 && acceptedEpoch < requiredEpoch
                 && !values.problems().containsKey(StoredValue.ACCEPTED_EPOCH.key())) {
@@ -70,11 +70,11 @@ public final class IntegrityCheck {
     }
 
     /** The part of {@link #values} that compares the end of the history with what was durable. */
-    public Optional<Damage> endOfLog(StoredValues values) {
+    public Optional<Damage> endOfLog(MemberRecord values) {
         return storage.syncsLog() ? endsBefore(values.durableZxid()) : Optional.empty();
     }
 
-    private Cost costOf(StoredValue value, StoredValues values) {
+    private Cost costOf(StoredValue value, MemberRecord values) {
         boolean needed =
                 switch (value.neededBy()) {
                     case MEMBER -> options.isMember();

@@ -1,8 +1,6 @@
 package io.zookit.integrity;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.zookit.wire.StoredValue;
+import io.zookit.wire.DurablePosition;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -15,7 +13,7 @@ final class PositionRecorder {
 
     PositionRecorder(CachedValues values) {
         this.values = values;
-        this.saved = DurablePosition.read(values);
+        this.saved = StoredValues.recordIn(values).position();
         this.current = new AtomicReference<>(saved);
     }
 
@@ -46,8 +44,8 @@ final class PositionRecorder {
 
     /** Records the durable end of the history. No truncation may be in progress. */
     void reached(long zxid) {
-        String epoch = values.text(StoredValue.ACCEPTED_EPOCH.key());
-        current.updateAndGet(position -> position.withEnd(zxid, epoch.isEmpty() ? 0 : Long.parseLong(epoch)));
+        long epoch = values.record().acceptedEpoch();
+        current.updateAndGet(position -> position.withEnd(zxid, epoch));
     }
 
     /** Durably forgets the transactions after a zxid. Call this before they are removed from the log. */
@@ -62,7 +60,7 @@ final class PositionRecorder {
     synchronized void save() {
         DurablePosition position = current();
         if (!closed && !position.equals(saved)) {
-            values.put(StoredValue.POSITION.key(), position.text().getBytes(UTF_8));
+            values.record().savePosition(position);
             saved = position;
         }
     }

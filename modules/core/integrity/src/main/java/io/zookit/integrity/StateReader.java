@@ -69,7 +69,8 @@ public final class StateReader {
      */
     public long replay(Records records) {
         requireContinuation();
-        List<Long> epochEnds = DurablePosition.read(storage.values()).epochEnds();
+        List<Long> epochEnds =
+                StoredValues.recordIn(storage.values()).position().epochEnds();
         long previous = snapshotZxid;
         try (LogReader reader = storage.log().read(snapshotZxid)) {
             while (reader.next()) {

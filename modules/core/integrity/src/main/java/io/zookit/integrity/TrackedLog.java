@@ -6,9 +6,9 @@ import io.zookit.spi.storage.TransactionLog;
 import io.zookit.wire.Branches;
 import io.zookit.wire.ClientWrites;
 import io.zookit.wire.Fork;
-import io.zookit.wire.StoredValue;
+import io.zookit.wire.MemberRecordStore;
+import io.zookit.wire.Unsynced;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -60,7 +60,7 @@ final class TrackedLog implements TransactionLog {
             long previous = logged == 0 ? IntegrityCheck.lastZxid(data.get().storage()) : logged;
             if (previous != 0) {
                 data.get().position().epochEnded(previous);
-            } else if (Zxid.epoch(zxid) != 0 && !data.get().values().isSynced()) {
+            } else if (Zxid.epoch(zxid) != 0 && data.get().values().unsynced() != Unsynced.NO) {
                 // The leader is sending its whole log instead of a snapshot.
                 data.get().position().copied();
             }
@@ -70,17 +70,16 @@ final class TrackedLog implements TransactionLog {
 
     /** See {@link DataRepair#runsStandalone}. */
     synchronized void markNextWrite() {
-        CachedValues values = data.get().values();
-        forkAtStartup = values.text(StoredValue.FORKED.key());
+        MemberRecordStore values = data.get().values().record();
+        forkAtStartup = values.forkMarker();
         hasBranch = false;
         // Only the data of a former member can fork.
-        marksNextWrite = !values.text(StoredValue.CURRENT_EPOCH.key()).isEmpty()
-                || !values.text(StoredValue.COMMITTED.key()).isEmpty();
+        marksNextWrite = values.wasMember();
     }
 
     /** Records this run's first write. Its branch starts there, or at its first transaction if an earlier run has forked the history. */
     private void markFork(long zxid, ByteBuffer record) {
-        CachedValues values = data.get().values();
+        MemberRecordStore values = data.get().values().record();
         boolean isMarked = Fork.parse(forkAtStartup, zxid) != Fork.NONE;
         boolean isWrite = ClientWrites.isWrite(record);
         if (!isWrite && (hasBranch || !isMarked)) {
@@ -88,12 +87,12 @@ final class TrackedLog implements TransactionLog {
         }
         marksNextWrite = !isWrite;
         if (!isMarked) {
-            values.put(StoredValue.FORKED.key(), Fork.STANDALONE.text(zxid).getBytes(StandardCharsets.US_ASCII));
+            values.saveFork(Fork.STANDALONE, zxid);
         }
-        Branches stored = Branches.parse(values.text(StoredValue.BRANCHES.key()));
+        Branches stored = values.branches();
         Branches branches = hasBranch ? stored.withWrite(zxid) : stored.withRun(zxid, record);
         hasBranch = true;
-        values.put(StoredValue.BRANCHES.key(), branches.text().getBytes(StandardCharsets.US_ASCII));
+        values.saveBranches(branches);
     }
 
     @Override

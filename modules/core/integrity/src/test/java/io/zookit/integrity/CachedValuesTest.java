@@ -96,13 +96,13 @@ class CachedValuesTest {
     void corruptMissingAndOutdatedValuesAreServedFromMemoryAndRewritten() {
         for (String name : List.of("corrupt", "intact", "missing", "outdated")) {
             stored.putText(name, "current");
-            assertEquals("current", values.text(name));
+            assertEquals("current", new String(values.get(name), UTF_8));
         }
         stored.corrupt("corrupt");
         stored.values.remove("missing");
         stored.putText("outdated", "earlier");
 
-        assertEquals("current", values.text("corrupt"));
+        assertEquals("current", new String(values.get("corrupt"), UTF_8));
         assertEquals(List.of("corrupt", "missing", "outdated"), values.rewriteDamaged());
         assertEquals("current", stored.text("outdated"));
         assertEquals(List.of(), values.rewriteDamaged());
@@ -113,7 +113,7 @@ class CachedValuesTest {
         stored.corrupt("ignored");
         assertNull(values.get("ignored"));
         values.put("ignored", "new".getBytes(UTF_8));
-        assertEquals("new", values.text("ignored"));
+        assertEquals("new", new String(values.get("ignored"), UTF_8));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.ValueStore;
+import io.zookit.wire.DurablePosition;
 import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ class DurablePositionTest {
     }
 
     private long durableZxid() {
-        return new StoredValues(stored, "here").durableZxid();
+        return StoredValues.read(stored, "here").durableZxid();
     }
 
     @Test

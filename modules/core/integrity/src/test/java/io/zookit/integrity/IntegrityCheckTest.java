@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.DurablePosition;
 import io.zookit.wire.StoredValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;

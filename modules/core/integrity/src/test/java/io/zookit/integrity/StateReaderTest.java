@@ -13,6 +13,7 @@ import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.SnapshotSink;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.DurablePosition;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.LoggedTxn;
 import io.zookit.wire.StoredValue;

@@ -3,8 +3,8 @@ package io.zookit.integrity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,8 +18,8 @@ class StoredValuesTest {
 
     private final MemoryStorage storage = new MemoryStorage();
 
-    private StoredValues read() {
-        return new StoredValues(storage, "memory");
+    private MemberRecord read() {
+        return StoredValues.read(storage, "memory");
     }
 
     @ParameterizedTest
@@ -27,7 +27,8 @@ class StoredValuesTest {
     void aMalformedValueCountsAsAbsent(String name, String text) {
         storage.putText(name, text);
         assertEquals(Map.of(name, "memory: the value " + name + " is malformed"), read().problems());
-        List.of(StoredValue.values()).forEach(value -> assertEquals("", read().text(value)));
+        assertEquals(0, read().highestEpoch());
+        assertEquals("", read().membership());
     }
 
     @ParameterizedTest
@@ -51,10 +52,10 @@ class StoredValuesTest {
     @Test
     void theRemedyDependsOnWhetherAnotherVoterHasTheData() {
         storage.putText(StoredValue.MEMBERSHIP.key(), ONE_VOTER);
-        assertTrue(read().remedy(new IntegrityOptions(1, true)).contains("zkTool.sh force-quorum"));
+        assertTrue(new IntegrityOptions(1, true).remedy(read()).contains("zkTool.sh force-quorum"));
         storage.putText(StoredValue.MEMBERSHIP.key(), TWO_VOTERS);
-        assertTrue(read().remedy(new IntegrityOptions(1, true)).contains("copies theirs"));
-        assertTrue(read().remedy(new IntegrityOptions(1, false)).contains("zkTool.sh resync"));
-        assertTrue(read().remedy(new IntegrityOptions(0, true)).contains("zkTool.sh salvage"));
+        assertTrue(new IntegrityOptions(1, true).remedy(read()).contains("copies theirs"));
+        assertTrue(new IntegrityOptions(1, false).remedy(read()).contains("zkTool.sh resync"));
+        assertTrue(new IntegrityOptions(0, true).remedy(read()).contains("zkTool.sh salvage"));
     }
 }

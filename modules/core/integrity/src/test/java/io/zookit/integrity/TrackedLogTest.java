@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.wire.DurablePosition;
 import io.zookit.wire.StoredValue;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,7 @@ class TrackedLogTest {
     }
 
     private DurablePosition stored() {
-        return DurablePosition.read(storage);
+        return StoredValues.recordIn(storage).position();
     }
 
     @Test

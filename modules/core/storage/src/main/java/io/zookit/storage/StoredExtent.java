@@ -3,9 +3,8 @@ package io.zookit.storage;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
-import io.zookit.wire.StoredValue;
+import io.zookit.wire.MemberRecordStore;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -31,9 +30,8 @@ public record StoredExtent(long zxid, long epoch, long timeMillis, boolean given
         long logged = storage.log().lastZxid();
         long zxid =
                 storage.snapshots().zxids().stream().mapToLong(Long::longValue).reduce(logged, Math::max);
-        byte[] accepted = storage.values().get(StoredValue.ACCEPTED_EPOCH.key());
-        String text = accepted == null ? "" : new String(accepted, StandardCharsets.US_ASCII).strip();
-        long epoch = StoredValue.ACCEPTED_EPOCH.isWellFormed(text) ? Long.parseLong(text) : 0;
+        long epoch =
+                new MemberRecordStore(storage.values()::get, storage.values()::put, malformed -> {}).acceptedEpoch();
         return new StoredExtent(
                 zxid,
                 Math.max(epoch, Zxid.epoch(zxid)),

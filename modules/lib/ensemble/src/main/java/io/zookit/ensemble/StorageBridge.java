@@ -4,9 +4,9 @@ import io.zookit.spi.consensus.EnsembleReplica;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.ZabNode;
 import io.zookit.zab.storage.StorageEffects;
-import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -88,19 +88,19 @@ final class StorageBridge implements StorageEffects {
     @Override
     public void saveUnsynced(Unsynced unsynced) {
         store(() -> {
-            history.saveUnsynced(unsynced);
+            history.values().saveUnsynced(unsynced);
             report(node -> node.unsyncedSaved(unsynced));
         });
     }
 
     @Override
     public void saveFork(Fork fork, long lastZxid) {
-        store(() -> history.saveFork(fork, lastZxid));
+        store(() -> history.values().saveFork(fork, lastZxid));
     }
 
     @Override
     public void saveBranches(Branches branches) {
-        store(() -> history.saveBranches(branches));
+        store(() -> history.values().saveBranches(branches));
     }
 
     @Override
@@ -161,7 +161,7 @@ final class StorageBridge implements StorageEffects {
             values.cancel(ValueWriter.Value.SETTLED_MEMBERSHIP);
             history.clearFallback();
             replica.setDataAside();
-            if (history.unsynced() == Unsynced.DAMAGED) {
+            if (history.values().unsynced() == Unsynced.DAMAGED) {
                 report(ZabNode::repairFailed);
             }
             report(node -> node.truncated(0));

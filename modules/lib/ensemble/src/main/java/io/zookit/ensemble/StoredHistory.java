@@ -1,12 +1,5 @@
 package io.zookit.ensemble;
 
-import static io.zookit.wire.StoredValue.ACCEPTED_EPOCH;
-import static io.zookit.wire.StoredValue.BRANCHES;
-import static io.zookit.wire.StoredValue.COMMITTED;
-import static io.zookit.wire.StoredValue.CURRENT_EPOCH;
-import static io.zookit.wire.StoredValue.FORKED;
-import static io.zookit.wire.StoredValue.UNSYNCED;
-
 import io.zookit.model.Check;
 import io.zookit.model.Zxid;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -14,33 +7,28 @@ import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.storage.UnreadableStorageException;
-import io.zookit.wire.Branches;
 import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
-import io.zookit.wire.StoredValue;
+import io.zookit.wire.MemberRecord;
+import io.zookit.wire.MemberRecordStore;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StoredState;
-import io.zookit.zab.storage.Unsynced;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes the persistent state of the Zab state machine: the epochs, the <em>commit floor</em> (the highest
- * zxid known to be committed), the <em>sync mark</em> (a marker for an incomplete synchronization), and the range of
- * zxids in the log.
+ * Derives the persistent state of the Zab state machine from the log, the snapshots and the {@link MemberRecord}, and removes parts
+ * of the history.
  */
 public final class StoredHistory {
     private static final Logger LOG = LoggerFactory.getLogger(StoredHistory.class);
@@ -49,6 +37,7 @@ public final class StoredHistory {
     private static final int RECENT_SNAPSHOTS = 3;
 
     private final Storage storage;
+    private final MemberRecordStore values;
 
     /** Set if recovery has skipped a damaged snapshot. */
     private volatile @Nullable Fallback fallback;
@@ -63,16 +52,19 @@ public final class StoredHistory {
      */
     public StoredHistory(Storage storage) {
         this.storage = storage;
+        // A repair replaces the storage's values, so they are fetched for each use.
+        this.values = new MemberRecordStore(
+                key -> storage.values().get(key),
+                (key, value) -> storage.values().put(key, value),
+                malformed -> {
+                    throw new CorruptStorageException(
+                            storage.location() + ": the value " + malformed.key() + " is malformed");
+                });
     }
 
-    /** Returns the latest epoch that this server has promised to a leader, or 0. */
-    public long acceptedEpoch() {
-        return epoch(ACCEPTED_EPOCH);
-    }
-
-    /** Returns the latest epoch that this server has taken part in, or 0. */
-    public long currentEpoch() {
-        return epoch(CURRENT_EPOCH);
+    /** Returns the reader and writer of the member's values. A malformed one causes a {@link CorruptStorageException}. */
+    public MemberRecordStore values() {
+        return values;
     }
 
     /**
@@ -87,19 +79,19 @@ public final class StoredHistory {
     /** Like {@link #read(EmptyVote)}, with the memberships that {@link StoredMembership} has recovered. */
     StoredState read(EmptyVote emptyVote, KnownMemberships memberships, @Nullable Membership proposed) {
         History history = history();
-        Fork fork = fork(history.lastZxid());
+        Fork fork = Fork.parse(values.forkMarker(), history.lastZxid());
         return new StoredState(
-                acceptedEpoch(),
-                currentEpoch(),
+                values.acceptedEpoch(),
+                values.currentEpoch(),
                 history,
                 emptyVote,
-                unsynced(),
+                values.unsynced(),
                 committedZxid(),
                 origin(),
                 WrittenZnodes.firstWriteZxid(storage),
                 // The file initialize is the operator's decision that this server votes again.
                 fork == Fork.CONFLICT && emptyVote == EmptyVote.ALWAYS ? Fork.STANDALONE : fork,
-                branches(),
+                values.branches(),
                 memberships,
                 proposed);
     }
@@ -108,18 +100,18 @@ public final class StoredHistory {
      * Returns the saved commit floor, or the newest snapshot's zxid if higher: snapshots contain only committed data.
      */
     private long committedZxid() {
-        byte[] value = storage.values().get(COMMITTED.key());
+        CommitMark mark = values.committed();
         long snapshot = newestSnapshot();
-        if (value == null) {
+        if (mark == null) {
             return snapshot != 0 || storage.log().lastZxid() == 0 ? snapshot : StoredState.UNMARKED;
         }
-        return Math.max(snapshot, commitMark(value).floor());
+        return Math.max(snapshot, mark.floor());
     }
 
     /** Returns the {@link HistoryOrigin}: the saved one, or else the one that the first record of an unpurged log yields. */
     private long origin() {
-        byte[] value = storage.values().get(COMMITTED.key());
-        long saved = value == null ? HistoryOrigin.UNKNOWN : commitMark(value).origin();
+        CommitMark mark = values.committed();
+        long saved = mark == null ? HistoryOrigin.UNKNOWN : mark.origin();
         if (saved != HistoryOrigin.UNKNOWN) {
             return saved;
         }
@@ -147,12 +139,6 @@ public final class StoredHistory {
         }
     }
 
-    private CommitMark commitMark(byte[] value) {
-        return CommitMark.parse(new String(value, StandardCharsets.US_ASCII).strip())
-                .orElseThrow(() -> new CorruptStorageException(storage.location() + ": the value " + COMMITTED.key()
-                        + " does not contain two hexadecimal numbers"));
-    }
-
     /**
      * Returns whether the committed history contains a client write. If no commit floor was saved, the data comes from
      * a server that does not record commits, and the whole log is checked.
@@ -165,97 +151,29 @@ public final class StoredHistory {
 
     /** Durably saves the commit floor and the origin of the history. */
     void saveCommitted(long zxid, long origin) {
-        save(COMMITTED, new CommitMark(zxid, origin).text());
+        values.saveCommitted(new CommitMark(zxid, origin));
     }
 
-    private long epoch(StoredValue stored) {
-        byte[] value = storage.values().get(stored.key());
-        if (value == null) {
-            return 0;
-        }
-        String text = new String(value, StandardCharsets.US_ASCII).strip();
-        if (!stored.isWellFormed(text)) {
-            throw new CorruptStorageException(storage.location() + ": the value " + stored.key() + " is not a number");
-        }
-        return Long.parseLong(text);
-    }
-
-    /**
-     * Durably saves the accepted epoch and then the current epoch. A crash in between leaves a server that has accepted
-     * an epoch but has not taken part in it yet.
-     */
+    /** See {@link MemberRecordStore#saveEpochs}. */
     void saveEpochs(long acceptedEpoch, long currentEpoch) {
-        if (storage.values().get(COMMITTED.key()) == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
+        if (values.committed() == null && storage.log().lastZxid() == 0 && newestSnapshot() == 0) {
             // A new server saves an epoch before it logs any transaction. Saving an initial commit floor now ensures
             // that a missing floor always means that the data was written by a server that does not record commits.
-            saveCommitted(0, HistoryOrigin.UNKNOWN);
+            values.saveCommitted(CommitMark.NONE);
         }
-        save(ACCEPTED_EPOCH, acceptedEpoch);
-        save(CURRENT_EPOCH, currentEpoch);
-    }
-
-    private void save(StoredValue stored, long epoch) {
-        save(stored, Long.toString(epoch));
-    }
-
-    private void save(StoredValue stored, String text) {
-        byte[] value = text.getBytes(StandardCharsets.US_ASCII);
-        if (!Arrays.equals(value, storage.values().get(stored.key()))) {
-            storage.values().put(stored.key(), value);
-        }
-    }
-
-    /** Returns the fork marker of the history that ends with a zxid. */
-    private Fork fork(long lastZxid) {
-        byte[] value = storage.values().get(FORKED.key());
-        return value == null ? Fork.NONE : Fork.parse(new String(value, StandardCharsets.US_ASCII), lastZxid);
-    }
-
-    private Branches branches() {
-        byte[] value = storage.values().get(BRANCHES.key());
-        return value == null ? Branches.NONE : Branches.parse(new String(value, StandardCharsets.US_ASCII));
-    }
-
-    void saveBranches(Branches branches) {
-        save(BRANCHES, branches.text());
-    }
-
-    void saveFork(Fork fork, long lastZxid) {
-        save(FORKED, fork.text(lastZxid));
+        values.saveEpochs(acceptedEpoch, currentEpoch);
     }
 
     /** Returns whether {@code force-quorum} has started this history in an epoch. */
     boolean isForcedIn(long epoch) {
-        byte[] value = storage.values().get(COMMITTED.key());
-        return value != null
-                && epoch != 0
-                && ForcedOrigin.firstEpoch(commitMark(value).origin(), epoch) == epoch;
+        CommitMark mark = values.committed();
+        return mark != null && epoch != 0 && ForcedOrigin.firstEpoch(mark.origin(), epoch) == epoch;
     }
 
     /** Returns whether there are transactions, and only a standalone server has used them. */
     boolean isOnlyStandalone() {
         long last = Math.max(storage.log().lastZxid(), newestSnapshot());
-        return last != 0 && Zxid.epoch(last) == 0 && acceptedEpoch() == 0;
-    }
-
-    /** Returns the last saved sync mark. */
-    public Unsynced unsynced() {
-        byte[] value = storage.values().get(UNSYNCED.key());
-        for (Unsynced unsynced : Unsynced.values()) {
-            if (Arrays.equals(value, text(unsynced).getBytes(StandardCharsets.US_ASCII))) {
-                return unsynced;
-            }
-        }
-        return Unsynced.NO;
-    }
-
-    /** Durably saves the sync mark. */
-    void saveUnsynced(Unsynced unsynced) {
-        save(UNSYNCED, text(unsynced));
-    }
-
-    private static String text(Unsynced unsynced) {
-        return unsynced.name().toLowerCase(Locale.ROOT);
+        return last != 0 && Zxid.epoch(last) == 0 && values.acceptedEpoch() == 0;
     }
 
     /**
@@ -322,9 +240,9 @@ public final class StoredHistory {
         long epoch = Zxid.epoch(storage.log().lastZxid());
         // A leader proposes transactions only after the history that it inherited is committed.
         long committed = Zxid.of(epoch, 0);
-        byte[] floor = storage.values().get(COMMITTED.key());
-        if (floor != null) {
-            committed = Math.max(committed, commitMark(floor).floor());
+        CommitMark mark = values.committed();
+        if (mark != null) {
+            committed = Math.max(committed, mark.floor());
         }
         for (long snapshot : storage.snapshots().zxids()) {
             // A snapshot of a later epoch does not show which proposals of this epoch the next leader kept.

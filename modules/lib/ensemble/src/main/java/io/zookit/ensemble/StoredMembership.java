@@ -15,7 +15,6 @@ import io.zookit.zab.membership.Membership;
 import io.zookit.zab.membership.Reconfiguration;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +31,7 @@ public final class StoredMembership {
     private static final int HEX = 16;
 
     private final Storage storage;
+    private final StoredHistory history;
     private final MemberSettings settings;
     private final MembershipText configured;
     /** The stored memberships. Used by the log thread once it runs, like {@code lineHashes}. */
@@ -56,8 +56,8 @@ public final class StoredMembership {
         this.storage = storage;
         this.settings = settings;
         this.configured = settings.configured().toText();
-        byte[] value = storage.values().get(StoredValue.MEMBERSHIP.key());
-        String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
+        this.history = new StoredHistory(storage);
+        String text = history.values().membership();
         this.lineHashes = MembershipRules.linesCommentIn(text);
         try {
             this.known = KnownMemberships.parseStored(text);
@@ -78,8 +78,7 @@ public final class StoredMembership {
 
     /** Recovers the stored memberships and applies the {@link MembershipRules}. Call once, before the log thread starts. */
     public Startup start() {
-        StoredHistory history = new StoredHistory(storage);
-        migrate(history);
+        migrate();
         Membership undecided = settings.zab().reconfigEnabled() ? recoverLog(history.newestSnapshot()) : null;
         MembershipRules.Source source = source(known.committed());
         if (undecided != null && source == MembershipRules.Source.PROVISIONAL_LINES) {
@@ -103,7 +102,7 @@ public final class StoredMembership {
     }
 
     /** Converts the data of a standalone server, and a membership that an old release has forced. */
-    private void migrate(StoredHistory history) {
+    private void migrate() {
         ServerLine self = configured.servers().get(settings.zab().serverId());
         if (known.committed() == null && self != null && history.isOnlyStandalone()) {
             // The data of a standalone server counts as the history of an ensemble in which it was the only voter.
@@ -127,7 +126,7 @@ public final class StoredMembership {
         MembershipText committed = known.committed();
         boolean isForced = committed != null
                 && committed.lines().equals(configured.lines())
-                && new StoredHistory(storage).isForcedIn(Zxid.epoch(committed.version()));
+                && history.isForcedIn(Zxid.epoch(committed.version()));
         lineHashes = (isForced || lineHashes.contains(current)) ? current + lineHashes.replace(current, "") : current;
     }
 
@@ -179,7 +178,7 @@ public final class StoredMembership {
     Recovered recover(Membership newest, long snapshotZxid) {
         try {
             long settled = settledZxid();
-            boolean isScanLong = Math.max(newest.version(), settled) < new StoredHistory(storage).purgeableZxid();
+            boolean isScanLong = Math.max(newest.version(), settled) < history.purgeableZxid();
             // The fallback has version 0, so that an unreadable snapshot does not confirm a versioned membership.
             boolean isUnchanged = isScanLong
                     && membershipInSnapshot(snapshotZxid, newest.withVersion(0)).version() == newest.version();
@@ -313,9 +312,6 @@ public final class StoredMembership {
 
     private void write(KnownMemberships next) {
         known = next;
-        byte[] value = (lineHashes + next.storedText()).getBytes(StandardCharsets.UTF_8);
-        if (!Arrays.equals(value, storage.values().get(StoredValue.MEMBERSHIP.key()))) {
-            storage.values().put(StoredValue.MEMBERSHIP.key(), value);
-        }
+        history.values().saveMembership(lineHashes + next.storedText());
     }
 }

@@ -23,11 +23,11 @@ import io.zookit.storage.memory.MemoryStorageProvider;
 import io.zookit.tck.PluginUnderTest;
 import io.zookit.wire.JuteWriter;
 import io.zookit.wire.TxnCodec;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.HistoryOrigin;
 import io.zookit.zab.storage.StoredState;
-import io.zookit.zab.storage.Unsynced;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,10 +137,10 @@ class StoredHistoryTest {
     @Test
     void anIncompleteSynchronizationIsRecorded() {
         for (Unsynced unsynced : List.of(Unsynced.YES, Unsynced.PART)) {
-            history.saveUnsynced(unsynced);
+            history.values().saveUnsynced(unsynced);
             assertEquals(new StoredState(0, 0, History.EMPTY, EmptyVote.ALWAYS, unsynced), storedState());
         }
-        history.saveUnsynced(Unsynced.NO);
+        history.values().saveUnsynced(Unsynced.NO);
         assertEquals(StoredState.empty(), storedState());
     }
 

@@ -3,14 +3,14 @@ package io.zookit.wire;
 /**
  * The small values that a server stores beside its log, in the order in which it reads them. Each row gives the key, the servers that
  * cannot use their data if the value is damaged, and the commands that copy it to new data. The codec is in {@link #isWellFormed}. A
- * repair derives its values in {@code DataRepair}. Both switch over all rows, so a new value does not compile without those decisions.
+ * repair derives its values in {@link MemberRecord#withoutHistory}. Both switch over all rows, so a new value does not compile without those decisions.
  */
 public enum StoredValue {
     /** The latest epoch in which the member has taken part. The keys of both epochs are Apache ZooKeeper's file names. */
     CURRENT_EPOCH("currentEpoch", NeededBy.MEMBER, CopiedBy.CONVERSION),
     /** The {@link CommitMark}. Data without it was written by a server that does not record commits. */
     COMMITTED("committed", NeededBy.MEMBER, CopiedBy.CONVERSION),
-    /** The sync mark, which shows that a synchronization is incomplete. */
+    /** The sync mark, {@link Unsynced}. */
     UNSYNCED("unsynced", NeededBy.MEMBER, CopiedBy.CONVERSION),
     /** The {@link Fork}. */
     FORKED("forked", NeededBy.MEMBER, CopiedBy.CONVERSION),
@@ -21,7 +21,7 @@ public enum StoredValue {
     MEMBERSHIP_COPY("membershipCopy", NeededBy.NONE, CopiedBy.CONVERSION),
     /** The zxid, in hexadecimal, up to which the log has no reconfiguration newer than the stored membership. */
     MEMBERSHIP_SETTLED("membershipSettled", NeededBy.NONE, CopiedBy.NONE),
-    /** What the log is known to have contained. */
+    /** The {@link DurablePosition}. */
     POSITION("durablePosition", NeededBy.NONE, CopiedBy.CONVERSION),
     SESSION_SECRET("sessionSecret", NeededBy.STANDALONE, CopiedBy.CONVERSION_AND_REBUILD),
     VOTER_LIMITS("voterLimits", NeededBy.NONE, CopiedBy.CONVERSION),

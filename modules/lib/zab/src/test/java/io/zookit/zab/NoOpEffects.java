@@ -3,10 +3,10 @@ package io.zookit.zab;
 import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.PeerState;
 import io.zookit.wire.QuorumMessage;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.driver.ZabEffects;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.StorageEffects;
-import io.zookit.zab.storage.Unsynced;
 
 /** Effects that do nothing. */
 public class NoOpEffects implements ZabEffects, StorageEffects {

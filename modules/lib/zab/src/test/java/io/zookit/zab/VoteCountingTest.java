@@ -10,13 +10,13 @@ import io.zookit.wire.ElectionNotification;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.driver.ZabSettings;
 import io.zookit.zab.membership.Membership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.FirstWrite;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.StoredState;
-import io.zookit.zab.storage.Unsynced;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -242,7 +242,8 @@ class RepairTest {
     void repairThatIsInterruptedBetweenTwoVolumesIsResumed() throws IOException {
         try (Ensemble ensemble = filled(Layout.MAPDB_SPLIT, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
-            long epoch = new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch();
+            long epoch = StoredValues.read(StoredValues.withoutOpening(member.storage()), "")
+                    .highestEpoch();
             DirectoryStorageLocation crashing =
                     new DirectoryStorageLocation(member.config(), ServerClock.system(), () -> {
                         throw new CancellationException();
@@ -260,7 +261,10 @@ class RepairTest {
             member.tool("force-quorum", "--yes").expect(3, "a repair was interrupted");
             member.tool("check-config").expect(0, "a repair was interrupted");
             member.start().awaitStatus("integrity=copying");
-            assertEquals(epoch, new StoredValues(StoredValues.withoutOpening(member.storage()), "").highestEpoch());
+            assertEquals(
+                    epoch,
+                    StoredValues.read(StoredValues.withoutOpening(member.storage()), "")
+                            .highestEpoch());
             ensemble.start(2, 3);
             znodes.assertComplete(member);
             assertEquals(1, member.setAside().size());

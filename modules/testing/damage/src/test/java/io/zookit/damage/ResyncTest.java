@@ -7,6 +7,7 @@ import io.zookit.cli.ToolRun;
 import io.zookit.integrity.StoredValues;
 import io.zookit.spi.consensus.Role;
 import io.zookit.status.MemberStatus;
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.MembershipText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +61,8 @@ class ResyncTest {
         return MemberStatus.parse(server.command("memb")).orElseThrow().number(MemberStatus.Field.EPOCH);
     }
 
-    private static StoredValues values(Server server) {
-        return new StoredValues(StoredValues.withoutOpening(server.storage()), "");
+    private static MemberRecord values(Server server) {
+        return StoredValues.read(StoredValues.withoutOpening(server.storage()), "");
     }
 
     /** Asserts that the member joins without an election, also after a restart, and that the ensemble survives a restart of each other member. */

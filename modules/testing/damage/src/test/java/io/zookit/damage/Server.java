@@ -229,12 +229,12 @@ final class Server extends LocalServer {
     private long durableZxid() {
         Path engine = dataDir.resolve(FileEngine.ID);
         if (!Files.exists(engine)) {
-            return new StoredValues(StoredValues.withoutOpening(storage()), "").durableZxid();
+            return StoredValues.read(StoredValues.withoutOpening(storage()), "").durableZxid();
         }
         // The values have no lock, and the directory in place of the log has no segments.
         try (FramedStorage values = new FramedStorage(new FileEngine(), engine, dataDir, ServerClock.system())) {
             values.openForReading();
-            return new StoredValues(values.values(), "").durableZxid();
+            return StoredValues.read(values.values(), "").durableZxid();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.zookit.zab.election;
 
 import io.zookit.model.Zxid;
 import io.zookit.wire.PeerState;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.VotingState;
 import io.zookit.zab.driver.ZabEffects;
@@ -10,7 +11,6 @@ import io.zookit.zab.membership.VotedMembership;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.LocalStorage;
 import io.zookit.zab.storage.StoredState;
-import io.zookit.zab.storage.Unsynced;
 import io.zookit.zab.tracker.MembershipTracker;
 import io.zookit.zab.tracker.PeerHistories;
 import io.zookit.zab.vote.ReceivedVote;

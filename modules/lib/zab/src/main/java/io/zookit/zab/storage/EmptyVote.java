@@ -1,5 +1,7 @@
 package io.zookit.zab.storage;
 
+import io.zookit.wire.Unsynced;
+
 /**
  * Determines whether a server without data votes in leader elections. A new ensemble needs the votes of such servers.
  * However, a server that has lost its data could help to elect a leader that lacks the latest committed transactions,

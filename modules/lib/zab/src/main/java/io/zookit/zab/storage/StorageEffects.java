@@ -2,6 +2,7 @@ package io.zookit.zab.storage;
 
 import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
+import io.zookit.wire.Unsynced;
 
 /**
  * The storage operations that a node requests from its driver, under the rules of {@code ZabEffects}. Together with

@@ -3,6 +3,7 @@ package io.zookit.zab.storage;
 import io.zookit.wire.Branches;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.membership.Membership;
 import org.jspecify.annotations.Nullable;
 

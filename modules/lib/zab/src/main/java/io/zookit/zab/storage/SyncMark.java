@@ -1,6 +1,7 @@
 package io.zookit.zab.storage;
 
 import io.zookit.model.Check;
+import io.zookit.wire.Unsynced;
 
 /**
  * A durable marker which records that this server has not yet been fully synchronized by a leader. The marker is saved

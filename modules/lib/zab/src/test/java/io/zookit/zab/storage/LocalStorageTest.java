@@ -3,6 +3,7 @@ package io.zookit.zab.storage;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.NoOpEffects;
 import io.zookit.zab.driver.NodeClock;
 import io.zookit.zab.driver.ZabSettings;

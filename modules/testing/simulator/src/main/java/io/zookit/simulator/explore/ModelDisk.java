@@ -2,10 +2,10 @@ package io.zookit.simulator.explore;
 
 import io.zookit.simulator.storage.Epochs;
 import io.zookit.simulator.storage.StoredTxn;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.storage.EmptyVote;
 import io.zookit.zab.storage.History;
 import io.zookit.zab.storage.StoredState;
-import io.zookit.zab.storage.Unsynced;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,8 +7,9 @@ import io.zookit.snapshot.SnapshotStream;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotStore;
 import io.zookit.spi.storage.Storage;
+import io.zookit.wire.CommitMark;
+import io.zookit.wire.Unsynced;
 import io.zookit.zab.storage.EmptyVote;
-import io.zookit.zab.storage.Unsynced;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,14 +101,15 @@ public final class StoredDataView {
 
     /** Returns whether the server cannot trust its data, and has not set it aside yet. */
     public boolean awaitsRepair() {
-        return history.unsynced() == Unsynced.DAMAGED;
+        return history.values().unsynced() == Unsynced.DAMAGED;
     }
 
     /** The epochs as they were last saved. */
     public Epochs epochs() {
         Epochs known = epochs;
         if (known == null) {
-            known = new Epochs(history.acceptedEpoch(), history.currentEpoch());
+            known = new Epochs(
+                    history.values().acceptedEpoch(), history.values().currentEpoch());
             epochs = known;
         }
         return known;
@@ -115,7 +117,7 @@ public final class StoredDataView {
 
     /** Returns whether the server is marked as having incomplete or untrusted data. */
     public boolean isUnsynced() {
-        return history.unsynced() == Unsynced.YES || awaitsRepair();
+        return history.values().unsynced() == Unsynced.YES || awaitsRepair();
     }
 
     /**
@@ -134,8 +136,8 @@ public final class StoredDataView {
 
     /** Returns the saved commit floor, or 0 if there is none. */
     public long savedFloor() {
-        byte[] value = storage.values().get("committed");
-        return value == null ? 0 : Long.parseLong(new String(value, StandardCharsets.US_ASCII).split(" ", -1)[0], 16);
+        CommitMark mark = history.values().committed();
+        return mark == null ? 0 : mark.floor();
     }
 
     /** Returns the newest zxid in the log, ignoring snapshots, or 0 if there is none. */

@@ -32,14 +32,15 @@ final class MemberMutants {
                                     "send(new QuorumMessage.AckEpoch(last, countsForQuorum ? current : -1));\n            storage.epochs().enter(epoch);"))),
             entry(
                     Mutant.ACCEPTED_EPOCH_NOT_SAVED,
-                    List.of(new Edit(ENSEMBLE, "StoredHistory", "save(ACCEPTED_EPOCH, acceptedEpoch);", ""))),
-            entry(
-                    Mutant.ACCEPTED_EPOCH_FORGOTTEN_AT_RESTART,
                     List.of(new Edit(
                             ENSEMBLE,
                             "StoredHistory",
-                            "                acceptedEpoch(),",
-                            "                currentEpoch(),"))),
+                            "values.saveEpochs(acceptedEpoch,",
+                            "values.saveEpochs(values.acceptedEpoch(),"))),
+            entry(
+                    Mutant.ACCEPTED_EPOCH_FORGOTTEN_AT_RESTART,
+                    List.of(new Edit(
+                            ENSEMBLE, "StoredHistory", "    values.acceptedEpoch(),", "values.currentEpoch(),"))),
             entry(
                     Mutant.COMMIT_FLOOR_FORGOTTEN,
                     List.of(new Edit(

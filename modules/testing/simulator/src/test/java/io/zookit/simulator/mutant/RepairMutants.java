@@ -28,13 +28,25 @@ public final class RepairMutants {
                     List.of(new Edit("integrity", "DataRepair", "location.obstacle()", "Optional.empty()"))),
             entry(
                     Mutant.REPAIR_LOSES_THE_ACCEPTED_EPOCH,
-                    List.of(new Edit("integrity", "DataRepair", "Long.toString(values.highestEpoch())", "\"0\""))),
+                    List.of(new Edit(
+                            "integrity",
+                            "DataRepair",
+                            "withoutHistory(acceptedEpoch, membership)",
+                            "withoutHistory(0, membership)"))),
             entry(
                     Mutant.REPAIR_LOSES_THE_MEMBERSHIP,
-                    List.of(new Edit("integrity", "DataRepair", "-> values.membership();", "-> \"\";"))),
+                    List.of(new Edit(
+                            "integrity",
+                            "DataRepair",
+                            "withoutHistory(acceptedEpoch, membership)",
+                            "withoutHistory(acceptedEpoch, \"\")"))),
             entry(
                     Mutant.REPAIR_LEAVES_NO_SYNC_MARK,
-                    List.of(new Edit("integrity", "DataRepair", "StoredValues.LOST", "StoredValues.SYNCED"))),
+                    List.of(new Edit(
+                            "integrity",
+                            "DataRepair",
+                            "saveInitial(kept);",
+                            "saveInitial(kept); fresh.values().record().saveUnsynced(Unsynced.NO);"))),
             entry(
                     Mutant.DIVERGENCE_DECIDED_WITHOUT_A_QUORUM,
                     List.of(new Edit("pipeline", "DigestEvidence", "isQuorum.test(group)", "!group.isEmpty()"))),

@@ -107,13 +107,12 @@ public final class DataCheck implements AutoCloseable {
     }
 
     public boolean stopsStartup(Damage damage) {
-        return damage.cost() == Damage.Cost.STATE && !data.values().hasPeers(options);
+        return damage.cost() == Damage.Cost.STATE && !options.hasPeers(data.values());
     }
 
     /** Returns the damage, its cost and any remedy. */
     public String advice(Damage damage) {
-        return damage.text()
-                + (damage.cost() == Damage.Cost.STATE ? ". " + data.values().remedy(options) : "") + ".";
+        return damage.text() + (damage.cost() == Damage.Cost.STATE ? ". " + options.remedy(data.values()) : "") + ".";
     }
 
     @Override

@@ -187,7 +187,7 @@ public record DataLocation(String text, Config config, Config server) {
         try {
             Storage storage = opened.storage();
             Optional<Damage> shortened = new IntegrityCheck(storage, IntegritySettings.of(config))
-                    .endOfLog(new StoredValues(storage.values(), storage.location()));
+                    .endOfLog(StoredValues.read(storage.values(), storage.location()));
             if (shortened.isPresent()) {
                 throw new CorruptStorageException(
                         shortened.get().text() + ". Nothing was changed; see zkTool.sh verify " + text);

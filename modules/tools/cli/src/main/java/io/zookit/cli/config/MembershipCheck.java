@@ -13,6 +13,7 @@ import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.wire.Fork;
 import io.zookit.wire.KnownMemberships;
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.MembershipDifferences;
 import io.zookit.wire.MembershipRules;
 import io.zookit.wire.MembershipText;
@@ -34,7 +35,7 @@ final class MembershipCheck {
         }
 
         try (Storage storage = place.load(context)) {
-            StoredValues values = new StoredValues(StoredValues.withoutOpening(storage), storage.location());
+            MemberRecord values = StoredValues.read(StoredValues.withoutOpening(storage), storage.location());
             long serverId = config.withServerId().serverId().orElse(-1);
             // The file initialize lets the member vote again at its next start.
             if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage, context)

@@ -235,7 +235,9 @@ final class Conversion {
         long logEnd = source.log().lastZxid();
         RecoveredState state = RecoveredState.committed(
                 source,
-                Zxid.epoch(logEnd) == 0 ? logEnd : new StoredValues(source.values(), source.location()).commitFloor());
+                Zxid.epoch(logEnd) == 0
+                        ? logEnd
+                        : StoredValues.read(source.values(), source.location()).commitFloor());
         out.println("read " + Zxid.text(Math.max(state.zxid(), logEnd)) + " from " + source.location());
         if (logEnd == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
             out.println("note: the source has no transaction log in "

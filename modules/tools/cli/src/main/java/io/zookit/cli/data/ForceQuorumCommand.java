@@ -3,11 +3,9 @@ package io.zookit.cli.data;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleCommand;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.model.Zxid;
 import io.zookit.status.SocketNetwork;
-import io.zookit.wire.CommitMark;
 import io.zookit.wire.ForcedOrigin;
-import io.zookit.wire.StoredValue;
+import io.zookit.wire.MemberRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -96,16 +94,8 @@ public final class ForceQuorumCommand extends RebuildCommand {
         long nowMillis = System.currentTimeMillis();
         Optional<Path> copy = config.prepare(nowMillis);
         long origin = ForcedOrigin.of(epoch, new SecureRandom().nextLong());
-        Map<String, String> values = Map.of(
-                StoredValue.ACCEPTED_EPOCH.key(),
-                Integer.toString(epoch),
-                StoredValue.CURRENT_EPOCH.key(),
-                Integer.toString(epoch),
-                StoredValue.COMMITTED.key(),
-                new CommitMark(Zxid.of(epoch, 1), origin).text(),
-                StoredValue.MEMBERSHIP.key(),
-                config.linesComment(stored.values().membership()) + line + "\nversion="
-                        + Long.toHexString(Zxid.of(epoch, 1)));
+        Map<String, String> values = MemberRecord.forced(
+                epoch, origin, config.linesComment(stored.values().membership()) + line);
         int exitCode = rebuild(data, stored, epoch, values, nowMillis);
         config.apply(copy, out());
         return config.needsInstallation() ? ExitCodes.FINDINGS : exitCode;

@@ -7,7 +7,6 @@ import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.integrity.InspectedData;
-import io.zookit.integrity.StoredValues;
 import io.zookit.model.Zxid;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.server.repair.RunningServerGuard;
@@ -15,6 +14,7 @@ import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.LostLog;
 import io.zookit.storage.StoredExtent;
+import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 record ReadableData(
         RecoveredState state,
         StoredExtent extent,
-        StoredValues values,
+        MemberRecord values,
         Map<String, byte[]> keptValues,
         List<String> lostState,
         boolean isConsistent) {
@@ -64,7 +64,7 @@ record ReadableData(
                     inspected.values(),
                     kept,
                     lost.stream().distinct().toList(),
-                    inspected.storage().isPresent() && inspected.values().areIntact() && lost.size() == lostBefore);
+                    inspected.storage().isPresent() && inspected.values().isIntact() && lost.size() == lostBefore);
         });
     }
 

@@ -19,6 +19,7 @@ import io.zookit.spi.ServerClock;
 import io.zookit.status.EnsembleConfig;
 import io.zookit.status.EnsembleStatus;
 import io.zookit.storage.LostLog;
+import io.zookit.wire.MemberRecord;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -62,7 +63,7 @@ public final class ResyncCommand extends EnsembleCommand {
                 new LostLog(data.config()).asDamage(data.loadForReading(context())), location, withPeers)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
-            StoredValues values = new StoredValues(repair.storage().values(), file);
+            MemberRecord values = StoredValues.read(repair.storage().values(), file);
             target = findTarget(ensemble, data.config(), values);
             moveData(repair, location, values, target);
         } finally {
@@ -73,7 +74,7 @@ public final class ResyncCommand extends EnsembleCommand {
     }
 
     /** Checks the ensemble. If an election may rely on this member, waits for it to end and checks again. */
-    private ResyncTarget findTarget(EnsembleAccess ensemble, Config config, StoredValues values)
+    private ResyncTarget findTarget(EnsembleAccess ensemble, Config config, MemberRecord values)
             throws InterruptedException {
         ResyncTarget target = checkEnsemble(ensemble, config, values);
         if (target.mayMissElection(values.highestEpoch())) {
@@ -89,7 +90,7 @@ public final class ResyncCommand extends EnsembleCommand {
     }
 
     private void moveData(
-            DataRepair repair, DirectoryStorageLocation location, StoredValues values, ResyncTarget target) {
+            DataRepair repair, DirectoryStorageLocation location, MemberRecord values, ResyncTarget target) {
         location.obstacle().ifPresent(obstacle -> {
             throw refusal("Cannot move the data to data.until-TIME: " + obstacle
                     + ". Nothing was changed; see \"Corruption\" in the runbook.");
@@ -98,7 +99,7 @@ public final class ResyncCommand extends EnsembleCommand {
                 .forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }
 
-    private ResyncTarget checkEnsemble(EnsembleAccess ensemble, Config config, StoredValues values)
+    private ResyncTarget checkEnsemble(EnsembleAccess ensemble, Config config, MemberRecord values)
             throws InterruptedException {
         // Digests are compared only at a write, so those from before the last election prove nothing.
         EnsembleStatus status = ensemble.statusAfterWrites();
@@ -141,7 +142,7 @@ public final class ResyncCommand extends EnsembleCommand {
      * Requires that the running ensemble shares a member with this server's membership. An inherited {@code ZK_SERVER} may name an unrelated
      * ensemble, whose quorum says nothing about this member's data.
      */
-    private static void requireSameEnsemble(EnsembleStatus status, Config config, StoredValues values) {
+    private static void requireSameEnsemble(EnsembleStatus status, Config config, MemberRecord values) {
         EnsembleConfig running = status.config();
         boolean sharesMember = running != null
                 && Stream.of(ConfiguredLines.text(config).replace(" ", ""), values.membership())

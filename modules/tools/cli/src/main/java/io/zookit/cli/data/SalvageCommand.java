@@ -108,7 +108,8 @@ public final class SalvageCommand extends RebuildCommand {
      */
     private void acceptCopy(DataLocation location, ReadableData data) throws IOException {
         long zxid = data.state().zxid();
-        Map<String, String> values = data.values().accepting(zxid, IntegritySettings.of(location.config()));
+        Map<String, String> values = data.values()
+                .accepting(zxid, IntegritySettings.of(location.config()).isMember());
         if (data.isConsistent()) {
             data.requireUnchanged(location, context());
             CreatedFiles created = CreatedFiles.since(location.directories());

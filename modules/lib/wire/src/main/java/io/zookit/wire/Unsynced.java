@@ -1,8 +1,10 @@
-package io.zookit.zab.storage;
+package io.zookit.wire;
+
+import java.util.Locale;
 
 /**
  * Records whether this server's last synchronization with a leader was left incomplete. The value is stored durably,
- * because the log alone does not show whether it is complete. See {@link SyncMark}.
+ * because the log alone does not show whether it is complete. See {@code SyncMark}.
  */
 public enum Unsynced {
     /** Nothing is known to be missing. */
@@ -21,5 +23,20 @@ public enum Unsynced {
      * The server cannot trust its data, which is corrupt or has diverged. It abstains and follows no leader, whatever an
      * operator has confirmed. Setting the data aside turns this value into {@link #YES}.
      */
-    DAMAGED
+    DAMAGED;
+
+    /** Returns the stored form. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Parses the stored form. An empty text means that there is no mark, and an unknown one that data may be missing. */
+    public static Unsynced parse(String text) {
+        for (Unsynced mark : values()) {
+            if (mark.text().equals(text)) {
+                return mark;
+            }
+        }
+        return text.isEmpty() ? NO : YES;
+    }
 }

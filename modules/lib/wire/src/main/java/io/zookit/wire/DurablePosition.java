@@ -1,9 +1,5 @@
-package io.zookit.integrity;
+package io.zookit.wire;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.zookit.spi.storage.ValueStore;
-import io.zookit.wire.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmed whether the data was copied from one member and has not been compared with that of the others
  * @param epochEnds the last zxid of recent epochs, oldest first. Zxids alone do not show that the end of an epoch is missing
  */
-record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, List<Long> epochEnds) {
-    static final DurablePosition UNKNOWN = new DurablePosition(0, 0, false, List.of());
+public record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, List<Long> epochEnds) {
+    public static final DurablePosition UNKNOWN = new DurablePosition(0, 0, false, List.of());
 
     private static final int HEX = 16;
     private static final long VERSION = 1;
@@ -30,7 +26,7 @@ record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, L
     private static final int EPOCHS_MAX = 64;
 
     /** Returns {@link #UNKNOWN} for any text that is not in this format version. */
-    static DurablePosition parse(String text) {
+    public static DurablePosition parse(String text) {
         if (!text.matches("1( [0-9a-f]{1,16}){3,100}")) {
             return UNKNOWN;
         }
@@ -41,26 +37,21 @@ record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, L
                 numbers.get(1), numbers.get(2), numbers.get(3) != 0, numbers.subList(FIXED_FIELDS, numbers.size()));
     }
 
-    static DurablePosition read(ValueStore values) {
-        byte[] stored = StoredValues.ifIntact(values, StoredValue.POSITION.key());
-        return stored == null ? UNKNOWN : parse(new String(stored, UTF_8));
-    }
-
-    String text() {
+    public String text() {
         return Stream.concat(Stream.of(VERSION, lastZxid, acceptedEpoch, unconfirmed ? 1L : 0L), epochEnds.stream())
                 .map(Long::toHexString)
                 .collect(Collectors.joining(" "));
     }
 
-    DurablePosition withEnd(long zxid, long epoch) {
+    public DurablePosition withEnd(long zxid, long epoch) {
         return new DurablePosition(zxid, epoch, unconfirmed, epochEnds);
     }
 
-    DurablePosition withUnconfirmed(boolean value) {
+    public DurablePosition withUnconfirmed(boolean value) {
         return new DurablePosition(lastZxid, acceptedEpoch, value, epochEnds);
     }
 
-    DurablePosition withEpochEnd(long zxid) {
+    public DurablePosition withEpochEnd(long zxid) {
         List<Long> ends =
                 new ArrayList<>(epochEnds.subList(Math.max(0, epochEnds.size() + 1 - EPOCHS_MAX), epochEnds.size()));
         ends.add(zxid);
@@ -82,11 +73,11 @@ record DurablePosition(long lastZxid, long acceptedEpoch, boolean unconfirmed, L
         return Objects.hash(lastZxid, acceptedEpoch, unconfirmed, epochEnds);
     }
 
-    boolean exceeds(long zxid) {
+    public boolean exceeds(long zxid) {
         return lastZxid > zxid || epochEnds.stream().anyMatch(end -> end > zxid);
     }
 
-    DurablePosition upTo(long zxid) {
+    public DurablePosition upTo(long zxid) {
         return new DurablePosition(
                 Math.min(lastZxid, zxid),
                 acceptedEpoch,
