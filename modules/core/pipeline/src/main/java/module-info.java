@@ -4,9 +4,7 @@
  * <p>The package {@code pipeline} is a complete standalone server. {@code member} makes it the member of an ensemble, {@code operator} adds
  * commands, queries, jobs and reloads, and {@code node} connects them. Each of the four uses only those before it.
  */
-// The modules that use the exports are compiled later. The exported classes also have methods that only this module
-// calls.
-@SuppressWarnings({"module", "exports"})
+@SuppressWarnings("module") // The modules that use the exports are compiled later.
 module io.zookit.pipeline {
     requires io.zookit.json;
     requires transitive io.zookit.spi;

@@ -283,8 +283,8 @@ public abstract class EnsembleMember implements EnsembleConsensus {
                     send.request().type(), send.request().body()));
         } else if (event instanceof ConsensusEvent.Sync sync) {
             node.respond(linkOf(sync.learner()), new QuorumMessage.Sync());
-        } else if (event instanceof ConsensusEvent.AnswerRevalidation answer) {
-            node.respond(linkOf(answer.learner()), new QuorumMessage.Revalidated(answer.sessionId(), answer.valid()));
+        } else if (event instanceof ConsensusEvent.RevalidationResult result) {
+            node.respond(linkOf(result.learner()), new QuorumMessage.Revalidated(result.sessionId(), result.valid()));
         } else if (event instanceof ConsensusEvent.SendResponse send) {
             ChannelMessage response = send.response();
             node.respond(linkOf(send.learner()), new QuorumMessage.ChannelResponse(response.type(), response.body()));

@@ -48,8 +48,8 @@ final class SimulatedConsensus extends EnsembleMember {
 
     @Override
     public void handle(ConsensusEvent event) {
-        if (event instanceof ConsensusEvent.AnswerRevalidation answer
-                && process.apache().dropsResponse(answer.learner())) {
+        if (event instanceof ConsensusEvent.RevalidationResult result
+                && process.apache().dropsResponse(result.learner())) {
             return;
         }
         if (event instanceof ConsensusEvent.DataDiverged) {
@@ -84,7 +84,7 @@ final class SimulatedConsensus extends EnsembleMember {
 
     /** Accepts a revalidation ahead of the pipeline, as an Apache leader does. */
     void revalidateEarly(long learner, long sessionId) {
-        super.handle(new ConsensusEvent.AnswerRevalidation(learner, sessionId, true));
+        super.handle(new ConsensusEvent.RevalidationResult(learner, sessionId, true));
     }
 
     @Override

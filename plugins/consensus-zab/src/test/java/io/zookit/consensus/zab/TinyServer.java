@@ -254,7 +254,7 @@ final class TinyServer implements EnsembleReplica, AutoCloseable {
         } else if (event instanceof ReplicaEvent.Touched shown) {
             touched.addAll(shown.sessions());
         } else if (event instanceof ReplicaEvent.RevalidationRequested check) {
-            consensus.handle(new ConsensusEvent.AnswerRevalidation(
+            consensus.handle(new ConsensusEvent.RevalidationResult(
                     check.learner(), check.sessionId(), sessions.containsKey(check.sessionId())));
         } else if (event instanceof ReplicaEvent.RequestReceived received) {
             long refused = LeaseMessages.sessions(received.request()).get(1).sessionId();

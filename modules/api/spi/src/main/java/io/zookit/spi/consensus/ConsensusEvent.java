@@ -1,6 +1,6 @@
 package io.zookit.spi.consensus;
 
-/** What a server tells the consensus of its ensemble, through {@link EnsembleConsensus#handle}. */
+/** An event that a server passes to the consensus of its ensemble, through {@link EnsembleConsensus#handle}. */
 public sealed interface ConsensusEvent {
     /**
      * A message for the leader or for a learner. The replica sends it during one of its cycles, and the consensus may postpone it until
@@ -13,7 +13,7 @@ public sealed interface ConsensusEvent {
     /** Forwards a client's write or sync to the leader, in request order. */
     record Forward(ForwardedRequest request) implements Message {}
 
-    /** Asks the leader whether a session may resume on this server. {@link ReplicaEvent.Revalidated} delivers the result. */
+    /** Requests that the leader check whether a session may resume on this server. {@link ReplicaEvent.Revalidated} delivers the result. */
     record Revalidate(long sessionId, int timeoutMillis) implements Message {}
 
     /** Reports a new or active session to the leader, so that it does not expire. */
@@ -28,7 +28,7 @@ public sealed interface ConsensusEvent {
     record Sync(long learner) implements Message {}
 
     /** Responds to {@link ReplicaEvent.RevalidationRequested}. */
-    record AnswerRevalidation(long learner, long sessionId, boolean valid) implements Message {}
+    record RevalidationResult(long learner, long sessionId, boolean valid) implements Message {}
 
     /**
      * Responds to that server's oldest pending request on the member channel. The response is delivered once a quorum has confirmed that

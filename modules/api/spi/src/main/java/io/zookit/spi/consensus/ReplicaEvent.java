@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What the consensus of an ensemble tells its server, through {@link EnsembleReplica#handle}. The order of the events is significant. A
+ * An event that the consensus of an ensemble passes to its server, through {@link EnsembleReplica#handle}. The order of the events is significant. A
  * {@code learner} identifies the leader's connection to a follower or an observer.
  */
 public sealed interface ReplicaEvent {
@@ -55,10 +55,10 @@ public sealed interface ReplicaEvent {
     /** Completes the oldest pending sync. Every transaction that preceded the sync is committed on this server. */
     record Synced() implements Message {}
 
-    /** Tells the leader which sessions were active on a learner. */
+    /** Reports to the leader which sessions were active on a learner. */
     record Touched(List<TouchedSession> sessions) implements Message {}
 
-    /** Asks the leader whether a session may resume on a learner. It responds with {@link ConsensusEvent.AnswerRevalidation}. */
+    /** Requests that this leader check whether a session may resume on a learner. It responds with {@link ConsensusEvent.RevalidationResult}. */
     record RevalidationRequested(long learner, long sessionId, int timeoutMillis) implements Message {}
 
     /** The leader's response to {@link ConsensusEvent.Revalidate}. */

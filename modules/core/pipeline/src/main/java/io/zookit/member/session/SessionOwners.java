@@ -339,7 +339,7 @@ public final class SessionOwners {
             }
             pendingRevalidations.remove();
             server.ensemble()
-                    .handle(new ConsensusEvent.AnswerRevalidation(
+                    .handle(new ConsensusEvent.RevalidationResult(
                             next.learner(), next.sessionId(), next.accepted() && session != null));
         }
     }

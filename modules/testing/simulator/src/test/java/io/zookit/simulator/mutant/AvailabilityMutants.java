@@ -35,7 +35,7 @@ public final class AvailabilityMutants {
                             PIPELINE,
                             "SessionOwners",
                             "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);",
-                            "if (find(sessionId) == null) { server.ensemble().handle(new ConsensusEvent.AnswerRevalidation(learner, sessionId, false)); return; }\n"
+                            "if (find(sessionId) == null) { server.ensemble().handle(new ConsensusEvent.RevalidationResult(learner, sessionId, false)); return; }\n"
                                     + "boolean accepted = transfer(learner, sessionId, timeoutMillis, Closure.FINAL);")),
             mutant(
                     Mutant.RESUMED_BEFORE_THE_MOVE_IS_APPLIED,
