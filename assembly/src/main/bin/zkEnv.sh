@@ -75,8 +75,19 @@ reject_environment_file() {
   lost_settings=yes invalid_environment=yes
 }
 
+# Fills original with the content of a file that a user has saved, and text with the same, but without the byte order mark of UTF-8 and with LF as
+# the only line end. Fails for UTF-16, like the class TextFiles.
+read_text() {
+  local LC_ALL=C
+  # read succeeds only if it finds a zero byte.
+  if IFS= read -r -d '' original < "$1"; then return 1; fi
+  text="${original#$'\xef\xbb\xbf'}"
+  text="${text//$'\r\n'/$'\n'}"
+  text="${text//$'\r'/$'\n'}"
+}
+not_text="is encoded in UTF-16, or is not text. Save it as UTF-8."
+
 # Fills environment_commands with the commands that apply environment_file. Fails if there is no such file, or if it cannot be applied.
-# A Windows editor may have added a byte order mark, and CR to each line.
 read_environment_file() {
   local LC_ALL=C original text report
   failed_commands=""
@@ -86,14 +97,10 @@ read_environment_file() {
     lost_settings=yes
     return 1
   fi
-  # read succeeds only if it finds a zero byte.
-  if IFS= read -r -d '' original < "$environment_file"; then
-    reject_environment_file "is encoded in UTF-16, or is not text. Save it as UTF-8."
+  if ! read_text "$environment_file"; then
+    reject_environment_file "$not_text"
     return 1
   fi
-  text="${original#$'\xef\xbb\xbf'}"
-  text="${text//$'\r\n'/$'\n'}"
-  text="${text//$'\r'/$'\n'}"
   if ! report="$(printf '%s\n' "$text" | LC_ALL=C bash -O extglob -n 2>&1)"; then
     # Further lines of the report quote the file, which may contain passwords.
     report="${report%%$'\n'*}"
@@ -235,16 +242,11 @@ require_settings() {
   exit 2
 }
 
-# The value of a key in a file of properties: the last one counts, as for the server. A byte-order mark and the zeros of UTF-16 are
-# passed over, and a letter behind a backslash is what it is for the server.
+# The value of a key in a file of properties: the last one counts, and a letter behind a backslash is what it is for the server.
 property() {
-  local LC_ALL=C file="${2:-$ZOOCFG}" line="" value=""
-  [ -r "$file" ] || return 0
-  IFS= read -r line < "$file"
-  case "$line" in
-    $'\xff\xfe'* | $'\xfe\xff'*) read_last_value "$1" <<< "$(LC_ALL=C tr -d '\000\376\377' < "$file")" ;;
-    *) read_last_value "$1" < "$file" ;;
-  esac
+  local LC_ALL=C file="${2:-$ZOOCFG}" original="" text value
+  [ -r "$file" ] && read_text "$file" || return 0
+  value="$(printf '%s\n' "$text" | print_last_value "$1")"
   case "$value" in
     *\\*)
       value="$(LC_ALL=C sed -e 's/\\\\/\\u005c/g' -e 's/\\\([^u]\)/\1/g' <<< "$value")"
@@ -257,7 +259,11 @@ property() {
 # Fills ZOO_DATADIR. The sample's ./run/data is in the installation, unless the working directory has one; the class ConfigFile has the same rule.
 # In both cases, fills sample_datadir with the path in the installation.
 find_data_directory() {
-  local home
+  local home original="" text
+  if [ -f "$ZOOCFG" ] && [ -r "$ZOOCFG" ] && ! read_text "$ZOOCFG"; then
+    echo "Error: $ZOOCFG $not_text" >&2
+    exit 2
+  fi
   ZOO_DATADIR="$(property dataDir)" sample_datadir=""
   [ "$ZOO_DATADIR" = ./run/data ] && home="$(CDPATH='' cd "$(dirname "$ZOOCFG")/.." && pwd)" && [ -f "$home/bin/zkServer.sh" ] || return 0
   sample_datadir="$home/run/data"
@@ -304,21 +310,20 @@ decode_unicode_escapes() {
   printf %s "$rest"
 }
 
-# Fills value from the lines that come in, without white space around it.
-read_last_value() {
-  local line next pattern="^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]]|\$)[[:space:]]*(.*)\$"
+# Prints the last value of a key in the lines that come in, without white space around it.
+print_last_value() {
+  local line next value="" pattern="^[[:space:]]*$1([[:space:]]*[=:]|[[:space:]]|\$)[[:space:]]*(.*)\$"
   local comment='^[[:space:]]*[#!]' continued='(^|[^\\])(\\\\)*\\$'
-  while IFS= read -r line || [ -n "$line" ]; do
-    line="${line#$'\xef\xbb\xbf'}"
-    while [[ "${line%$'\r'}" =~ $continued && ! "$line" =~ $comment ]]; do
-      IFS= read -r next
+  while IFS= read -r line; do
+    while [[ "$line" =~ $continued && ! "$line" =~ $comment ]]; do
+      IFS= read -r next || true
       line="${line%\\*}${next#"${next%%[![:space:]]*}"}"
     done
     if [[ "$line" =~ $pattern ]]; then
       value="${BASH_REMATCH[2]}"
     fi
   done
-  value="${value%"${value##*[![:space:]]}"}"
+  printf %s "${value%"${value##*[![:space:]]}"}"
 }
 
 # Fills JAVA_FEATURE_VERSION and, if it is known, JAVA_RELEASE. The release file beside the real bin/java names the version without starting a JVM.

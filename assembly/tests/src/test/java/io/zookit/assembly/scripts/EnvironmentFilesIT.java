@@ -7,6 +7,7 @@ import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.ZooCfg;
 import io.zookit.ports.Ports;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,6 +75,16 @@ class EnvironmentFilesIT {
         Files.writeString(directory.resolve("java.env"), "JVMFLAGS='");
         run("zkServer.sh --config . status").expect(1, "not valid shell syntax", "Client port found");
         run("zkServer.sh --config . restart").expect(2, "not valid shell syntax");
+    }
+
+    @Test
+    void theScriptsReadZooCfgAsTheServerDoes() throws Exception {
+        Path file = directory.resolve("zoo.cfg");
+        String text = "\ufeff" + Files.readString(file).replace('\n', '\r');
+        Files.writeString(file, text);
+        run("zkServer.sh --config . status").expect(1, "Client port found");
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        run("zkServer.sh --config . start").expect(2, "zoo.cfg is encoded in UTF-16");
     }
 
     @Test
