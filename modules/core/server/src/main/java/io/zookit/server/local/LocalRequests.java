@@ -16,6 +16,7 @@ import io.zookit.wire.MemberQuery;
 import io.zookit.wire.ReloadReportCodec;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -30,9 +31,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the reloads, history queries and purges that tools request through a {@link LocalSocket}. Thread-safe.
  *
- * <p>A request ends with its stream. A reload is one byte, and its response is the report. Any other request is a {@link
- * MemberQuery}, whose response is a sequence of parts, each with its length. The last part has a negative length, and is
- * the reason for a failure or else empty.
+ * <p>A reload is one byte, and its response is the report. Any other request is a {@link MemberQuery}, up to the end of the
+ * stream. Its response is a sequence of parts, each with its length. The last part has a negative length, and is the reason
+ * for a failure or else empty.
  */
 public final class LocalRequests {
     static final byte RELOAD = 'r';
@@ -96,14 +97,16 @@ public final class LocalRequests {
     }
 
     private void respond(SocketChannel client) throws IOException {
-        byte[] request = Channels.newInputStream(client).readNBytes(REQUEST_BYTES_MAX);
+        PushbackInputStream in = new PushbackInputStream(Channels.newInputStream(client));
+        int first = in.read();
         DataOutputStream out = new DataOutputStream(Channels.newOutputStream(client));
-        if (request.length == 1) {
+        if (first == RELOAD || first == DRY_RUN) {
             JuteWriter report = new JuteWriter(REPORT_BYTES);
-            ReloadReportCodec.write(report, reloader.reload(request[0] != RELOAD, 0));
+            ReloadReportCodec.write(report, reloader.reload(first == DRY_RUN, 0));
             out.write(report.toByteArray());
-        } else if (request.length > 1) {
-            MemberQuery query = MemberQuery.read(JuteReader.of(request));
+        } else if (first >= 0) {
+            in.unread(first);
+            MemberQuery query = MemberQuery.read(JuteReader.of(in.readNBytes(REQUEST_BYTES_MAX)));
             MemberJob job = jobs.getOrDefault(query.kind(), (unknown, output) -> {
                 throw new ServerBusyException(jobs.isEmpty() ? "it is starting" : "it does not support this request");
             });
