@@ -9,11 +9,12 @@ import com.nimbusds.jose.util.BoundedInputStream;
 import com.nimbusds.jose.util.DefaultResourceRetriever;
 import io.zookit.model.TextFiles;
 import io.zookit.spi.Settings;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -105,10 +106,10 @@ final class JwksSource implements JWKSetSource<SecurityContext> {
     private static SSLSocketFactory trusting(Path pem) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        try (InputStream in = Files.newInputStream(pem)) {
-            for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("ca" + store.size(), certificate);
-            }
+        var text = new ByteArrayInputStream(
+                TextFiles.read(Files.newInputStream(pem)).getBytes(StandardCharsets.UTF_8));
+        for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(text)) {
+            store.setCertificateEntry("ca" + store.size(), certificate);
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
