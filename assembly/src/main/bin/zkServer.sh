@@ -134,7 +134,7 @@ refuse_running_zookeeper() {
 
 # The file of a daemon's standard output, and the directories for it and the pid file. Only a start creates anything.
 prepare_directories() {
-  # The class DataDirectories has the same rule.
+  # The class VolumeCheck has the same rule.
   if [ "$ZOO_DATADIR" = ./run/data ] && [ ! -d "$ZOO_DATADIR" ]; then
     [ "$verb" = start-foreground ] || echo "FAILED TO START"
     echo "dataDir=./run/data does not exist in $PWD, and the data may be in another working directory. Set dataDir to an absolute path in $ZOOCFG." >&2

@@ -3,33 +3,32 @@ package io.zookit.server;
 import io.zookit.config.Config;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.kernel.PluginSource;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.server.repair.DataReset;
-import io.zookit.server.repair.DataSwap;
 import io.zookit.server.repair.DirectoryState;
-import io.zookit.server.repair.InstalledStorages;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.spi.PluginKind;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.FolderContent;
 import io.zookit.storage.LostLog;
+import io.zookit.storage.ReplacementJournal;
 import io.zookit.storage.StorageOwnership;
-import io.zookit.storage.StorageResolver;
-import io.zookit.storage.StorageSelection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** The entry point of {@code zkFolders.sh}, which lists the commands. It is not in the tools, because a distribution may omit those. */
 final class FoldersMain {
     private final Config config;
-    private final Predicate<String> plugins;
+    private final DataDirectory directory;
 
     private FoldersMain(Config config, PluginSource source) {
         this.config = config;
-        this.plugins = InstalledStorages.of(config, source);
+        this.directory = new DataDirectory(config, source);
     }
 
     /** The arguments are the plugin directory, the command, and either a configuration file or the two data directories. */
@@ -53,10 +52,10 @@ final class FoldersMain {
             throw new StorageException("Unable to determine dataDir", null);
         }
         switch (command) {
-            case "prepare" -> DataReset.run(config, false, plugins);
-            case "delete" -> DataReset.run(config, true, plugins);
+            case "prepare" -> DataReset.run(directory, false);
+            case "delete" -> DataReset.run(directory, true);
             case "has-data" -> {
-                DirectoryInventory inventory = DirectoryInventory.scan(config, plugins);
+                DirectoryInventory inventory = directory.scan();
                 System.out.println(!inventory.withData().isEmpty()
                         || inventory.folders().stream().anyMatch(FolderContent::hasData));
             }
@@ -72,29 +71,27 @@ final class FoldersMain {
         if (!config.dataDirAutocreate()) {
             return;
         }
-        Config selected = StorageResolver.resolveAnyOwner(config);
-        LostLog log = new LostLog(selected);
-        if (IntegritySettings.of(selected).members() > 1
-                && DirectoryState.read(selected) instanceof DirectoryState.Live) {
+        DataDirectory selected = withAnyOwner();
+        LostLog log = new LostLog(selected.config());
+        if (IntegritySettings.of(config).members() > 1 && selected.state() == DirectoryState.LIVE) {
             log.recordLogOfApache();
         }
-        DirectoryState state = DirectoryState.read(selected);
-        if (state instanceof DirectoryState.LogLost || state instanceof DirectoryState.LegacyPair) {
+        if (List.of(DirectoryState.LOG_LOST, DirectoryState.LEGACY_PAIR).contains(selected.state())) {
             log.createDirectory();
         }
     }
 
     /** Returns whether the data was written without a separate {@code dataLogDir}. */
     private boolean hasLogInDataDir() throws IOException {
-        if (DataSwap.isPending(config)) {
-            return Files.notExists(config.dataLogDir().resolve(DataSwap.STAGING));
+        if (ReplacementJournal.isCommandPending(config)) {
+            return Files.notExists(config.dataLogDir().resolve(Directories.STAGING));
         }
-        Config selected = StorageResolver.resolveAnyOwner(config);
-        DirectoryInventory inventory = DirectoryInventory.scan(selected, plugins);
+        DataDirectory selected = withAnyOwner();
+        DirectoryInventory inventory = selected.scan();
         if (inventory.hasLogIn(config.dataLogDir())) {
             return false;
         }
-        String storage = StorageSelection.name(selected);
+        String storage = selected.storage();
         List<Path> paths = inventory.pathsOf(storage);
         boolean isStandard = StorageOwnership.isStandard(storage);
         if (isStandard && inventory.hasLogIn(config.dataDir())) {
@@ -102,10 +99,18 @@ final class FoldersMain {
         }
         boolean usesLogDirectory =
                 paths.stream().anyMatch(path -> config.dataLogDir().equals(path.getParent()));
-        if (paths.isEmpty() || usesLogDirectory || new LostLog(selected).wasSeparate()) {
+        if (paths.isEmpty() || usesLogDirectory || new LostLog(selected.config()).wasSeparate()) {
             return false;
         }
         // After a repair or a salvage, a standard storage has values, but no log files yet.
         return !isStandard || inventory.foldersOf(storage).stream().anyMatch(FolderContent::hasValues);
+    }
+
+    /** The scripts lack the server's settings, so this also selects a recorded owner that needs {@code plugin.storage}. */
+    private DataDirectory withAnyOwner() {
+        return directory
+                .pluginOwner()
+                .map(owner -> directory.with(config.withDefaultPlugin(PluginKind.STORAGE.word(), owner)))
+                .orElseGet(directory::resolved);
     }
 }

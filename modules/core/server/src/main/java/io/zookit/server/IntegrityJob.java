@@ -7,7 +7,7 @@ import io.zookit.integrity.DataState;
 import io.zookit.integrity.Scrubber;
 import io.zookit.jobs.JobRunner;
 import io.zookit.node.Node;
-import io.zookit.server.repair.DirectoryStorageLocation;
+import io.zookit.server.repair.StorageFolders;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.StorageException;
@@ -50,7 +50,7 @@ final class IntegrityJob implements JobRunner.Job {
     private final ServerClock clock;
     private final Scrubber scrubber;
     private final NeededFiles neededFiles;
-    private final DirectoryStorageLocation location;
+    private final StorageFolders folders;
     private final Consumer<StorageException> onDirectoryReplaced;
     private final Runnable onDamageGone;
     private final long intervalMillis;
@@ -68,7 +68,7 @@ final class IntegrityJob implements JobRunner.Job {
     IntegrityJob(
             Config config,
             DataRepair repair,
-            DirectoryStorageLocation location,
+            StorageFolders folders,
             Node node,
             ServerClock clock,
             Consumer<StorageException> onDirectoryReplaced,
@@ -78,7 +78,7 @@ final class IntegrityJob implements JobRunner.Job {
         this.repair = repair;
         this.node = node;
         this.clock = clock;
-        this.location = location;
+        this.folders = folders;
         if (node.isStandalone()) {
             repair.runsStandalone();
         }
@@ -151,7 +151,7 @@ final class IntegrityJob implements JobRunner.Job {
     /** Returns whether the data directories are still those that were opened. If not, stops the job and reports the replacement. */
     private boolean hasSameDirectories() {
         try {
-            location.requireSameDirectories(repair.state().awaitsRepair());
+            folders.requireSame(repair.state().awaitsRepair());
             return true;
         } catch (StorageException replaced) {
             if (!stopped) {
@@ -167,10 +167,7 @@ final class IntegrityJob implements JobRunner.Job {
         long beganMillis = clock.monotonicMillis();
         try {
             // Ignoring the first result paces the restarts if only the startup finds the damage.
-            if (hasSameDirectories()
-                    && location.hasAllDirectories()
-                    && repair.recheck(this::checkStopped)
-                    && !isFirst) {
+            if (hasSameDirectories() && folders.areComplete() && repair.recheck(this::checkStopped) && !isFirst) {
                 stopped = true;
                 onDamageGone.run();
             }
@@ -192,7 +189,7 @@ final class IntegrityJob implements JobRunner.Job {
             if (!hasSameDirectories()) {
                 return;
             }
-            location.restoreDirectories();
+            folders.restore();
             consecutiveFailures = scrubber.run(this::throttle) ? 0 : Math.min(consecutiveFailures + 1, DOUBLINGS_MAX);
             delayMillis <<= consecutiveFailures;
             if (isIntervalAdaptive && repair.state() == DataState.OK) {

@@ -7,7 +7,7 @@ import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.kernel.ClosingStack;
 import io.zookit.kernel.Plugins;
-import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.server.repair.DirectoryState;
 import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
@@ -22,13 +22,14 @@ import io.zookit.storage.StoredData;
 import io.zookit.storage.guard.GuardedStorage;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The result of the second phase of the startup: the storage, which is locked and inspected, but not changed yet. */
-record LockedData(DirectoryStorageLocation location, DataRepair repair) {
+record LockedData(DataDirectory directory, DirectoryStorageLocation location, DataRepair repair) {
     private static final Logger LOG = LoggerFactory.getLogger(ZookitServer.class);
 
     /** Opens the storage. If the data of an ensemble member is damaged, an empty storage takes its place. */
@@ -37,8 +38,9 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
         Plugins plugins = server.plugins();
         IntegrityOptions options = IntegritySettings.of(
                 config, plugins.consensus() instanceof EnsembleConsensus ensemble && ensemble.supportsRepair());
+        DataDirectory directory = new DataDirectory(config, plugins.loaded());
         DirectoryStorageLocation location = new DirectoryStorageLocation(
-                config,
+                directory,
                 server.surroundings().clock(),
                 () -> toInspect(server, options, plugins.newStorage(config, server.surroundings())));
         // If there is a lock file, another Zookit server is reported as such first.
@@ -49,10 +51,10 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
         running.push(repair::close);
         repair.open();
         // A tool may have held the lock until now.
-        DataSwap.requireNonePending(config);
+        directory.requireNoPendingCommand();
         requireNoZooKeeper(server);
         LOG.info("Using the data in {}", repair.storage().location());
-        return new LockedData(location, repair);
+        return new LockedData(directory, location, repair);
     }
 
     /**
@@ -80,7 +82,8 @@ record LockedData(DirectoryStorageLocation location, DataRepair repair) {
     private static Storage toInspect(ValidatedServer server, IntegrityOptions options, Storage configured) {
         Config config = server.config();
         if (BasicKey.PLUGIN_STORAGE_WRAPPERS.text(config).isEmpty()
-                || !DirectoryState.read(config).hasData()) {
+                || !List.of(DirectoryState.LIVE, DirectoryState.LOG_LOST)
+                        .contains(new DataDirectory(config, server.plugins().loaded()).state())) {
             return GuardedStorage.of(configured);
         }
         Supplier<Storage> unwrapped = () -> Plugins.loadStorage(

@@ -153,8 +153,8 @@ final class NeededFiles {
         List<Path> entries = new ArrayList<>();
         folders.clear();
         for (Path root : Directories.of(config)) {
-            Path parent = new StorageStack(config).directory(format, root);
-            Path folder = StoredData.folder(parent, format);
+            Path folder = new StorageStack(config).folder(root);
+            Path parent = folder.resolveSibling("");
             Path guard = root.resolve(StoredData.APACHE_FOLDER).resolve(RollbackMarker.GUARD);
             needed.addAll(Directories.list(guard));
             needed.addAll(List.of(guard, folder, parent.equals(root) ? folder : parent));

@@ -8,14 +8,11 @@ import io.zookit.kernel.Plugins;
 import io.zookit.kernel.StartException;
 import io.zookit.kernel.Surroundings;
 import io.zookit.node.Additions;
-import io.zookit.server.repair.InstalledStorages;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.spi.transport.TransportException;
-import io.zookit.storage.StorageResolver;
-import io.zookit.storage.StorageResolver.Resolved;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,21 +26,20 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
 
     /** Validates the configuration and the plugins that it chooses. */
     public static StartupCheck ofConfiguration(Config config, PluginSource source) {
-        return run(new Resolved(config.withServerId(), Optional.empty()), source, false);
+        return run(new DataDirectory(config.withServerId(), source), source, false);
     }
 
     /** Also validates what depends on this machine: data directories, listen addresses, the session secret and JAAS logins. */
     public static StartupCheck onThisMachine(Config config, PluginSource source) {
         try {
-            return run(
-                    StorageResolver.resolve(config.withServerId(), InstalledStorages.of(config, source)), source, true);
+            return run(new DataDirectory(config.withServerId(), source).resolved(), source, true);
         } catch (StorageException unreadable) {
             return new StartupCheck(List.of(Problem.error(String.valueOf(unreadable.getMessage()))), List.of());
         }
     }
 
-    private static StartupCheck run(Resolved storage, PluginSource source, boolean onThisMachine) {
-        Config config = storage.config();
+    private static StartupCheck run(DataDirectory directory, PluginSource source, boolean onThisMachine) {
+        Config config = directory.config();
         List<String> joinProblems = new ArrayList<>();
         List<Problem> problems = Plugins.check(config, source, Surroundings.ofMachine("check"), plugins -> {
             List<Problem> errors = new ArrayList<>();
@@ -55,7 +51,7 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
                     .forEach(check -> attempt(errors, check));
             if (onThisMachine) {
                 attempt(errors, () -> startAndCloseAuthentication(plugins));
-                attempt(errors, () -> inspect(storage, plugins, errors));
+                attempt(errors, () -> inspect(directory, plugins, errors));
                 ValidatedServer.machineChecks(config).forEach(check -> attempt(errors, check));
             }
             return errors;
@@ -79,13 +75,13 @@ public record StartupCheck(List<Problem> problems, List<String> joinProblems) {
         }
     }
 
-    private static void inspect(Resolved storage, Plugins plugins, List<Problem> problems) {
-        List<String> warnings = DirectoryInspection.run(storage, plugins.loaded(), true);
+    private static void inspect(DataDirectory directory, Plugins plugins, List<Problem> problems) {
+        List<String> warnings = directory.check(plugins.loaded(), true, DataDirectoryException::new);
         // The archive needs no lock, but needs the keys of the codecs.
         var unused = plugins.storage().archive();
-        Stream.concat(warnings.stream(), DataDirectories.purgeWarning(storage.config()).stream())
+        Stream.concat(warnings.stream(), directory.purgeWarning().stream())
                 .forEach(text -> problems.add(Problem.warning(text + ".")));
-        SessionSecret.rollbackNote(storage.config(), plugins.storage())
+        SessionSecret.rollbackNote(directory.config(), plugins.storage())
                 .ifPresent(text -> problems.add(new Problem(Problem.Severity.NOTE, text)));
     }
 }

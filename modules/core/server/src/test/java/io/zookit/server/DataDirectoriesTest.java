@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
-import io.zookit.storage.DirectoryInventory;
+import io.zookit.server.repair.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,8 @@ class DataDirectoriesTest {
     }
 
     private static void validate(Config config) throws IOException {
-        DataDirectories.validate(config, DirectoryInventory.scan(config));
+        PluginSource plugins = PluginSource.instances();
+        new DataDirectory(config, plugins).check(plugins, true, DataDirectoryException::new);
     }
 
     private void assertRefused(Config config) {

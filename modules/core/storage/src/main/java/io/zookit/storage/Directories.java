@@ -21,9 +21,6 @@ public final class Directories {
     /** The subdirectory of each data directory in which a tool prepares new data. */
     public static final String STAGING = "unfinished.rebuild";
 
-    /** The file in {@code dataDir} that exists while a repair sets the data aside. */
-    public static final String REPAIR_JOURNAL = "repair-journal";
-
     private Directories() {}
 
     /** Creates a directory unless it exists. */

@@ -123,24 +123,18 @@ public record DirectoryInventory(
     }
 
     /** Returns the other storages that may have data, including unrecorded and remote ones, each with its known directories. */
-    public Map<String, List<StoredData>> others(String storage) {
-        Map<String, List<StoredData>> others = new TreeMap<>();
+    public Map<String, List<Path>> others(String storage) {
+        Map<String, List<Path>> others = new TreeMap<>();
         for (FolderContent folder : folders) {
             if (folder.hasData()
                     && !isSameData(storage, folder.storage(), List.of(MapdbLayout.entryOf(folder.path())))) {
                 others.computeIfAbsent(folder.storage(), id -> new ArrayList<>())
-                        .add(folder.data());
+                        .add(folder.path());
             }
         }
-        for (String other : recorded) {
-            if (!pathsOf(other).isEmpty()) {
-                others.putIfAbsent(
-                        other,
-                        pathsOf(other).stream()
-                                .map(path -> new StoredData(path, 0))
-                                .toList());
-            }
-        }
+        recorded.stream()
+                .filter(other -> !pathsOf(other).isEmpty())
+                .forEach(other -> others.putIfAbsent(other, pathsOf(other)));
         pluginOwner.ifPresent(owner -> others.putIfAbsent(owner, List.of()));
         others.remove(storage);
         return others;

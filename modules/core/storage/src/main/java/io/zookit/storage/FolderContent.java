@@ -63,7 +63,7 @@ public record FolderContent(
         folders.add(MapdbLayout.inside(root));
         List<FolderContent> found = new ArrayList<>();
         for (Path folder : folders) {
-            String id = new StoredData(folder, -1).storage();
+            String id = StoredData.storageOf(folder);
             if (!id.isEmpty() && !skipped.contains(id) && Files.isDirectory(folder)) {
                 FolderContent content = of(root, folder);
                 if (StoredData.isStandardFolder(folder) || (content.hasData() && plugins.test(id))) {
@@ -86,15 +86,11 @@ public record FolderContent(
 
     /** Returns the id of the storage that the directory is named after. */
     String storage() {
-        return data().storage();
+        return StoredData.storageOf(path);
     }
 
-    StoredData data() {
-        return new StoredData(path, newestName);
-    }
-
-    /** Returns whether this folder is inside the {@code version-2} of its data directory. */
-    public boolean isInner() {
-        return path.equals(MapdbLayout.inside(root));
+    /** Returns whether there is data in the {@code version-2} of the data directory. */
+    public boolean hasDataInApacheFolder() {
+        return hasData() && MapdbLayout.entryOf(path).endsWith(StoredData.APACHE_FOLDER);
     }
 }

@@ -25,37 +25,22 @@ public final class LostLog {
     public static final String MARKER = "dataLogDir";
 
     private final Config config;
-    private final StorageStack stack;
+    private final Path dataFolder;
+    private final Path logFolder;
 
     /** @param config selects the storage */
     public LostLog(Config config) {
         this.config = config;
-        this.stack = new StorageStack(config);
-    }
-
-    /** Returns the storage's directory in the data directory, or in the subdirectory of its codecs. */
-    private Path dataFolder() throws IOException {
-        Path parent = storageParent(config.dataDir());
-        return StorageOwnership.isStandard(format()) && Files.isDirectory(parent)
-                ? StoredData.folder(parent, format())
-                : parent.resolve(format());
-    }
-
-    private Path logFolder() throws IOException {
-        return storageParent(config.dataLogDir())
-                .resolve(dataFolder().getFileName() + (StorageOwnership.isStandard(format()) ? "" : "-log"));
-    }
-
-    private String format() {
-        return StorageSelection.format(config).get(0);
-    }
-
-    private Path storageParent(Path directory) {
-        return stack.directory(format(), directory);
+        StorageStack stack = new StorageStack(config);
+        dataFolder = stack.folder(config.dataDir());
+        boolean isStandard =
+                StorageOwnership.isStandard(StorageSelection.format(config).get(0));
+        logFolder =
+                stack.folder(config.dataLogDir()).resolveSibling(dataFolder.getFileName() + (isStandard ? "" : "-log"));
     }
 
     private Optional<String> recordedDirectory() throws IOException {
-        Path marker = dataFolder().resolve(MARKER);
+        Path marker = dataFolder.resolve(MARKER);
         return Files.isRegularFile(marker)
                 ? Optional.of(new String(Files.readAllBytes(marker), StandardCharsets.UTF_8).strip())
                 : Optional.empty();
@@ -67,9 +52,8 @@ public final class LostLog {
      */
     public boolean wasSeparate() throws IOException {
         return recordedDirectory().isPresent()
-                || (Files.exists(dataFolder().resolve(StorageAdapters.LOCK_FILE))
-                        && Files.notExists(
-                                dataFolder().resolveSibling(logFolder().getFileName())));
+                || (Files.exists(dataFolder.resolve(StorageAdapters.LOCK_FILE))
+                        && Files.notExists(dataFolder.resolveSibling(logFolder.getFileName())));
     }
 
     /** Returns whether the log is lost. One in the recorded directory or beside the snapshots shows that only the setting is wrong. */
@@ -77,20 +61,19 @@ public final class LostLog {
         Optional<String> recorded = recordedDirectory();
         if (recorded.isEmpty()) {
             return wasSeparate()
-                    && Files.notExists(logFolder())
+                    && Files.notExists(logFolder)
                     && Directories.of(config).size() > 1;
         }
-        FolderContent log = FolderContent.of(logFolder());
+        FolderContent log = FolderContent.of(logFolder);
         return log.isReadable()
                 && !log.hasLog()
-                && !FolderContent.of(dataFolder()).hasLog()
+                && !FolderContent.of(dataFolder).hasLog()
                 && !mayHaveLogIn(recorded.get());
     }
 
     private boolean mayHaveLogIn(String directory) throws IOException {
         try {
-            FolderContent recorded =
-                    FolderContent.of(Path.of(directory).resolve(dataFolder().getFileName()));
+            FolderContent recorded = FolderContent.of(Path.of(directory).resolve(dataFolder.getFileName()));
             return recorded.hasLog() || !recorded.isReadable();
         } catch (InvalidPathException damaged) {
             return false;
@@ -105,14 +88,14 @@ public final class LostLog {
         if (!StorageSelection.name(config).equals(StoredData.FILES)) {
             return Optional.empty();
         }
-        FolderContent data = FolderContent.of(config.dataDir().resolve(StoredData.APACHE_FOLDER));
+        FolderContent data = FolderContent.of(dataFolder);
         if (!data.hasData()
                 || data.hasLog()
                 || data.hasValues()
                 || recordedDirectory().isPresent()) {
             return Optional.empty();
         }
-        FolderContent log = FolderContent.of(config.dataLogDir().resolve(StoredData.APACHE_FOLDER));
+        FolderContent log = FolderContent.of(logFolder);
         if (log.hasLog()
                 || !log.isReadable()
                 || StorageOwnership.read(config).recordedOwner().isPresent()) {
@@ -123,7 +106,7 @@ public final class LostLog {
                 || (Files.isDirectory(log.path()) && Files.notExists(log.path().resolve("lock")));
         // A member takes snapshots at elections, also if it has never logged a transaction.
         boolean mayBeIdleMember = isZooKeepersFolder && data.hasEpoch();
-        long snapshots = data.data().files().stream()
+        long snapshots = StoredData.files(dataFolder).stream()
                 .mapToLong(StoredData::zxidOf)
                 .filter(zxid -> !mayBeIdleMember || Zxid.counter(zxid) != 0)
                 .distinct()
@@ -141,7 +124,7 @@ public final class LostLog {
         if (ofApache().isPresent()) {
             Directories.create(config.dataLogDir());
             Directories.replaceFile(
-                    dataFolder(), MARKER, config.dataLogDir().toRealPath().toString());
+                    dataFolder, MARKER, config.dataLogDir().toRealPath().toString());
         }
     }
 
@@ -153,10 +136,10 @@ public final class LostLog {
     public List<Path> createDirectory() throws IOException {
         List<Path> created = new ArrayList<>();
         if (isLost()) {
-            Stream.of(logFolder(), storageParent(config.dataLogDir()))
+            Stream.of(logFolder, logFolder.resolveSibling(""))
                     .filter(Files::notExists)
                     .forEach(created::add);
-            Directories.create(logFolder());
+            Directories.create(logFolder);
         }
         return created;
     }

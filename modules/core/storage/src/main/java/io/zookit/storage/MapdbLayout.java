@@ -37,7 +37,7 @@ public final class MapdbLayout {
     private static boolean staysBeside(Path root) {
         Path apache = root.resolve(StoredData.APACHE_FOLDER);
         // While a repair has set the folder aside, only the guard shows where it was.
-        boolean wasBeside = Files.exists(root.resolve(Directories.REPAIR_JOURNAL))
+        boolean wasBeside = Files.exists(root.resolve(ReplacementJournal.REPAIR_FILE))
                 && !Files.exists(apache.resolve(RollbackMarker.GUARD));
         boolean isBlocked = Files.exists(apache) && !(Files.isDirectory(apache) && Files.isWritable(apache));
         return Files.exists(root.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS) || wasBeside || isBlocked;

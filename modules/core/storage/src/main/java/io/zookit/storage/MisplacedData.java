@@ -21,8 +21,32 @@ public record MisplacedData(String storage, boolean isEncoded) {
     /** Only {@code mapdb} writes all 16 digits of a zxid in the name of a log or snapshot. */
     private static final Predicate<String> MAPDB_NAME = name -> name.length() - name.lastIndexOf('.') == 17;
 
-    /** Returns the cause and the remedy if the directories have such files, and no other data. */
+    /** Returns the cause and the remedy if the directories have such files and no other data, or files of {@code mapdb} in two layouts. */
     public static Optional<String> find(Config config) throws IOException {
+        Optional<String> misplaced = wrongDirectory(config);
+        return misplaced.isPresent() ? misplaced : twoLayouts(Directories.of(config));
+    }
+
+    /** A refused startup of an earlier release or of a delegating plugin can leave values beside an inner folder. Those do not count. */
+    private static Optional<String> twoLayouts(List<Path> roots) throws IOException {
+        List<Path> inner = roots.stream()
+                .map(MapdbLayout::inside)
+                .filter(Files::isDirectory)
+                .toList();
+        for (Path root : inner.isEmpty() ? List.<Path>of() : roots) {
+            FolderContent beside = FolderContent.of(root.resolve(MapdbLayout.FOLDER));
+            if (beside.hasData() || (beside.hasValues() && !inner.contains(MapdbLayout.inside(root)))) {
+                return Optional.of(
+                        "mapdb has files both inside and beside version-2: "
+                                + inner.get(0).toAbsolutePath() + " and "
+                                + beside.path().toAbsolutePath()
+                                + ". If you were moving these directories, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> wrongDirectory(Config config) throws IOException {
         List<String> format = StorageSelection.format(config);
         MisplacedData search = new MisplacedData(StorageSelection.name(config), format.size() > 1);
         boolean hasKnownNames = List.of(StoredData.MAPDB, StoredData.FILES).contains(format.get(0));

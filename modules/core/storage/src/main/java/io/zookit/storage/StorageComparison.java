@@ -6,6 +6,7 @@ import io.zookit.spi.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,24 +44,11 @@ public final class StorageComparison {
     }
 
     /**
-     * Returns the other storages that may have data, by name, each with its known directories.
-     *
-     * @throws IOException if a data directory cannot be read
-     */
-    public Map<String, List<StoredData>> others() throws IOException {
-        return DirectoryInventory.scan(config, isPlugin).others(StorageSelection.name(config));
-    }
-
-    private StorageOwnership ownership() throws IOException {
-        return StorageOwnership.read(config.dataDir(), config.dataLogDir());
-    }
-
-    /**
      * Returns the recorded owner of the directories, unless it is the selected storage or a standard one. Without an ownership file, uses the mark that
      * a conversion by an earlier release has left in its source.
      */
     private Optional<String> otherOwner(Storage chosen) throws IOException {
-        StorageOwnership ownership = ownership();
+        StorageOwnership ownership = StorageOwnership.read(config);
         Optional<String> owner = ownership.exists()
                 ? ownership.owner()
                 : Optional.ofNullable(chosen.values().get(StoredExtent.GIVEN_TO))
@@ -80,11 +68,15 @@ public final class StorageComparison {
 
     /** Like {@link #newerThan(Storage)}, for a storage that has no files yet. */
     public List<String> newerThanEmpty(String location) throws IOException {
-        return newerThan(new StoredExtent(0, 0, 0, false), location, ownership().owner());
+        return newerThan(
+                new StoredExtent(0, 0, 0, false),
+                location,
+                StorageOwnership.read(config).owner());
     }
 
     private List<String> newerThan(StoredExtent own, String location, Optional<String> owner) throws IOException {
-        Map<String, List<StoredData>> others = others();
+        DirectoryInventory inventory = DirectoryInventory.scan(config, isPlugin);
+        Map<String, List<Path>> others = inventory.others(StorageSelection.name(config));
         owner.ifPresent(name -> others.putIfAbsent(name, List.of()));
         List<String> findings = new ArrayList<>();
         others.forEach((storage, folders) -> {
@@ -97,7 +89,14 @@ public final class StorageComparison {
                     findings.add(unreadableOwnerMessage(storage, unreadable));
                     return;
                 }
-                other = extentByFileNames(folders, unreadable);
+                LOG.warn(
+                        "Cannot open the data in {} to check whether it is newer than that of the configured storage engine; comparing by file names instead: {}",
+                        folders,
+                        unreadable.getMessage());
+                long newestName = inventory.foldersOf(storage).stream()
+                        .mapToLong(FolderContent::newestName)
+                        .reduce(0, Math::max);
+                other = new StoredExtent(newestName, 0, 0, false);
                 isConvertible = false;
             }
             if (own.isOlderThan(other)) {
@@ -107,26 +106,16 @@ public final class StorageComparison {
         return findings;
     }
 
-    /** Estimates the extent of a storage that cannot be opened, and logs a warning. */
-    private static StoredExtent extentByFileNames(List<StoredData> folders, RuntimeException failure) {
-        LOG.warn(
-                "Cannot open the data in {} to check whether it is newer than that of the configured storage engine; comparing by file names instead: {}",
-                folders.get(0).folder(),
-                failure.getMessage());
-        long zxid = folders.stream().mapToLong(StoredData::newestName).max().orElse(0);
-        return new StoredExtent(zxid, 0, 0, false);
-    }
-
     private String newerDataMessage(
             String location,
             StoredExtent own,
             String storage,
-            List<StoredData> folders,
+            List<Path> folders,
             StoredExtent other,
             boolean isConvertible) {
         String paths = folders.isEmpty()
                 ? "the data of the storage engine " + storage
-                : folders.stream().map(each -> each.folder().toString()).collect(Collectors.joining(" and "));
+                : folders.stream().map(Path::toString).collect(Collectors.joining(" and "));
         return paths + " (" + other + ") contains a newer version of the data in "
                 + location + " (" + own
                 + "). To use the newer data: plugin.storage=" + storage

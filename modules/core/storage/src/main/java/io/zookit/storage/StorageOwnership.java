@@ -247,7 +247,7 @@ public final class StorageOwnership {
                             && (recordedOwner().equals(Optional.of(storage))
                                     || FolderContent.of(path).isUsed()));
         }
-        String storageOfFolder = new StoredData(path, 0).storage();
+        String storageOfFolder = StoredData.storageOf(path);
         if (isStandard(storage) || isStandard(storageOfFolder)) {
             return storageOfFolder.equals(storage) && StoredData.isStandardFolder(path) && Files.isDirectory(path);
         }

@@ -1,16 +1,13 @@
 package io.zookit.storage;
 
 import io.zookit.config.Config;
-import io.zookit.config.keys.BasicKey;
 import io.zookit.spi.PluginKind;
-import io.zookit.spi.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Decides which storage a server's directories have if {@code plugin.storage} is not set. It opens and creates nothing. */
 public final class StorageResolver {
@@ -19,45 +16,14 @@ public final class StorageResolver {
     private StorageResolver() {}
 
     /**
-     * A configuration that selects a storage.
-     *
-     * @param inventory the scan that the selection has needed, if any
+     * Returns a configuration that selects the storage of the existing data. Storages other than {@code mapdb} and {@code files} need the key,
+     * because they have settings.
      */
-    public record Resolved(Config config, Optional<DirectoryInventory> inventory) {}
-
-    /**
-     * Returns a configuration that selects the storage of the existing data. Storages other than {@code mapdb} and
-     * {@code files} need the key, because they have settings. The result may conflict with other data, which the startup checks.
-     *
-     * @throws StorageException if the directories or their record cannot be read
-     */
-    public static Config resolve(Config config) {
-        return resolve(config, id -> false).config();
-    }
-
-    /** Like {@link #resolve(Config)}, and keeps the scan. See {@link DirectoryInventory#scan(Config, Predicate)} for the plugins. */
-    public static Resolved resolve(Config config, Predicate<String> plugins) {
-        if (BasicKey.PLUGIN_STORAGE.isSet(config)) {
-            return new Resolved(config, Optional.empty());
-        }
-        try {
-            DirectoryInventory inventory = DirectoryInventory.scan(config, plugins);
-            String storage = standardStorage(config, inventory);
-            return new Resolved(
-                    storage.equals(StorageSelection.name(config))
-                            ? config
-                            : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage),
-                    Optional.of(inventory));
-        } catch (IOException unreadable) {
-            throw new StorageException(
-                    config.dataDir().toAbsolutePath() + " cannot be searched for data: " + unreadable, unreadable);
-        }
-    }
-
-    /** Like {@link #resolve}, for a caller without the server's settings. It also selects any other recorded owner. */
-    public static Config resolveAnyOwner(Config config) throws IOException {
-        Optional<String> owner = StorageOwnership.read(config).owner();
-        return owner.isPresent() ? config.withDefaultPlugin(PluginKind.STORAGE.word(), owner.get()) : resolve(config);
+    public static Config select(Config config, DirectoryInventory inventory) throws IOException {
+        String storage = standardStorage(config, inventory);
+        return storage.equals(StorageSelection.name(config))
+                ? config
+                : config.withDefaultPlugin(PluginKind.STORAGE.word(), storage);
     }
 
     /** Returns the storages whose data a tool could mean, if it is given only the directories. */

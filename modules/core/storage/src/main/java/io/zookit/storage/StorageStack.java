@@ -45,6 +45,16 @@ public final class StorageStack {
                 : configured;
     }
 
+    /** Returns the folder of the innermost storage in a data directory, if that is a standard storage or a byte storage. */
+    public Path folder(Path root) {
+        String id = layers.get(0);
+        return directory(id, root)
+                .resolve(
+                        id.equals(StoredData.MAPDB)
+                                ? MapdbLayout.FOLDER
+                                : id.equals(StoredData.FILES) ? StoredData.APACHE_FOLDER : id);
+    }
+
     /** Returns whether all layers inside a plugin exist. If not, their failure has been reported. */
     public boolean isReadyFor(String id) {
         return top != null || layers.indexOf(id) == 0;

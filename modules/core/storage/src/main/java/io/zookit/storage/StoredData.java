@@ -7,21 +7,15 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
- * The directory of one storage within a server's data directory. Each standard storage has its own directory, named
- * after the storage's id and format version, such as {@code mapdb-1}. The files in that directory are named
- * {@code log.} or {@code snapshot.} followed by a zxid.
- * {@link StorageOwnership} covers storages with any other layout.
- *
- * @param folder the directory
- * @param newestName the highest zxid in a file name; the data extends at least to this transaction
+ * The names of the standard storages' folders and files. A folder is named after its storage's id and format version, such as
+ * {@code mapdb-1}. The files in it are named {@code log.} or {@code snapshot.} followed by a zxid. {@link StorageOwnership} covers storages
+ * with any other layout.
  */
-public record StoredData(Path folder, long newestName) {
+public final class StoredData {
     /** The directory of Apache ZooKeeper, and of the storage {@link #FILES}. */
     public static final String APACHE_FOLDER = "version-2";
 
@@ -31,31 +25,16 @@ public record StoredData(Path folder, long newestName) {
     /** The storage of a new directory. */
     public static final String MAPDB = "mapdb";
 
+    /** The only storage that needs no directory. */
+    public static final String MEMORY = "memory";
+
     /** The directories of the standard storages. */
-    public static final Set<String> STANDARD_FOLDERS = Set.of(MapdbLayout.FOLDER, APACHE_FOLDER);
+    private static final Set<String> STANDARD_FOLDERS = Set.of(MapdbLayout.FOLDER, APACHE_FOLDER);
 
     private static final Set<String> COMPRESSIONS = Set.of(".gz", ".snappy");
 
     /** A plugin's id and format version. An operator's {@code backup-1} has that form too, so it proves nothing. */
     private static final Pattern FOLDER = Pattern.compile("([a-z][a-z0-9]*(?:-[a-z][a-z0-9]*)*)-[0-9]{1,3}");
-
-    /**
-     * Returns the directories of the standard storages that contain log or snapshot files, sorted by name.
-     * Unreadable ones are skipped.
-     *
-     * @throws IOException if the directory itself cannot be read
-     */
-    public static List<StoredData> in(Path directory) throws IOException {
-        return in(directory, id -> false);
-    }
-
-    /** Like {@link #in(Path)}, and includes the directories {@code ID-VERSION} of the plugins with certain ids. */
-    public static List<StoredData> in(Path directory, Predicate<String> plugins) throws IOException {
-        return FolderContent.in(directory, Directories.list(directory), plugins, Set.of()).stream()
-                .filter(FolderContent::hasData)
-                .map(FolderContent::data)
-                .toList();
-    }
 
     /**
      * Returns a storage's subdirectory of a data directory, or the data directory itself if there is none. If there are
@@ -69,27 +48,21 @@ public record StoredData(Path folder, long newestName) {
             return MapdbLayout.inside(directory);
         }
         // The list is sorted by name, so a stable sort by length puts the highest version number last.
-        return list(directory).stream()
-                .filter(folder -> new StoredData(folder, -1).storage().equals(storage) && Files.isDirectory(folder))
+        return Directories.list(directory).stream()
+                .filter(folder -> StoredData.storageOf(folder).equals(storage) && Files.isDirectory(folder))
                 .filter(folder -> isStandardFolder(folder) || !StorageOwnership.isStandard(storage))
                 .sorted(Comparator.comparing(folder -> folder.toString().length()))
                 .reduce((earlier, later) -> later)
                 .orElse(directory);
     }
 
-    private static List<Path> list(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
-    }
+    private StoredData() {}
 
-    /**
-     * Returns the log and snapshot files, sorted by name.
-     *
-     * @throws IOException if the directory cannot be read
-     */
-    public List<Path> files() throws IOException {
-        return list(folder).stream().filter(file -> zxidOf(file) >= 0).toList();
+    /** Returns the log and snapshot files in a folder, sorted by name, or none if the path is not a directory. */
+    public static List<Path> files(Path folder) throws IOException {
+        return Directories.list(folder).stream()
+                .filter(file -> zxidOf(file) >= 0)
+                .toList();
     }
 
     /** Returns the zxid in the name of a log or snapshot file, or -1 for any other file. */
@@ -114,8 +87,8 @@ public record StoredData(Path folder, long newestName) {
         return hasKnownEnd && start < end && end - start <= 2 * Long.BYTES ? zxid : -1;
     }
 
-    /** Returns the id of the storage that owns this directory, or an empty string if the name does not identify one. */
-    public String storage() {
+    /** Returns the id of the storage that a folder is named after, or an empty string if the name does not identify one. */
+    public static String storageOf(Path folder) {
         String name = String.valueOf(folder.getFileName());
         Matcher form = FOLDER.matcher(name);
         return name.equals(APACHE_FOLDER) ? FILES : form.matches() ? form.group(1) : "";

@@ -142,7 +142,7 @@ class DirectoriesTest {
             server.tool("salvage", "--yes").expect(3, "is in use");
             server.tool("resync").expect(3, "is in use");
             assertTrue(server.tool("salvage", "--dry-run").output().contains("The data is complete"));
-            assertThrows(StorageException.class, () -> DataReset.run(server.config(), true, id -> false));
+            assertThrows(StorageException.class, () -> DataReset.run(server.directory(), true));
         }
         before.assertUnchanged(server.dataDir);
     }
@@ -505,7 +505,7 @@ class DirectoriesTest {
     void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
         Server server = serverWithData(layout);
         Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
-        new DirectoryStorageLocation(server.config(), ServerClock.system(), server::storage)
+        new DirectoryStorageLocation(server.directory(), ServerClock.system(), server::storage)
                 .setAside(Map.of("unsynced", new byte[1]));
         assertTrue(Files.notExists(server.dataDir.resolve(folder)));
         assertApacheRefusesTheData(server);
@@ -606,8 +606,8 @@ class DirectoriesTest {
     void resettingAServerWithoutWritesNeedsForce() throws IOException {
         Server server = new Server(directory, Layout.MAPDB_SPLIT);
         server.start().stop();
-        assertThrows(StorageException.class, () -> DataReset.run(server.config(), false, id -> false));
-        DataReset.run(server.config(), true, id -> false);
+        assertThrows(StorageException.class, () -> DataReset.run(server.directory(), false));
+        DataReset.run(server.directory(), true);
         assertTrue(Files.notExists(server.dataDir.resolve("version-2")));
     }
 }

@@ -245,7 +245,7 @@ class RepairTest {
             long epoch = StoredValues.read(StoredValues.withoutOpening(member.storage()), "")
                     .highestEpoch();
             DirectoryStorageLocation crashing =
-                    new DirectoryStorageLocation(member.config(), ServerClock.system(), () -> {
+                    new DirectoryStorageLocation(member.directory(), ServerClock.system(), () -> {
                         throw new CancellationException();
                     });
             try (DataRepair repair =
@@ -276,7 +276,7 @@ class RepairTest {
     void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout, String folder) throws IOException {
         try (Ensemble ensemble = filled(layout, 3)) {
             Server member = ensemble.server(1);
-            new DirectoryStorageLocation(member.config(), ServerClock.system(), member::storage)
+            new DirectoryStorageLocation(member.directory(), ServerClock.system(), member::storage)
                     .setAside(Map.of(StoredValue.UNSYNCED.key(), new byte[1]));
             for (Path root : Directories.of(member.config())) {
                 Files.move(root.resolve(member.setAside().get(0).getFileName()).resolve(folder), root.resolve(folder));

@@ -12,6 +12,7 @@ import io.zookit.kernel.Surroundings;
 import io.zookit.localserver.LocalServer;
 import io.zookit.model.Zxid;
 import io.zookit.ports.Ports;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.spi.ServerClock;
 import io.zookit.spi.consensus.Role;
 import io.zookit.spi.storage.CorruptStorageException;
@@ -98,6 +99,10 @@ final class Server extends LocalServer {
         return settings().containsKey("dynamicConfigFile")
                 ? Config.read(List.of(writeSettings(file).toString()), Map.of())
                 : super.startupConfig();
+    }
+
+    DataDirectory directory() {
+        return new DataDirectory(config(), plugins());
     }
 
     /** Returns an unopened storage on this server's files. */

@@ -3,7 +3,10 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.FolderContent;
 import io.zookit.storage.MapdbLayout;
+import io.zookit.storage.ReplacementJournal;
 import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredData;
@@ -16,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /** Empties a server's directories for {@code zkServer-initialize.sh}. It deletes only what is known to belong to a storage. */
 public final class DataReset {
@@ -26,26 +28,25 @@ public final class DataReset {
      * Deletes the data of all storages, their records, and {@code myid}.
      *
      * @param force whether there may be data
-     * @param plugins see {@link InstalledStorages}
      * @throws StorageException if that is refused; nothing is then changed
      */
-    public static void run(Config config, boolean force, Predicate<String> plugins) throws IOException {
-        StorageOwnership ownership = StorageOwnership.read(config);
-        Set<Path> paths = new TreeSet<>(ownership.paths(StoredData.FILES));
-        for (String storage : ownership.storages()) {
-            if (ownership.hasDeclaredPaths(storage)) {
-                paths.addAll(ownership.paths(storage));
-            }
-        }
-        for (Path directory : Directories.of(config)) {
-            if (Files.isDirectory(MapdbLayout.inside(directory))) {
-                paths.add(directory.resolve(StoredData.APACHE_FOLDER));
-            }
-            StoredData.in(directory, id -> ownership.storages().contains(id) || plugins.test(id))
-                    .forEach(data -> paths.add(directory.resolve(
-                            directory.relativize(data.folder()).getName(0))));
-        }
-        if (!force && (!paths.isEmpty() || DataSwap.isPending(config))) {
+    public static void run(DataDirectory data, boolean force) throws IOException {
+        Config config = data.config();
+        StorageOwnership ownership = data.ownership();
+        DirectoryInventory found = DirectoryInventory.scan(
+                config, id -> ownership.storages().contains(id) || data.isThirdPartyStorage(id));
+        Set<Path> paths = new TreeSet<>(found.pathsOf(StoredData.FILES));
+        ownership.storages().stream()
+                .filter(ownership::hasDeclaredPaths)
+                .map(found::pathsOf)
+                .forEach(paths::addAll);
+        found.pathsOf(StoredData.MAPDB).stream()
+                .filter(path -> force || path.endsWith(StoredData.APACHE_FOLDER))
+                .forEach(paths::add);
+        found.folders().stream()
+                .filter(FolderContent::hasData)
+                .forEach(folder -> paths.add(MapdbLayout.entryOf(folder.path())));
+        if (!force && (!paths.isEmpty() || ReplacementJournal.isCommandPending(config))) {
             Path directory = paths.stream()
                     .findFirst()
                     .map(path -> path.resolveSibling(""))
@@ -59,17 +60,16 @@ public final class DataReset {
                     + ", whose files are unknown. Delete its data and "
                     + config.dataDir().resolve(StorageOwnership.FILE) + " first");
         }
-        if (force) {
-            paths.addAll(ownership.paths(StoredData.MAPDB));
-        }
-        RunningServerGuard.requireStopped(config, plugins);
+
+        RunningServerGuard.requireStopped(config, found);
         for (Path path : paths) {
             delete(path);
         }
-        for (String name : List.of(StorageOwnership.FILE, RepairJournal.FILE, DataSwap.JOURNAL)) {
+        for (String name :
+                List.of(StorageOwnership.FILE, ReplacementJournal.REPAIR_FILE, ReplacementJournal.COMMAND_FILE)) {
             Files.deleteIfExists(config.dataDir().resolve(name));
         }
-        new DataSwap(config).discard();
+        data.replacement().discardStaging();
         for (Path directory : Directories.of(config)) {
             Files.deleteIfExists(directory.resolve("myid"));
         }

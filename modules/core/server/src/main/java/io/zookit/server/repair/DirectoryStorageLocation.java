@@ -10,7 +10,7 @@ import io.zookit.spi.storage.FreeSpace;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
-import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.ReplacementJournal;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import java.io.IOException;
@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,21 +40,23 @@ public final class DirectoryStorageLocation implements StorageLocation {
     private static final Pattern SNAPSHOT =
             Pattern.compile("snapshot\\.0*[1-9a-f][0-9a-f]*(\\.(gz|snappy|[0-9]+))?", Pattern.CASE_INSENSITIVE);
 
+    private final DataDirectory directory;
     private final Config config;
     private final ServerClock clock;
     private final Supplier<Storage> storageFactory;
     private final SetAsideDirectories aside;
     private final OriginFile origin;
 
-    /** Null before {@link #watchDirectories}. */
-    private @Nullable StorageFolders folders;
+    private final StorageFolders folders;
 
     /** When an attempt to set the data aside may be repeated, unless it has succeeded. */
     private volatile long nextAttemptMillis = Long.MIN_VALUE;
 
     /** @param storageFactory creates an unopened storage for the configuration */
-    public DirectoryStorageLocation(Config config, ServerClock clock, Supplier<Storage> storageFactory) {
-        this.config = config;
+    public DirectoryStorageLocation(DataDirectory directory, ServerClock clock, Supplier<Storage> storageFactory) {
+        this.directory = directory;
+        this.config = directory.config();
+        this.folders = new StorageFolders(directory);
         this.clock = clock;
         this.storageFactory = storageFactory;
         this.aside = new SetAsideDirectories(config);
@@ -65,51 +66,17 @@ public final class DirectoryStorageLocation implements StorageLocation {
     /** Deletes a journal that is void, because an earlier release would complete its repair. Call this while the data is in use. */
     public void deleteJournal() {
         try {
-            RepairJournal.delete(config.dataDir());
+            ReplacementJournal.delete(config, ReplacementJournal.REPAIR_FILE);
         } catch (IOException failure) {
             LOG.warn(
                     "Cannot delete the outdated file {}: {}. Delete it manually",
-                    RepairJournal.FILE,
+                    ReplacementJournal.REPAIR_FILE,
                     failure.toString());
         }
     }
 
-    /** Records which directories the storage has opened. */
-    public synchronized void watchDirectories() {
-        folders = new StorageFolders(config);
-    }
-
-    /**
-     * Throws a {@link StorageException} if a directory was replaced, for example by an unmount.
-     *
-     * @param isWaiting whether the member waits for its repair. An operator may then replace the storage's own directories
-     */
-    public synchronized void requireSameDirectories(boolean isWaiting) {
-        if (folders != null && isWaiting) {
-            folders.requireSameRoots();
-        } else if (folders != null) {
-            folders.requireSame();
-        }
-    }
-
-    /** Returns whether the storage can be opened without creating a directory. */
-    public synchronized boolean hasAllDirectories() {
-        return folders == null || folders.areComplete();
-    }
-
-    /** Like {@link #requireSameDirectories}, and creates deleted ones again. */
-    public synchronized void restoreDirectories() {
-        if (folders != null) {
-            folders.restore();
-            try {
-                RollbackMarker.writeGuards(config);
-            } catch (IOException failure) {
-                LOG.warn(
-                        "Cannot restore version-2/{}: {}. The next stop or startup retries",
-                        RollbackMarker.GUARD,
-                        failure.toString());
-            }
-        }
+    public StorageFolders folders() {
+        return folders;
     }
 
     @Override
@@ -146,17 +113,17 @@ public final class DirectoryStorageLocation implements StorageLocation {
             if (clock.monotonicMillis() < nextAttemptMillis) {
                 return Optional.of("the files cannot be replaced");
             }
-            if (!hasAllDirectories()) {
+            if (!folders.areComplete()) {
                 return Optional.of("a directory of its storage engine has disappeared, which requires a restart");
             }
             if (aside.ownPaths().isEmpty()
                     && !StorageOwnership.isStandard(StorageSelection.name(config))
-                    && aside.journal().isEmpty()) {
+                    && directory.journal().isEmpty()) {
                 return Optional.of("the storage plugin has no files of its own in the data directories");
             }
             Optional<String> immovable = aside.obstacle();
             return immovable.isPresent() ? immovable : lackOfSpace();
-        } catch (IOException | UncheckedIOException failure) {
+        } catch (IOException | UncheckedIOException | StorageException failure) {
             LOG.warn("Cannot examine the data directories: {}", failure.toString());
             return Optional.of("the data directories cannot be read");
         }
@@ -219,20 +186,11 @@ public final class DirectoryStorageLocation implements StorageLocation {
     }
 
     @Override
-    public synchronized List<Path> setAside(Map<String, byte[]> keptValues) {
+    public List<Path> setAside(Map<String, byte[]> keptValues) {
         nextAttemptMillis = clock.monotonicMillis() + RETRY_MILLIS;
-        if (folders != null) {
-            folders.requireSame();
-            folders.forgetFolders();
-        }
+        folders.release();
         try {
-            String name = aside.journal().map(RepairJournal::subdirectory).orElse(aside.newName(clock.wallMillis()));
-            // Without its files, only the record shows which storage the member has.
-            StorageOwnership.claimIfStandard(config);
-            new RepairJournal(name, keptValues).write(config.dataDir());
-            // The file would let the empty member vote.
-            Files.deleteIfExists(config.dataDir().resolve("initialize"));
-            return aside.moveInto(name);
+            return directory.replacement().setAside(keptValues, clock.wallMillis());
         } catch (IOException failure) {
             throw moveFailure(failure);
         }
@@ -244,18 +202,18 @@ public final class DirectoryStorageLocation implements StorageLocation {
             // A killed process may not have synced its last step. A journal that reappeared would lower the
             // accepted epoch.
             Directories.force(config.dataDir());
-            return aside.journal().map(RepairJournal::values);
+            return directory.journal().filter(ReplacementJournal::isRepair).map(ReplacementJournal::keptValues);
         } catch (IOException failure) {
             throw moveFailure(failure);
         }
     }
 
     @Override
-    public synchronized void finishSetAside() {
+    public void finishSetAside() {
         try {
-            RepairJournal.delete(config.dataDir());
+            ReplacementJournal.delete(config, ReplacementJournal.REPAIR_FILE);
             nextAttemptMillis = Long.MIN_VALUE;
-            watchDirectories();
+            folders.watch();
         } catch (IOException failure) {
             throw moveFailure(failure);
         }

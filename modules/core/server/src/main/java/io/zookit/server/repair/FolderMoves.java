@@ -159,7 +159,7 @@ final class FolderMoves {
         Path mapdbFolder = path.resolve(MapdbLayout.FOLDER);
         boolean holdsOnlyMapdb = path.endsWith(StoredData.APACHE_FOLDER)
                 && Files.isDirectory(mapdbFolder)
-                && new StoredData(path, 0).files().isEmpty();
+                && StoredData.files(path).isEmpty();
         if (holdsOnlyMapdb && staysInPlace(mapdbFolder)) {
             return setContentAside(mapdbFolder, name);
         }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,24 +32,21 @@ public final class RunningServerGuard {
      * Throws a {@link StorageException} if a server visibly uses any storage in the directories of a configuration. This process must
      * not have one of them open, because testing a lock would release it.
      */
-    public static void requireStopped(Config config) {
-        requireStopped(config, id -> false);
+    public static void requireStopped(DataDirectory directory) {
+        var unused = directory.read(() -> {
+            requireStopped(directory.config(), DirectoryInventory.scan(directory.config()));
+            return true;
+        });
     }
 
-    /** Also tests the locks of {@link InstalledStorages}. */
-    static void requireStopped(Config config, Predicate<String> plugins) {
-        try {
-            DirectoryInventory inventory = DirectoryInventory.scan(config, plugins);
-            if (StorageLocks.isHeld(
-                    inventory.paths().values().stream().flatMap(List::stream).toList())) {
-                throw refusal(config.dataDir() + " is in use by another server", "Stop that server first");
-            }
-            if (inventory.withData().contains(StoredData.FILES)) {
-                requireClosedLog(config);
-                requireFreePort(config);
-            }
-        } catch (IOException unreadable) {
-            throw new StorageException(config.dataDir() + " cannot be read: " + unreadable, unreadable);
+    static void requireStopped(Config config, DirectoryInventory inventory) throws IOException {
+        if (StorageLocks.isHeld(
+                inventory.paths().values().stream().flatMap(List::stream).toList())) {
+            throw refusal(config.dataDir() + " is in use by another server", "Stop that server first");
+        }
+        if (inventory.withData().contains(StoredData.FILES)) {
+            requireClosedLog(config);
+            requireFreePort(config);
         }
     }
 

@@ -4,7 +4,6 @@ import io.zookit.config.Config;
 import io.zookit.storage.Directories;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.MapdbLayout;
-import io.zookit.storage.RollbackMarker;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,7 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Moves the files of the storages into a subdirectory {@code data.until-TIME} of each data directory. A server ignores them
+ * Names and finds the subdirectories {@code data.until-TIME}, to which a {@link DataReplacement} moves old data. A server ignores the files
  * there, and they stay on their volume, which may be mounted at the data directory.
  */
 public final class SetAsideDirectories {
@@ -34,7 +32,7 @@ public final class SetAsideDirectories {
 
     private final Config config;
 
-    public SetAsideDirectories(Config config) {
+    SetAsideDirectories(Config config) {
         this.config = config;
     }
 
@@ -73,7 +71,7 @@ public final class SetAsideDirectories {
     }
 
     /** Returns the copies of ZooKeeper's files that have been set aside in the data directory, oldest first. */
-    public List<Path> apacheCopies() throws IOException {
+    List<Path> apacheCopies() throws IOException {
         Path folder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
         return namesIn(Set.of(config.dataDir(), folder)).stream()
                 .flatMap(name -> FolderMoves.keptIn(folder, name).stream())
@@ -82,12 +80,12 @@ public final class SetAsideDirectories {
     }
 
     /** Returns whether a time is later than the one in the name of a subdirectory. */
-    public static boolean isAfter(long millis, String name) {
+    static boolean isAfter(long millis, String name) {
         return ("data" + suffix(millis)).compareTo(name) > 0;
     }
 
     /** Returns a name for the subdirectory that is not in use. */
-    public String newName(long nowMillis) throws IOException {
+    String newName(long nowMillis) throws IOException {
         Set<String> used = existingNames();
         String name = "data" + suffix(nowMillis);
         for (int number = 2; used.contains(name); number++) {
@@ -96,7 +94,7 @@ public final class SetAsideDirectories {
         return name;
     }
 
-    public static boolean isName(String name) {
+    static boolean isName(String name) {
         return name.matches(Pattern.quote(PREFIX) + "[0-9-]+");
     }
 
@@ -138,13 +136,8 @@ public final class SetAsideDirectories {
         return paths;
     }
 
-    /** Returns the journal of an interrupted repair. It is void if nothing has been moved, or everything was moved back. */
-    Optional<RepairJournal> journal() throws IOException {
-        Optional<RepairJournal> journal = RepairJournal.read(config.dataDir());
-        return journal.isPresent() && isUsed(journal.get().subdirectory()) ? journal : Optional.empty();
-    }
-
-    private boolean isUsed(String name) throws IOException {
+    /** Returns whether anything has been set aside under a name. */
+    boolean hasContent(String name) throws IOException {
         for (Path parent : parents()) {
             if (FolderMoves.hasMovedContent(parent, name)) {
                 return true;
@@ -162,35 +155,5 @@ public final class SetAsideDirectories {
             }
         }
         return Optional.empty();
-    }
-
-    /** Durably moves the files, and returns their new places. A call with the same name completes an interrupted one. */
-    List<Path> moveInto(String name) throws IOException {
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-            throw new IOException(obstacle.get());
-        }
-        RollbackMarker.writeGuards(config);
-        Set<Path> paths = paths();
-        Directories.of(config).stream()
-                .map(root -> root.resolve(StoredData.APACHE_FOLDER))
-                .filter(folder -> FolderMoves.isUnfinished(folder, name))
-                .forEach(paths::add);
-        List<Path> moved = new ArrayList<>();
-        for (Path path : paths) {
-            Path kept = path.resolveSibling(name).resolve(StoredData.APACHE_FOLDER);
-            if (Files.isDirectory(kept) && Directories.list(kept).isEmpty()) {
-                // An operator has moved mapdb-1 back, but only on this volume.
-                Files.delete(kept);
-            }
-            // After its move, a path belongs to the new storage.
-            if (FolderMoves.keptIn(path, name).isEmpty()) {
-                moved.add(FolderMoves.setAside(path, name));
-            }
-        }
-        for (Path directory : Directories.of(config)) {
-            Directories.force(directory);
-        }
-        return moved;
     }
 }

@@ -3,10 +3,10 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
-import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StorageStack;
 import io.zookit.storage.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The directories that a running server writes to, with their identities. After an unmount, the same path leads to another
- * volume, and files that are written there disappear with the next mount. Not thread-safe.
+ * volume, and files that are written there disappear with the next mount. Thread-safe.
  */
-final class StorageFolders {
+public final class StorageFolders {
     private static final Logger LOG = LoggerFactory.getLogger(StorageFolders.class);
 
     private final Map<Path, Object> roots = new LinkedHashMap<>();
@@ -31,32 +31,37 @@ final class StorageFolders {
     /** Each directory precedes those inside it. */
     private final Map<Path, Object> folders = new LinkedHashMap<>();
 
+    private final DataDirectory directory;
+
     /** Whether deleted directories are created again. Storages other than the standard ones may delete their own. */
     private final boolean restores;
 
-    /** Records the directories as they are now. */
-    StorageFolders(Config config) {
-        String storage = StorageSelection.name(config);
-        String format = storage.substring(storage.lastIndexOf('+') + 1);
-        restores = StorageOwnership.isStandard(format);
+    StorageFolders(DataDirectory directory) {
+        this.directory = directory;
+        restores = StorageOwnership.isStandard(
+                StorageSelection.format(directory.config()).get(0));
+    }
+
+    /** Records the directories as they are now. Until then, every check passes. */
+    public synchronized void watch() {
+        roots.clear();
+        folders.clear();
+        Config config = directory.config();
         try {
-            for (Path root :
-                    storage.endsWith("memory") ? List.<Path>of() : List.of(config.dataDir(), config.dataLogDir())) {
+            for (Path root : directory.storage().endsWith(StoredData.MEMORY)
+                    ? List.<Path>of()
+                    : List.of(config.dataDir(), config.dataLogDir())) {
                 roots.put(root, identity(root));
             }
-            for (Path path :
-                    StorageOwnership.read(config.dataDir(), config.dataLogDir()).paths(storage)) {
+            for (Path path : directory.paths()) {
                 if (restores || Files.exists(path.resolve(StorageAdapters.LOCK_FILE))) {
-                    for (Path folder : List.of(
-                            path,
-                            storage.equals(format)
-                                    ? MapdbLayout.folderOf(storage, path)
-                                    : StoredData.folder(path, format))) {
+                    Path inner = restores ? new StorageStack(config).folder(path.resolveSibling("")) : path;
+                    for (Path folder : List.of(path, inner)) {
                         folders.put(folder, identity(folder));
                     }
                 }
             }
-        } catch (IOException failure) {
+        } catch (IOException | StorageException failure) {
             LOG.warn("Cannot list the storage directories in {}: {}", config.dataDir(), failure.toString());
         }
     }
@@ -67,25 +72,27 @@ final class StorageFolders {
     }
 
     /** Stops watching the storage's own directories, which are about to be moved. */
-    void forgetFolders() {
+    synchronized void release() {
+        requireSame(false);
         folders.clear();
     }
 
     /** Returns whether every directory exists, so that opening the storage creates none. */
-    boolean areComplete() {
+    public synchronized boolean areComplete() {
         return roots.keySet().stream().allMatch(Files::isDirectory)
                 && folders.keySet().stream().allMatch(Files::isDirectory);
     }
 
-    /** Like {@link #requireSame()}, only for the data directories. */
-    void requireSameRoots() {
+    /**
+     * Throws a {@link StorageException} if another directory has taken the place of one, for example after an unmount.
+     *
+     * @param isWaiting whether the member waits for its repair. An operator may then replace the storage's own directories
+     */
+    public synchronized void requireSame(boolean isWaiting) {
         roots.forEach(StorageFolders::requireSame);
-    }
-
-    /** Throws a {@link StorageException} if another directory has taken the place of one. */
-    void requireSame() {
-        requireSameRoots();
-        folders.forEach(StorageFolders::requireSame);
+        if (!isWaiting) {
+            folders.forEach(StorageFolders::requireSame);
+        }
     }
 
     private static void requireSame(Path directory, Object recorded) {
@@ -103,8 +110,8 @@ final class StorageFolders {
     }
 
     /** Creates deleted directories again, so that a new snapshot can be written, but never the data directories themselves. */
-    void restore() {
-        requireSame();
+    public synchronized void restore() {
+        requireSame(false);
         for (Path folder : restores ? List.copyOf(folders.keySet()) : List.<Path>of()) {
             try {
                 if (Files.notExists(folder)) {
@@ -116,6 +123,9 @@ final class StorageFolders {
             } catch (IOException failure) {
                 LOG.error("Cannot create the deleted directory {}: {}", folder, failure.toString());
             }
+        }
+        if (!folders.isEmpty()) {
+            directory.updateRollbackMarker();
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Connects the integrity checks and the repair to a configuration and its directories. Shared with the tools. */
+/** What a server has on disk. {@link io.zookit.server.repair.DataDirectory} is the entry point for the server and the tools. */
 @NullMarked
 package io.zookit.server.repair;
 

@@ -12,6 +12,7 @@ import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
 import io.zookit.spi.storage.StorageInventory;
@@ -155,7 +156,7 @@ public final class PurgeCommand extends ToolCommand {
             purgeMember((id, query) -> running.get().run(query), LOCAL, count);
             return;
         }
-        try (DataLocation.Opened opened = data.open(context())) {
+        try (OpenData opened = data.open()) {
             Console.printRepairs(opened, out());
             purgeOpened(opened.storage());
         }
@@ -191,11 +192,11 @@ public final class PurgeCommand extends ToolCommand {
     /** Purges without opening the storage, which a running server has locked. Returns false if the storage has to be opened. */
     private boolean purgeWithoutOpening(DataLocation data) {
         Map<Path, Long> before = new LinkedHashMap<>();
-        data.files().forEach(file -> before.put(file, file.toFile().lastModified()));
-        if (before.isEmpty() && !data.hasFolder()) {
+        data.directory().files().forEach(file -> before.put(file, file.toFile().lastModified()));
+        if (before.isEmpty() && !data.directory().hasFolder()) {
             return false;
         }
-        try (Storage storage = data.load(context())) {
+        try (Storage storage = data.directory().load()) {
             if (!storage.purgeBeside(retained())) {
                 return false;
             }
@@ -206,7 +207,7 @@ public final class PurgeCommand extends ToolCommand {
                 // The file names of this storage do not show what is left.
                 printKept(archive.get().snapshots().zxids(), logFiles(storage));
             } else {
-                printChanges(before, data.files());
+                printChanges(before, data.directory().files());
             }
             failure.ifPresent(this::reportIncomplete);
             return true;

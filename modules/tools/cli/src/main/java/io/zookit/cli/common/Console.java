@@ -1,6 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.model.Escapes;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class Console {
     }
 
     /** Prints the repairs that opening the storage made or, if it is read-only, the repairs that startup would make. */
-    public static void printRepairs(DataLocation.Opened opened, PrintWriter out) {
+    public static void printRepairs(OpenData opened, PrintWriter out) {
         if (opened.isReadOnly()) {
             printPendingRepairs(opened.storage(), out);
             return;

@@ -5,8 +5,9 @@ import io.zookit.integrity.Damage;
 import io.zookit.integrity.InspectedData;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.IntegrityOptions;
-import io.zookit.server.repair.DirectoryState;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import java.util.ArrayList;
@@ -23,43 +24,36 @@ public final class DataCheck implements AutoCloseable {
 
     private final IntegrityOptions options;
     private final List<Damage> found = new ArrayList<>();
-    private final Runnable closer;
+    private final OpenData opened;
     private final InspectedData data;
 
     /** Opens the storage, and checks the values and the end of the log. */
-    public DataCheck(DataLocation place, ToolContext context) {
-        options = IntegritySettings.of(place.config());
-        Storage files = place.loadForReading(context);
-        closer = files.readOnlyView().isPresent()
-                ? files::close
-                : new DataLocation.Opened(files, CreatedFiles.since(place.directories()))::close;
-        try {
-            data = InspectedData.unlocked(files, options);
-            found.addAll(data.findings());
-        } catch (RuntimeException failure) {
-            closer.run();
-            throw failure;
-        }
+    public DataCheck(DataDirectory directory) {
+        options = IntegritySettings.of(directory.config());
+        opened = directory.open(OpenData.Access.UNLOCKED);
+        data = opened.inspected();
+        found.addAll(data.findings());
     }
 
     /** Returns what a startup would report about the files that it needs. A storage without a read-only view is not checked. */
-    public static List<Problem> run(DataLocation place, ToolContext context) {
-        if (DirectoryState.ifPartlyMoved(place.config()).orElse(null)
-                instanceof DirectoryState.InterruptedRepair repair) {
-            return List.of(Problem.warning(DataLocation.describe(repair)));
+    public static List<Problem> run(DataLocation place) {
+        Optional<String> repair = place.interruptedRepair();
+        if (repair.isPresent()) {
+            return List.of(Problem.warning(repair.get()));
         }
-        if (!place.hasFolder() || place.loadForReading(context).readOnlyView().isEmpty()) {
+        if (!place.directory().hasFolder()
+                || place.directory().withoutWrappers().load().readOnlyView().isEmpty()) {
             return List.of();
         }
-        List<Problem> result = read(place, context);
+        List<Problem> result = read(place);
         for (int read = 1; read < READS && !result.isEmpty(); read++) {
-            result = read(place, context);
+            result = read(place);
         }
         return result;
     }
 
-    private static List<Problem> read(DataLocation place, ToolContext context) {
-        try (DataCheck data = new DataCheck(place, context)) {
+    private static List<Problem> read(DataLocation place) {
+        try (DataCheck data = new DataCheck(place.directory())) {
             data.readState();
             return data.found.stream()
                     .map(damage -> data.stopsStartup(damage)
@@ -117,10 +111,6 @@ public final class DataCheck implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            data.close();
-        } finally {
-            closer.run();
-        }
+        opened.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.zookit.cli.common;
 
 import io.zookit.config.Config;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.UnreadableStorageException;
@@ -33,19 +34,18 @@ public final class StorageCopy {
      *
      * @param mayBeDamaged whether the function can read the archive of a storage that fails to open
      */
-    public static <T> T read(
-            DataLocation place, ToolContext context, boolean mayBeDamaged, Function<Storage, T> reader) {
-        if (!place.hasFolder()) {
-            try (DataLocation.Opened opened = place.read(context)) {
+    public static <T> T read(DataLocation place, boolean mayBeDamaged, Function<Storage, T> reader) {
+        if (!place.directory().hasFolder()) {
+            try (OpenData opened = place.read()) {
                 return reader.apply(opened.storage());
             }
         }
         try {
             StorageCopy copy = new StorageCopy(place, Files.createTempDirectory("zookit-copy"));
             try {
-                return copy.read(context, mayBeDamaged, reader);
+                return copy.read(mayBeDamaged, reader);
             } finally {
-                copy.delete();
+                Directories.delete(copy.directory);
             }
         } catch (IOException | UncheckedIOException e) {
             throw new ToolException("cannot copy " + place.text() + " to the temporary directory: " + e
@@ -53,7 +53,7 @@ public final class StorageCopy {
         }
     }
 
-    private <T> T read(ToolContext context, boolean mayBeDamaged, Function<Storage, T> reader) throws IOException {
+    private <T> T read(boolean mayBeDamaged, Function<Storage, T> reader) throws IOException {
         String storage = place.storage();
         copyAll();
         Config config = StorageAdapters.configuration(
@@ -61,7 +61,7 @@ public final class StorageCopy {
                 storage,
                 Files.createDirectories(counterpart(place.config().dataDir())),
                 Files.createDirectories(counterpart(place.config().dataLogDir())));
-        try (Storage copy = new DataLocation(place.text(), config).load(context)) {
+        try (Storage copy = place.directory().with(config).load()) {
             try {
                 copy.open();
             } catch (CorruptStorageException | UnreadableStorageException damaged) {
@@ -75,7 +75,7 @@ public final class StorageCopy {
     }
 
     private void copyAll() throws IOException {
-        for (Path path : place.paths()) {
+        for (Path path : place.directory().paths()) {
             if (StorageAdapters.isInUse(path)) {
                 throw new ToolException(
                         path
@@ -95,9 +95,5 @@ public final class StorageCopy {
         Path copy = directory.resolve(absolute.subpath(0, absolute.getNameCount()));
         Files.createDirectories(copy.getParent());
         return copy;
-    }
-
-    private void delete() throws IOException {
-        Directories.delete(directory);
     }
 }

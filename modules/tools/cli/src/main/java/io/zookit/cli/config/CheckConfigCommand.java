@@ -108,7 +108,7 @@ public final class CheckConfigCommand extends ToolCommand {
     private DataLocation readConfiguration() {
         String name =
                 file.isEmpty() ? context().properties().getOrDefault(ToolTarget.CONFIG_PROPERTY, "zoo.cfg") : file;
-        return new DataLocation(name, Config.read(List.of(name), context().serverProperties()));
+        return new DataLocation(name, Config.read(List.of(name), context().serverProperties()), context());
     }
 
     private void addNotes(Config config, List<Problem> problems) {
@@ -126,7 +126,7 @@ public final class CheckConfigCommand extends ToolCommand {
         ServerMemory.oversizeWarning().map(Problem::warning).ifPresent(problems::add);
         DataLimitCheck.Result size = skipDataSize
                 ? DataLimitCheck.Result.SKIPPED
-                : DataLimitCheck.run(location, ServerHeap.of(location.config()), context());
+                : DataLimitCheck.run(location, ServerHeap.of(location.config()));
         size.problem().ifPresent(problems::add);
         return size;
     }

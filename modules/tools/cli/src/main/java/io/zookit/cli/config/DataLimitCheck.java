@@ -4,19 +4,15 @@ import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.StorageCopy;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Problem;
-import io.zookit.integrity.InspectedData;
 import io.zookit.kernel.ServerMemory;
 import io.zookit.server.ServerHeap;
-import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.OpenData;
 import io.zookit.server.repair.RunningServerGuard;
-import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.tree.HeapLayout;
-import java.io.IOException;
 import java.util.Optional;
 
 /**
@@ -48,12 +44,13 @@ final class DataLimitCheck {
         }
     }
 
-    static Result run(DataLocation place, ServerHeap heap, ToolContext context) {
+    static Result run(DataLocation place, ServerHeap heap) {
         long limit = heap.dataLimitBytes(place.config());
         try {
             boolean hasData = StorageOwnership.isStandard(place.storage())
-                    ? !place.files().isEmpty()
-                    : place.hasFolder() || place.ownership().owner().equals(Optional.of(place.storage()));
+                    ? !place.directory().files().isEmpty()
+                    : place.directory().hasFolder()
+                            || place.directory().pluginOwner().equals(Optional.of(place.storage()));
             if (!hasData) {
                 return Result.FITS;
             }
@@ -65,8 +62,8 @@ final class DataLimitCheck {
                         ", because a server is running and the memory is too small for a second heap");
             }
             HeapLayout layout = new HeapLayout(heap.compressedReferences(), heap.regionBytes());
-            return finding(load(place, context).tree().heapBytes(layout), limit, heap);
-        } catch (IOException | StorageException | ToolException unreadable) {
+            return finding(load(place).tree().heapBytes(layout), limit, heap);
+        } catch (StorageException | ToolException unreadable) {
             return Result.notCompared(": " + unreadable.getMessage());
         } catch (OutOfMemoryError tooLarge) {
             // The tool has the same heap size as the server, so the server would run out of memory too. It is safe to
@@ -88,14 +85,12 @@ final class DataLimitCheck {
         return new Result(Optional.of(warning), true, used > limit);
     }
 
-    private static RecoveredState load(DataLocation place, ToolContext context) {
-        try (Storage files = place.loadForReading(context)) {
-            if (files.readOnlyView().isEmpty()) {
-                return StorageCopy.read(place, context, false, RecoveredState::of);
-            }
-            try (InspectedData data = InspectedData.unlocked(files, IntegritySettings.of(place.config()))) {
-                return RecoveredState.of(data.requireStorage());
-            }
+    private static RecoveredState load(DataLocation place) {
+        if (place.directory().withoutWrappers().load().readOnlyView().isEmpty()) {
+            return StorageCopy.read(place, false, RecoveredState::of);
+        }
+        try (OpenData data = place.directory().open(OpenData.Access.UNLOCKED)) {
+            return RecoveredState.of(data.storage());
         }
     }
 }

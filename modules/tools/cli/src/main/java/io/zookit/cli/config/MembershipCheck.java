@@ -3,7 +3,6 @@ package io.zookit.cli.config;
 import io.zookit.cli.common.ConfiguredLines;
 import io.zookit.cli.common.DataCheck;
 import io.zookit.cli.common.DataLocation;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
@@ -27,19 +26,20 @@ import java.util.function.LongSupplier;
 final class MembershipCheck {
     private MembershipCheck() {}
 
-    static Optional<Problem> run(DataLocation place, ToolContext context) {
+    static Optional<Problem> run(DataLocation place) {
         Config config = place.config();
-        if (config.mode() != Mode.QUORUM || EnsembleKey.SHADOW_ENABLED.flag(config) || !place.hasFolder()) {
+        if (config.mode() != Mode.QUORUM
+                || EnsembleKey.SHADOW_ENABLED.flag(config)
+                || !place.directory().hasFolder()) {
 
             return Optional.empty();
         }
 
-        try (Storage storage = place.load(context)) {
+        try (Storage storage = place.directory().load()) {
             MemberRecord values = StoredValues.read(StoredValues.withoutOpening(storage), storage.location());
             long serverId = config.withServerId().serverId().orElse(-1);
             // The file initialize lets the member vote again at its next start.
-            if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage, context)
-                            .orElseGet(values::durableZxid))
+            if (hasConflict(values.forkMarker(), () -> lastZxid(place, storage).orElseGet(values::durableZxid))
                     && Files.notExists(config.dataDir().resolve("initialize"))) {
                 return Optional.of(Problem.warning(WaitReason.CONFLICT_WITH_LEADER
                                 .with("this server's log has forked, so it does not vote")
@@ -66,11 +66,11 @@ final class MembershipCheck {
     }
 
     /** Returns the end of the history, or empty if it is damaged or cannot be read without a lock. */
-    private static Optional<Long> lastZxid(DataLocation place, Storage unopened, ToolContext context) {
+    private static Optional<Long> lastZxid(DataLocation place, Storage unopened) {
         if (unopened.readOnlyView().isEmpty()) {
             return Optional.empty();
         }
-        try (DataCheck data = new DataCheck(place, context)) {
+        try (DataCheck data = new DataCheck(place.directory())) {
             return data.storage().map(view -> view.snapshots().zxids().stream()
                     .reduce(view.log().lastZxid(), Math::max));
         }

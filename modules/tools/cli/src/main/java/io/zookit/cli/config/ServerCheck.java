@@ -28,8 +28,8 @@ record ServerCheck(List<Problem> problems, List<String> joinProblems) {
         if (Problem.errorsOf(problems).isEmpty()) {
             DataLocation place = configured.resolved();
             problems.addAll(ListenAddressCheck.run(place.config()));
-            problems.addAll(DataCheck.run(place, context));
-            MembershipCheck.run(place, context).ifPresent(problems::add);
+            problems.addAll(DataCheck.run(place));
+            MembershipCheck.run(place).ifPresent(problems::add);
         }
         return new ServerCheck(problems, check.joinProblems());
     }

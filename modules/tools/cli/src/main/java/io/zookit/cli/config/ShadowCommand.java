@@ -1,7 +1,6 @@
 package io.zookit.cli.config;
 
 import io.zookit.cli.common.DataCheck;
-import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.TlsOptions;
@@ -16,6 +15,7 @@ import io.zookit.kernel.Surroundings;
 import io.zookit.server.ServerHeap;
 import io.zookit.server.StartupCheck;
 import io.zookit.server.distribution.PluginConfig;
+import io.zookit.server.repair.DataDirectory;
 import io.zookit.server.repair.ShadowRecord;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
@@ -168,7 +168,8 @@ public final class ShadowCommand {
         private void addData(ShadowReport report, Config shadow, Config config) {
             ServerHeap heap = ServerHeap.ofThisJvm();
             for (int read = 1; read <= READS; read++) {
-                try (DataCheck data = new DataCheck(new DataLocation(directory().toString(), shadow), context())) {
+                try (DataCheck data =
+                        new DataCheck(new DataDirectory(shadow, context().pluginSource()))) {
                     Storage storage = data.storage()
                             .orElseThrow(() -> new CorruptStorageException(
                                     data.findings().get(0).text()));

@@ -2,27 +2,28 @@ package io.zookit.cli.data;
 
 import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
-import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.Progress;
 import io.zookit.cli.common.RecoveredState;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.integrity.Damage;
 import io.zookit.integrity.IntegrityCheck;
 import io.zookit.integrity.StoredValues;
 import io.zookit.kernel.Surroundings;
 import io.zookit.model.Zxid;
-import io.zookit.server.repair.DataSwap;
+import io.zookit.server.repair.CreatedFiles;
+import io.zookit.server.repair.DataReplacement;
+import io.zookit.server.repair.FileOwner;
 import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.OpenData;
 import io.zookit.server.repair.UnencodedData;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.LogReader;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
+import io.zookit.storage.Directories;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver;
-import io.zookit.storage.StorageSelection;
 import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
 import io.zookit.wire.StoredValue;
@@ -48,14 +49,13 @@ final class Conversion {
     /** A log may keep appended records in memory until they are synced. */
     private static final int SYNC_BYTES = 4 << 20;
 
-    private final ToolContext context;
     private final DataLocation origin;
     private final DataLocation target;
     private final boolean setAside;
     private final PrintWriter out;
 
-    Conversion(ToolContext context, DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
-        this.context = context;
+    Conversion(DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
+
         this.origin = origin;
         this.target = target;
         this.setAside = setAside;
@@ -95,59 +95,62 @@ final class Conversion {
         String sourceFiles = sourceFingerprint();
         // A source elsewhere may be another one, or may have been used since an interruption.
         String command = "convert " + target.storage() + (inPlace ? "" : " " + sourceFiles);
-        if (DataReplacement.resume(target, "convert", out).equals(Optional.of(command))) {
-            finish(new DataReplacement(target));
+        CreatedFiles created = CreatedFiles.since(target.directory().roots());
+        if (target.resume("convert", out).equals(Optional.of(command))) {
+            finish(created);
             return;
         }
         long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
-        DataReplacement replacement = new DataReplacement(target);
+        DataReplacement replacement = target.directory().replacement();
         target.requireStopped();
         if (inPlace) {
             origin.requireStopped();
         }
-        ConversionTarget targetCheck = new ConversionTarget(context, origin, target, setAside);
-        try (DataLocation.Opened source = origin.readComplete(context)) {
+        ConversionTarget targetCheck = new ConversionTarget(origin, target, setAside);
+        try (OpenData source = origin.readComplete()) {
             Console.printRepairs(source, out);
             requireLog();
             targetCheck.requireReplaceable(source.storage());
             if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
-                origin.claim(source.files());
+                StorageOwnership.claim(origin.config(), source.files());
             }
-            replacement.prepare(context, command, nowMillis, copy -> {
+            replacement.prepare(command, nowMillis, copy -> {
                 StateSummary summary = copy(source.storage(), copy);
                 summary.verify(copy, copy.snapshots().zxids().get(0));
                 // A server may have started during the copy.
                 targetCheck.requireReplaceable(source.storage());
                 if (inPlace
-                        && origin.storage().equals(DataLocation.APACHE_STORAGE)
+                        && origin.storage().equals(StoredData.FILES)
                         && !sourceFingerprint().equals(sourceFiles)) {
                     throw new ToolException(origin.text()
                             + " was written during the conversion; nothing was changed. Stop its server first");
                 }
                 out.println("compared: " + summary + ", now in "
-                        + copy.location().replace(File.separator + DataSwap.STAGING, ""));
+                        + copy.location().replace(File.separator + Directories.STAGING, ""));
                 out.flush();
             });
         } catch (OutOfMemoryError tooLarge) {
             throw new ToolException(
                     "the tree does not fit in the tool's heap, so nothing was changed. Increase the heap, for example with JVMFLAGS=-Xmx4g");
         }
-        if (inPlace && !origin.hasFolder() && origin.ownership().storages().contains(origin.storage())) {
+        if (inPlace
+                && !origin.directory().hasFolder()
+                && origin.directory().ownership().storages().contains(origin.storage())) {
             markConverted();
         }
         swapDirectories(replacement, inPlace, nowMillis);
-        finish(replacement);
+        finish(created);
     }
 
     /** Puts the verified copy in place, and prints where the old data is kept. */
     private void swapDirectories(DataReplacement replacement, boolean inPlace, long nowMillis) throws IOException {
         List<Path> kept = new ArrayList<>(replacement.complete());
         // The target may have another dataLogDir than its source.
-        for (Path path : inPlace ? origin.paths() : List.<Path>of()) {
+        for (Path path : inPlace ? origin.directory().paths() : List.<Path>of()) {
             Path parent = path.resolveSibling("");
             if (!Files.isSameFile(parent, target.config().dataDir())
                     && !Files.isSameFile(parent, target.config().dataLogDir())) {
-                kept.add(new DataSwap(origin.config()).setAsideOutside(path, nowMillis));
+                kept.add(origin.directory().replacement().setAsideOutside(path, nowMillis));
             }
         }
         kept.forEach(folder -> out.println("the old data is kept in " + folder));
@@ -157,7 +160,7 @@ final class Conversion {
     private String sourceFingerprint() {
         StringBuilder text =
                 new StringBuilder(origin.storage() + origin.config().dataDir().toAbsolutePath());
-        for (Path file : origin.files()) {
+        for (Path file : origin.directory().files()) {
             text.append(List.of(file, file.toFile().length(), file.toFile().lastModified()));
         }
         return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8))
@@ -166,24 +169,23 @@ final class Conversion {
 
     /** Records in the source which storage now has its data. A source without local files cannot be set aside. */
     private void markConverted() {
-        try (DataLocation.Opened source = origin.openForWriting(context)) {
+        try (OpenData source = origin.directory().open(OpenData.Access.WRITABLE)) {
             source.storage()
                     .values()
                     .put(StoredExtent.GIVEN_TO, target.storage().getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private void finish(DataReplacement replacement) throws IOException {
+    private void finish(CreatedFiles created) throws IOException {
         // This lets the storage record the final place of its log.
-        new DataLocation(target.text(), StorageSelection.withoutWrappers(target.config()))
-                .openForWriting(context)
-                .close();
-        noteOwner(replacement.giveToOwners());
+        target.directory().withoutWrappers().open(OpenData.Access.WRITABLE).close();
+        noteOwner(created.giveToOwners().isEmpty());
         if (origin.isBeside(target)) {
             out.println("start the server with plugin.storage=" + target.storage()
                     + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }
-        boolean isOutsideVersion2 = target.paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
+        boolean isOutsideVersion2 =
+                target.directory().paths().stream().noneMatch(path -> path.endsWith(StoredData.APACHE_FOLDER));
         if (isOutsideVersion2 && StorageOwnership.isStandard(origin.storage())) {
             out.println(
                     "WARNING: " + origin.config().dataDir().resolve(StoredData.APACHE_FOLDER)
@@ -207,13 +209,14 @@ final class Conversion {
      * log is elsewhere.
      */
     private void requireLog() {
-        if (origin.storage().equals(DataLocation.APACHE_STORAGE) && origin.mayOmitLogDirectory()) {
+        if (origin.storage().equals(StoredData.FILES) && origin.mayOmitLogDirectory()) {
             throw new ToolException(origin.text()
                     + " has no transaction log, so the copy could lack the latest writes; nothing was changed."
                     + " Specify files:PATH/zoo.cfg, or files:" + origin.config().dataDir()
                     + ",DATALOGDIR. If there is no log, repeat the data directory as DATALOGDIR");
         }
-        Optional<String> lostLog = origin.directories().size() > 1 ? origin.lostApacheLog() : Optional.empty();
+        Optional<String> lostLog =
+                origin.directory().roots().size() > 1 ? origin.directory().lostApacheLog() : Optional.empty();
         if (lostLog.isPresent()) {
             throw new ToolException(lostLog.get() + ". Nothing was changed. Mount the volume of the log, or accept the"
                     + " snapshots with: zkTool.sh salvage PATH/zoo.cfg --restored");
@@ -239,7 +242,7 @@ final class Conversion {
                         ? logEnd
                         : StoredValues.read(source.values(), source.location()).commitFloor());
         out.println("read " + Zxid.text(Math.max(state.zxid(), logEnd)) + " from " + source.location());
-        if (logEnd == 0 && origin.storage().equals(DataLocation.APACHE_STORAGE)) {
+        if (logEnd == 0 && origin.storage().equals(StoredData.FILES)) {
             out.println("note: the source has no transaction log in "
                     + origin.config().dataLogDir());
         }
@@ -252,7 +255,7 @@ final class Conversion {
     private void write(RecoveredState state, Storage source, Storage copy) {
         // Omit the digest in Apache ZooKeeper's format, because with digest.enabled=false Apache ZooKeeper cannot read
         // a snapshot that has one.
-        boolean withDigest = !target.storage().equals(DataLocation.APACHE_STORAGE);
+        boolean withDigest = !target.storage().equals(StoredData.FILES);
         Progress progress = new Progress(out, "znodes written");
         try (SnapshotWriter writer = copy.snapshots().write(state.zxid())) {
             state.writeTo(writer, progress, withDigest);
@@ -295,7 +298,7 @@ final class Conversion {
      * @param ownersAssigned whether all new files now belong to the owner of their directory
      */
     private void noteOwner(boolean ownersAssigned) {
-        for (Path directory : target.directories()) {
+        for (Path directory : target.directory().roots()) {
             Optional<FileOwner> owner = FileOwner.ofDirectory(directory);
             Optional<FileOwner> before = FileOwner.ofDirectory(origin.config().dataDir());
             boolean toRoot = owner.filter(FileOwner::isRoot).isPresent()

@@ -1,67 +1,56 @@
 package io.zookit.cli.data;
 
 import io.zookit.cli.common.DataLocation;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
 import io.zookit.config.Config;
 import io.zookit.kernel.StartException;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
-import io.zookit.storage.DirectoryInventory;
-import io.zookit.storage.StorageAdapters;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StoredExtent;
-import java.io.IOException;
 import java.util.Optional;
 
 /** Decides whether a conversion may set the data in its target's directories aside. */
-record ConversionTarget(ToolContext context, DataLocation origin, DataLocation target, boolean setAside) {
+record ConversionTarget(DataLocation origin, DataLocation target, boolean setAside) {
     /** Checks each storage that has data there, other than the open source. */
     void requireReplaceable(Storage source) {
-        try {
-            checkAll(source);
-        } catch (IOException unreadable) {
-            throw new ToolException(target.text() + " cannot be read: " + unreadable);
-        }
-    }
 
-    private void checkAll(Storage source) throws IOException {
         target.requireFilesInPlace();
         boolean inPlace = origin.isBeside(target);
         if (inPlace && origin.storage().equals(target.storage())) {
             throw new ToolException(
                     origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }
-        StorageOwnership ownership = target.ownership();
+        StorageOwnership ownership = target.directory().ownership();
         StoredExtent own = StoredExtent.of(source);
-        if (target.hasFolder()) {
+        if (target.directory().hasFolder()) {
             check(own, target, false);
         }
         Config config = target.config();
-        for (String storage : DirectoryInventory.scan(config).othersWithData(target.storage())) {
-            if (!inPlace || !storage.equals(ownership.formatOf(origin.storage(), source))) {
+        for (String storage : target.directory().scan().othersWithData(target.storage())) {
+            if (!inPlace || !storage.equals(target.directory().formatOf(origin.storage(), source))) {
                 DataLocation other = new DataLocation(
-                        storage + ":" + config.dataDir(),
-                        StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir()));
+                        storage + ":" + config.dataDir(), target.directory().withStorage(storage), config);
                 check(own, other, inPlace && ownership.exclusiveOwner().isEmpty());
             }
         }
     }
 
     /** @param isLeftover whether the conversion of an earlier release may have left the data, which then needs no option */
-    private void check(StoredExtent own, DataLocation old, boolean isLeftover) throws IOException {
+    private void check(StoredExtent own, DataLocation old, boolean isLeftover) {
         StoredExtent other;
         try {
-            if (!old.holdsData(context)) {
+            if (!old.directory().holdsData()) {
                 return;
             }
-            try (DataLocation.Opened opened = old.read(context)) {
+            try (OpenData opened = old.read()) {
                 other = StoredExtent.of(opened.storage());
             }
         } catch (StorageException | StartException unreadable) {
             // The plugin or the key of a former owner may be gone.
             boolean isOutdated = isLeftover
-                    && !target.ownership().owner().equals(Optional.of(old.storage()))
+                    && !target.directory().pluginOwner().equals(Optional.of(old.storage()))
                     && !StorageOwnership.isStandard(old.storage());
             boolean isDamaged = unreadable instanceof StorageException failure && failure.isDamage();
             // Unreadable data is set aside only if it is an outdated leftover, or corrupt and --set-aside is given. It
@@ -72,11 +61,14 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
             return;
         }
         if (!setAside && !isLeftover) {
-            throw old.notEmpty();
+            throw new ToolException(
+                    old.text()
+                            + " already contains data; nothing was changed. Specify an empty location, or rename the old data with --set-aside");
         }
         if (origin.isBeside(target) && isNewer(other, own)) {
             throw new ToolException(old.text() + " (" + other + ") has newer data than " + origin.text() + " (" + own
-                    + "); nothing was changed. To lose the newer data, first move " + old.folders()
+                    + "); nothing was changed. To lose the newer data, first move "
+                    + old.directory().folders()
                     + " to another directory");
         }
     }
@@ -85,8 +77,8 @@ record ConversionTarget(ToolContext context, DataLocation origin, DataLocation t
      * Returns whether the other copy of the data is newer. Of unrelated histories, only the times can be compared. Otherwise the operator's choice of
      * the source applies if each copy is newer in some respect.
      */
-    private boolean isNewer(StoredExtent other, StoredExtent own) throws IOException {
-        if (target.ownership().exclusiveOwner().isPresent()) {
+    private boolean isNewer(StoredExtent other, StoredExtent own) {
+        if (target.directory().ownership().exclusiveOwner().isPresent()) {
             return other.timeMillis() == 0 ? other.zxid() > own.zxid() : other.timeMillis() > own.timeMillis();
         }
         return own.isOlderThan(other) && !(setAside && other.isOlderThan(own));

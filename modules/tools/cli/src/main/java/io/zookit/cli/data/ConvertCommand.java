@@ -52,7 +52,7 @@ public final class ConvertCommand extends ToolCommand {
             // Another server keeps the storage that it has.
             target = target.resolved();
         }
-        new Conversion(context, origin, target, setAside, out).run();
+        new Conversion(origin, target, setAside, out).run();
         return ExitCodes.NORMAL;
     }
 }

@@ -4,6 +4,8 @@ import io.zookit.cli.common.Console;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolContext;
+import io.zookit.cli.common.ToolException;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,7 @@ abstract class DataCommand extends ToolCommand {
             out.flush();
             return done;
         }
-        try (DataLocation.Opened opened = writes() ? data.open(context) : data.read(context)) {
+        try (OpenData opened = writes() ? data.open() : data.read()) {
             Console.printRepairs(opened, out);
             return run(opened.storage(), out);
         } finally {

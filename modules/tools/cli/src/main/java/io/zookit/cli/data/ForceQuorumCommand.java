@@ -57,7 +57,7 @@ public final class ForceQuorumCommand extends RebuildCommand {
             return ExitCodes.FINDINGS;
         }
         survivor.requireAlone(network);
-        stored.requireUnchanged(data, context());
+        stored.requireUnchanged(data);
         int exitCode = force(data, stored, epoch, line, config);
         out().println("Server " + survivor.self().id() + " is now the only voter. "
                 + (config.needsInstallation() ? "Install the configuration and start it" : "Start it")

@@ -1,18 +1,15 @@
 package io.zookit.cli.data;
 
 import io.zookit.cli.common.Console;
-import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.RecoveredState;
-import io.zookit.cli.common.ToolContext;
 import io.zookit.integrity.InspectedData;
 import io.zookit.model.Zxid;
-import io.zookit.server.repair.IntegritySettings;
+import io.zookit.server.repair.OpenData;
 import io.zookit.server.repair.RunningServerGuard;
 import io.zookit.spi.storage.CorruptStorageException;
 import io.zookit.spi.storage.Storage;
-import io.zookit.storage.LostLog;
 import io.zookit.storage.StoredExtent;
 import io.zookit.wire.MemberRecord;
 import io.zookit.wire.StoredValue;
@@ -23,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -42,10 +38,12 @@ record ReadableData(
         List<String> lostState,
         boolean isConsistent) {
     /** Reads the data under the storage's lock. */
-    static ReadableData read(DataLocation place, ToolContext context, PrintWriter out) {
+    static ReadableData read(DataLocation place, PrintWriter out) {
         RunningServerGuard.requireClosedLog(place.config());
-        Optional<String> lostLog = place.lostApacheLog();
-        return with(place, context, (storage, inspected) -> {
+        Optional<String> lostLog = place.directory().lostApacheLog();
+        try (OpenData data = open(place)) {
+            InspectedData inspected = data.inspected();
+            Storage storage = readable(data);
             Console.printPendingRepairs(storage, out);
             Map<String, byte[]> kept = new TreeMap<>();
             Stream.of(StoredValue.values())
@@ -65,30 +63,29 @@ record ReadableData(
                     kept,
                     lost.stream().distinct().toList(),
                     inspected.storage().isPresent() && inspected.values().isIntact() && lost.size() == lostBefore);
-        });
+        }
     }
 
     /** Refuses to continue if a server has used the data since it was read. */
-    void requireUnchanged(DataLocation place, ToolContext context) {
-        whileUnchanged(place, context, () -> {});
+    void requireUnchanged(DataLocation place) {
+        whileUnchanged(place, () -> {});
     }
 
     /** Like {@link #requireUnchanged}, and then runs an action under the storage's lock. */
-    void whileUnchanged(DataLocation place, ToolContext context, Runnable action) {
+    void whileUnchanged(DataLocation place, Runnable action) {
         place.requireStopped();
-        var unused = with(place, context, (storage, inspected) -> {
-            if (!StoredExtent.of(storage).equals(extent)) {
+        try (OpenData data = open(place)) {
+            if (!StoredExtent.of(readable(data)).equals(extent)) {
                 throw EnsembleAccess.refusal(
                         "The data has changed, so the server has run meanwhile. Nothing was changed.");
             }
             action.run();
-            return true;
-        });
+        }
     }
 
     /** Opens the storage for writing, although it may lack what was durable, and stores values. */
-    static void putValues(DataLocation place, ToolContext context, Map<String, String> values) {
-        try (DataLocation.Opened files = place.openForWriting(context)) {
+    static void putValues(DataLocation place, Map<String, String> values) {
+        try (OpenData files = place.directory().open(OpenData.Access.WRITABLE)) {
             // The values may state that the whole log is durable.
             files.storage().log().sync();
             values.forEach((name, value) -> files.storage().values().put(name, value.getBytes(StandardCharsets.UTF_8)));
@@ -106,22 +103,19 @@ record ReadableData(
                 Zxid.epoch(Math.max(state.zxid(), values.durableZxid())));
     }
 
-    private static <T> T with(DataLocation place, ToolContext context, BiFunction<Storage, InspectedData, T> reader) {
+    private static OpenData open(DataLocation place) {
         place.requireDirectories();
-
-        CreatedFiles created = CreatedFiles.since(place.directories());
-        try (DataLocation.Opened files = new DataLocation.Opened(
-                        new LostLog(place.config()).asDamage(place.loadForReading(context)), created);
-                InspectedData inspected = new InspectedData(files.storage(), IntegritySettings.of(place.config()))) {
-            Storage readable = inspected
-                    .readable()
-                    .orElseThrow(() -> new CorruptStorageException(
-                            inspected.lostState().get(0).description()));
-            if (inspected.isEmpty()) {
-                place.discard(files);
-                throw place.noData();
-            }
-            return reader.apply(readable, inspected);
+        OpenData data = place.directory().open(OpenData.Access.DAMAGED);
+        if (data.inspected().isEmpty() && data.discardIfEmpty()) {
+            throw place.noData();
         }
+        return data;
+    }
+
+    private static Storage readable(OpenData data) {
+        return data.inspected()
+                .readable()
+                .orElseThrow(() -> new CorruptStorageException(
+                        data.inspected().lostState().get(0).description()));
     }
 }

@@ -9,6 +9,7 @@ import io.zookit.cli.common.ToolCommand;
 import io.zookit.cli.common.ToolException;
 import io.zookit.model.RestorePaths;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.DataReplacement;
 import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.subtree.Plural;
@@ -62,9 +63,7 @@ abstract class RebuildCommand extends ToolCommand {
 
     /** Completes an earlier run that was interrupted after its confirmation, and returns whether there was one. */
     final boolean resume(DataLocation place) {
-        return !dryRun
-                && DataReplacement.resume(place, commandLine().getCommandName(), out())
-                        .isPresent();
+        return !dryRun && place.resume(commandLine().getCommandName(), out()).isPresent();
     }
 
     /** Reads the data. A preview changes nothing, so its client port may be in use. */
@@ -72,7 +71,7 @@ abstract class RebuildCommand extends ToolCommand {
         if (yes && !dryRun) {
             place.requireStopped();
         }
-        return ReadableData.read(place, context(), out());
+        return ReadableData.read(place, out());
     }
 
     /** Returns the epoch of the new data. */
@@ -135,19 +134,15 @@ abstract class RebuildCommand extends ToolCommand {
             Map<String, String> values,
             @Nullable StatMargins margins,
             long nowMillis) {
-        if (!place.hasFolder()) {
+        if (!place.directory().hasFolder()) {
             throw new ToolException(place.text() + " cannot be moved to data.until-TIME: the storage engine "
                     + place.storage() + " has no directory of its own there");
         }
-        DataReplacement replacement = new DataReplacement(place);
+        DataReplacement replacement = place.directory().replacement();
         data.whileUnchanged(
                 place,
-                context(),
                 () -> replacement.prepare(
-                        context(),
-                        commandLine().getCommandName(),
-                        nowMillis,
-                        fresh -> write(fresh, data, zxid, values, margins)));
+                        commandLine().getCommandName(), nowMillis, fresh -> write(fresh, data, zxid, values, margins)));
         replacement.complete().forEach(folder -> out().println("The old data is kept in " + folder + "."));
     }
 

@@ -3,7 +3,6 @@ package io.zookit.cli.data;
 import static io.zookit.cli.common.EnsembleAccess.refusal;
 
 import io.zookit.cli.common.ConfiguredLines;
-import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.EnsembleCommand;
@@ -13,6 +12,7 @@ import io.zookit.config.ToolTarget;
 import io.zookit.integrity.DataRepair;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.integrity.StoredValues;
+import io.zookit.server.repair.CreatedFiles;
 import io.zookit.server.repair.DirectoryStorageLocation;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.spi.ServerClock;
@@ -43,7 +43,7 @@ public final class ResyncCommand extends EnsembleCommand {
         DataLocation data = DataLocation.parse(file, context());
         data.requireDirectories();
         data.requireStopped();
-        if (!data.hasFolder()) {
+        if (!data.directory().hasFolder()) {
             throw data.noData();
         }
         IntegrityOptions options = IntegritySettings.of(data.config());
@@ -54,13 +54,16 @@ public final class ResyncCommand extends EnsembleCommand {
         }
         EnsembleAccess ensemble = ensemble(data.config());
         DirectoryStorageLocation location =
-                new DirectoryStorageLocation(data.config(), ServerClock.system(), () -> data.load(context()));
-        CreatedFiles created = CreatedFiles.since(data.directories());
+                new DirectoryStorageLocation(data.directory(), ServerClock.system(), data.directory()::load);
+        CreatedFiles created = CreatedFiles.since(data.directory().roots());
         // The source of the copy is the checked ensemble, even if the configuration lists no other server.
         IntegrityOptions withPeers = new IntegrityOptions(Math.max(2, options.members()), options.autoRepair());
         ResyncTarget target;
         try (DataRepair repair = new DataRepair(
-                new LostLog(data.config()).asDamage(data.loadForReading(context())), location, withPeers)) {
+                new LostLog(data.config())
+                        .asDamage(data.directory().withoutWrappers().load()),
+                location,
+                withPeers)) {
             // This fails while the server is running, and keeps a supervisor from starting it during the checks.
             repair.open();
             MemberRecord values = StoredValues.read(repair.storage().values(), file);

@@ -1,11 +1,11 @@
 package io.zookit.cli.data;
 
-import io.zookit.cli.common.CreatedFiles;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.EnsembleAccess;
 import io.zookit.cli.common.ExitCodes;
 import io.zookit.config.Mode;
 import io.zookit.model.Zxid;
+import io.zookit.server.repair.CreatedFiles;
 import io.zookit.server.repair.IntegritySettings;
 import io.zookit.storage.LostLog;
 import java.io.IOException;
@@ -111,11 +111,11 @@ public final class SalvageCommand extends RebuildCommand {
         Map<String, String> values = data.values()
                 .accepting(zxid, IntegritySettings.of(location.config()).isMember());
         if (data.isConsistent()) {
-            data.requireUnchanged(location, context());
-            CreatedFiles created = CreatedFiles.since(location.directories());
+            data.requireUnchanged(location);
+            CreatedFiles created = CreatedFiles.since(location.directory().roots());
             new LostLog(location.config()).createDirectory();
             created.giveToOwners();
-            ReadableData.putValues(location, context(), values);
+            ReadableData.putValues(location, values);
         } else {
             replace(location, data, zxid, values, null, System.currentTimeMillis());
         }

@@ -64,7 +64,7 @@ public final class VerifyCommand extends ToolCommand {
 
     private int verify(DataLocation data) {
         data.requireDirectories();
-        try (DataCheck check = new DataCheck(data, context())) {
+        try (DataCheck check = new DataCheck(data.directory())) {
             if (check.isEmpty()) {
                 throw data.noData();
             }
@@ -76,7 +76,7 @@ public final class VerifyCommand extends ToolCommand {
             UnencodedData.warnings(data.config()).forEach(warning -> out().println("note: " + warning));
             check.findings().forEach(damage -> out().println(
                             (damage.cost() == Cost.STATE ? "state" : "values") + ": INVALID: " + check.advice(damage)));
-            Optional<String> lostLog = data.lostApacheLog();
+            Optional<String> lostLog = data.directory().lostApacheLog();
             lostLog.ifPresent(finding -> out().println("state: INVALID: " + finding + "."));
             boolean valid = lostLog.isEmpty() && !check.hasLostState() && report(state.orElseThrow());
             return valid && check.findings().isEmpty() ? ExitCodes.NORMAL : ExitCodes.FINDINGS;

@@ -5,6 +5,7 @@ import io.zookit.cli.common.ExitCodes;
 import io.zookit.cli.common.RecoveredState;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.cli.common.ToolException;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
@@ -44,11 +45,11 @@ record StoredFile(Path path, String storage, String folder) {
                 || magic.equals(APACHE_SNAPSHOT)
                 || magic.startsWith(GZIP)
                 || magic.equals(SNAPPY)) {
-            return new StoredFile(path, DataLocation.APACHE_STORAGE, APACHE_FOLDER);
+            return new StoredFile(path, StoredData.FILES, APACHE_FOLDER);
         }
         Path folder = path.toAbsolutePath().getParent();
-        String storage = folder == null ? "" : new StoredData(folder, 0).storage();
-        if (folder == null || storage.isEmpty() || storage.equals(DataLocation.APACHE_STORAGE)) {
+        String storage = folder == null ? "" : StoredData.storageOf(folder);
+        if (folder == null || storage.isEmpty() || storage.equals(StoredData.FILES)) {
             throw new ToolException(
                     "Invalid magic number for " + path.getFileName()
                             + ": not a log or snapshot in Apache's format. A file of another storage engine must be in that engine's"
@@ -101,8 +102,8 @@ record StoredFile(Path path, String storage, String folder) {
                 // write.
                 Files.copy(path, copy);
             }
-            try (DataLocation.Opened opened =
-                    DataLocation.parse(storage + ":" + temp, context).read(context)) {
+            try (OpenData opened =
+                    DataLocation.parse(storage + ":" + temp, context).read()) {
                 return reading.apply(opened.storage());
             }
         } catch (StorageException | BrokenSnapshotException unusable) {

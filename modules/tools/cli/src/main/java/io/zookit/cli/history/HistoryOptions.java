@@ -2,7 +2,6 @@ package io.zookit.cli.history;
 
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.LocalServer;
 import io.zookit.cli.common.ServerOptions;
 import io.zookit.cli.common.StorageCopy;
@@ -19,6 +18,8 @@ import io.zookit.history.IndexDirectory;
 import io.zookit.history.QueryLimits;
 import io.zookit.history.RemoteHistory;
 import io.zookit.kernel.StartException;
+import io.zookit.server.repair.DataDirectory;
+import io.zookit.server.repair.FileOwner;
 import io.zookit.spi.storage.SortedTables;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageArchive;
@@ -66,17 +67,16 @@ final class HistoryOptions {
     /** Runs a query, and then prints its warnings. */
     <T> T query(ToolContext context, PrintWriter err, Function<HistoryQueries, T> query) {
         DataLocation location = resolveLocation(context);
-        try (Storage storage = location.load(context)) {
+        try (Storage storage = location.directory().load()) {
             Optional<StorageArchive> archive = storage.archive();
             if (archive.isEmpty()) {
                 Optional<LocalServer> server = LocalServer.of(location);
                 if (server.isPresent()) {
                     return run(history(server.get()), err, query);
                 }
-                return StorageCopy.read(
-                        location, context, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
+                return StorageCopy.read(location, true, copy -> run(StorageAdapters.archive(copy), null, err, query));
             }
-            if (!location.hasFolder()
+            if (!location.directory().hasFolder()
                     && (StorageOwnership.isStandard(location.storage())
                             || !storage.paths().isEmpty())) {
                 throw new ToolException(
@@ -138,7 +138,8 @@ final class HistoryOptions {
     /** Returns the data of the server on this machine, if there is any. */
     Optional<DataLocation> localData(ToolContext context) {
         try {
-            return Optional.of(resolveLocation(context)).filter(DataLocation::hasFolder);
+            return Optional.of(resolveLocation(context))
+                    .filter(location -> location.directory().hasFolder());
         } catch (ToolException | StartException | StorageException | UncheckedIOException noUsableServer) {
             return Optional.empty();
         }
@@ -181,7 +182,7 @@ final class HistoryOptions {
                 .set(BasicKey.PLUGIN_STORAGE.key(), INDEX_STORAGE)
                 .dataDir(dataDirectory)
                 .build();
-        try (Storage storage = new DataLocation(INDEX_STORAGE, config).load(context)) {
+        try (Storage storage = new DataDirectory(config, context.pluginSource()).load()) {
             return storage.archive().flatMap(StorageArchive::sortedTables);
         } catch (StartException notInstalled) {
             err.println("warning: Indexes require the plugin storage-" + INDEX_STORAGE + ". The log is scanned.");

@@ -12,6 +12,7 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.storage.DirectoryInventory;
 import io.zookit.storage.StorageComparison;
@@ -87,9 +88,11 @@ final class StoragesOfOneServerTest {
     /** Returns the findings of the comparison for two formats: empty if this storage is the newest. */
     private List<String> refusals(String storage) {
         DataLocation location = location(storage);
-        try (DataLocation.Opened opened = location.read(tools)) {
+        try (OpenData opened = location.read()) {
             return new StorageComparison(
-                            location.config(), other -> new DataLocation("", other).load(tools), id -> false)
+                            location.config(),
+                            other -> location.directory().with(other).load(),
+                            id -> false)
                     .newerThan(opened.storage());
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
@@ -100,7 +103,7 @@ final class StoragesOfOneServerTest {
     private void convertLikeAnEarlierRelease() {
         writeLog("files", 1, 5, MINUTE);
         writeLog("mapdb", 1, 5, MINUTE);
-        try (DataLocation.Opened source = location("files").open(tools)) {
+        try (OpenData source = location("files").open()) {
             source.storage().values().put(StoredExtent.GIVEN_TO, "mapdb".getBytes(StandardCharsets.UTF_8));
         }
     }
@@ -109,7 +112,7 @@ final class StoragesOfOneServerTest {
         DataLocation location = DataLocation.parse(directory.toString(), tools);
         assertEquals(storage, location.storage());
         assertEquals(Set.of(storage), DirectoryInventory.scan(location.config()).withData());
-        assertEquals(Optional.of(storage), location.ownership().exclusiveOwner());
+        assertEquals(Optional.of(storage), location.directory().ownership().exclusiveOwner());
     }
 
     private void assertOnlyServedBy(String newest, String older) {
@@ -163,7 +166,7 @@ final class StoragesOfOneServerTest {
     void theWrittenZnodesIncludeThoseInTheCopiedLog() {
         long zxid = (1L << 32) + 2;
         writeLog("mapdb", zxid - 1, zxid - 1, MINUTE);
-        try (DataLocation.Opened opened = location("mapdb").open(tools)) {
+        try (OpenData opened = location("mapdb").open()) {
             Txn create = new Txn.Create(OpCode.CREATE2, "/late", new byte[0], Acl.OPEN_UNSAFE, false, 0, 1);
             JuteWriter record = new JuteWriter(100);
             TxnCodec.write(record, new TxnHeader(zxid - 1, 2, zxid, MINUTE), create, null);
@@ -180,13 +183,13 @@ final class StoragesOfOneServerTest {
         long epoch = 1L << 32;
         writeLog("files", epoch + 1, epoch + 5, MINUTE);
         run(0, "convert", argument("files"), argument("mapdb"));
-        try (DataLocation.Opened opened = location("mapdb").open(tools)) {
+        try (OpenData opened = location("mapdb").open()) {
             assertEquals(List.of(0L), opened.storage().snapshots().zxids());
             opened.storage().values().put("committed", "100000003 0".getBytes(StandardCharsets.US_ASCII));
         }
 
         assertTrue(convertSettingAside(0, "mapdb", "files").contains("5 sessions"));
-        try (DataLocation.Opened opened = location("files").read(tools)) {
+        try (OpenData opened = location("files").read()) {
             assertEquals(List.of(epoch + 3), opened.storage().snapshots().zxids());
             assertEquals(epoch + 3, opened.storage().log().firstZxid());
             assertEquals(epoch + 5, opened.storage().log().lastZxid());
@@ -250,7 +253,7 @@ final class StoragesOfOneServerTest {
     @Test
     void laterAcceptedEpochInTheOtherStorageBlocksStartup() {
         convertLikeAnEarlierRelease();
-        try (DataLocation.Opened opened = location("files").open(tools)) {
+        try (OpenData opened = location("files").open()) {
             opened.storage().values().put("acceptedEpoch", "7".getBytes(StandardCharsets.US_ASCII));
         }
         assertEquals(1, refusals("mapdb").size());

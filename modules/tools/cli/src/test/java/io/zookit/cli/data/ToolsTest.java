@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.zookit.cli.TestTools;
 import io.zookit.cli.common.DataLocation;
 import io.zookit.cli.common.ExitCodes;
-import io.zookit.cli.common.FileOwner;
 import io.zookit.cli.common.ToolContext;
 import io.zookit.config.Config;
 import io.zookit.kernel.PluginSource;
@@ -18,6 +17,9 @@ import io.zookit.model.Acl;
 import io.zookit.model.OpCode;
 import io.zookit.model.Txn;
 import io.zookit.model.TxnHeader;
+import io.zookit.server.repair.DataDirectory;
+import io.zookit.server.repair.FileOwner;
+import io.zookit.server.repair.OpenData;
 import io.zookit.spi.PluginContext;
 import io.zookit.spi.storage.ForwardingStorage;
 import io.zookit.spi.storage.Storage;
@@ -300,7 +302,7 @@ final class ToolsTest {
                     .dataDir(context.dataDirectory().resolve("split"))
                     .set("dataLogDir", context.dataDirectory().resolve("wal"))
                     .build();
-            return new Forwarding(new DataLocation("", files).load(TestTools.context()));
+            return new Forwarding(new DataDirectory(files, TestTools.context().pluginSource()).load());
         }
     }
 
@@ -372,8 +374,8 @@ final class ToolsTest {
     @Test
     void aToolAndAServerNeverShareData() {
         ToolContext tools = TestTools.context();
-        try (DataLocation.Opened inUse = DataLocation.parse(source, tools).open(tools)) {
-            assertFalse(inUse.isEmpty());
+        try (OpenData inUse = DataLocation.parse(source, tools).open()) {
+            assertFalse(inUse.discardIfEmpty());
             Run refused = run("summary", source);
             assertEquals(3, refused.exitCode(), refused.text());
             assertTrue(refused.text().contains("in use"), refused.text());
@@ -456,9 +458,10 @@ final class ToolsTest {
     void purgeWithNothingToDeleteSucceeds() {
         ToolContext tools = TestTools.context();
         for (String storage : List.of("mapdb", "files")) {
-            try (DataLocation.Opened inUse = DataLocation.parse(place(storage, "fresh-" + storage), tools)
-                    .openEmpty(tools)) {
-                assertTrue(inUse.isEmpty());
+            try (OpenData inUse = DataLocation.parse(place(storage, "fresh-" + storage), tools)
+                    .directory()
+                    .open(OpenData.Access.WRITABLE)) {
+                assertEquals(0, inUse.storage().log().lastZxid());
                 Run purged = run("purge", "--quiet", place(storage, "fresh-" + storage));
                 assertEquals(0, purged.exitCode(), purged.text());
             }

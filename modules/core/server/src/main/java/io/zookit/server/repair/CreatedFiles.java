@@ -1,4 +1,4 @@
-package io.zookit.cli.common;
+package io.zookit.server.repair;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,0 +1,338 @@
+package io.zookit.server.repair;
+
+import io.zookit.config.Config;
+import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.EnsembleKey;
+import io.zookit.kernel.PluginSource;
+import io.zookit.kernel.Plugins;
+import io.zookit.kernel.Surroundings;
+import io.zookit.spi.PluginKind;
+import io.zookit.spi.storage.Storage;
+import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.Directories;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.FolderContent;
+import io.zookit.storage.LostLog;
+import io.zookit.storage.MapdbLayout;
+import io.zookit.storage.MisplacedData;
+import io.zookit.storage.ReplacementJournal;
+import io.zookit.storage.RollbackMarker;
+import io.zookit.storage.StorageAdapters;
+import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StorageResolver;
+import io.zookit.storage.StorageSelection;
+import io.zookit.storage.StorageStack;
+import io.zookit.storage.StoredData;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A server's {@code dataDir} and {@code dataLogDir}, with the storage that a configuration selects in them. The server and every tool go
+ * through the same steps:
+ *
+ * <ol>
+ *   <li>{@link #resolved} selects the storage of the existing data.
+ *   <li>{@link #state} scans the directories once, and decides by the table in {@link DirectoryState}. {@link #check} turns the state
+ *       into a refusal or warnings.
+ *   <li>{@link #open} opens the data.
+ *   <li>{@link #replacement} replaces it.
+ * </ol>
+ *
+ * Methods throw a {@link StorageException} if the directories cannot be read. Immutable.
+ */
+public final class DataDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
+
+    private final Config config;
+    private final PluginSource source;
+
+    /** The scan that has selected the storage. A startup checks it instead of listing a large directory again. */
+    private final @Nullable DirectoryInventory selectingScan;
+
+    public DataDirectory(Config config, PluginSource source) {
+        this(config, source, null);
+    }
+
+    private DataDirectory(Config config, PluginSource source, @Nullable DirectoryInventory selectingScan) {
+        this.config = config;
+        this.source = source;
+        this.selectingScan = selectingScan;
+    }
+
+    /** Returns the directories of another configuration, with the same plugins. */
+    public DataDirectory with(Config other) {
+        return new DataDirectory(other, source);
+    }
+
+    /** Returns another storage in the same directories, with the same {@code storage.*} keys. */
+    public DataDirectory withStorage(String storage) {
+        return with(StorageAdapters.configuration(config, storage, config.dataDir(), config.dataLogDir()));
+    }
+
+    /** Returns the same storage without its wrappers, because opening those changes the files. */
+    public DataDirectory withoutWrappers() {
+        return with(StorageSelection.withoutWrappers(config));
+    }
+
+    /** Selects the storage of the existing data, unless {@code plugin.storage} is set. The result may conflict with other data. */
+    public DataDirectory resolved() {
+        if (BasicKey.PLUGIN_STORAGE.isSet(config)) {
+            return this;
+        }
+        DirectoryInventory found = scan();
+        return new DataDirectory(read(() -> StorageResolver.select(config, found)), source, found);
+    }
+
+    public Config config() {
+        return config;
+    }
+
+    /** Returns the name of the selected storage. */
+    public String storage() {
+        return StorageSelection.name(config);
+    }
+
+    /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */
+    public List<Path> roots() {
+        return Directories.of(config);
+    }
+
+    // Inspection
+
+    /** Lists the directories. The result includes the folders that plugins have written before there was a record of the owner. */
+    public DirectoryInventory scan() {
+        return read(() -> DirectoryInventory.scan(config, this::isThirdPartyStorage));
+    }
+
+    boolean isThirdPartyStorage(String id) {
+        return !StorageOwnership.isStandard(id) && isInstalled(id);
+    }
+
+    /** Each call discovers the plugins. */
+    boolean isInstalled(String id) {
+        return Plugins.list(config, source).stream()
+                .anyMatch(plugin ->
+                        plugin.kind() == PluginKind.STORAGE && plugin.id().equals(id));
+    }
+
+    public DirectoryState state() {
+        return DirectoryState.of(inspect(scan()));
+    }
+
+    private DirectoryState.Facts inspect(DirectoryInventory found) {
+        Optional<ReplacementJournal> journal = journal();
+        if (journal.isPresent()) {
+            // The other facts mean nothing while files are being moved.
+            return new DirectoryState.Facts(storage(), found, journal, Optional.empty(), List.of(), false, false);
+        }
+        Path marker = found.marker().orElse(null);
+        return read(() -> new DirectoryState.Facts(
+                storage(),
+                found,
+                journal,
+                MisplacedData.find(config),
+                marker != null || found.isOutsideApacheFolder(storage())
+                        ? new SetAsideDirectories(config).apacheCopies()
+                        : List.of(),
+                marker != null
+                        && Files.isDirectory(marker)
+                        && Directories.list(marker).isEmpty(),
+                found.foldersOf(storage()).stream().noneMatch(FolderContent::hasLog) && new LostLog(config).isLost()));
+    }
+
+    /**
+     * Decides whether a server may use the selected storage. It creates nothing, and opens a storage only if there are two.
+     *
+     * @param loaded the plugins of the server
+     * @param mayBeRunning whether only a check is run, beside which a server may have the storage open
+     * @param refusal creates the exception that is thrown if the server must not start
+     * @return the warnings, without final periods
+     */
+    public List<String> check(PluginSource loaded, boolean mayBeRunning, Function<String, RuntimeException> refusal) {
+        DataDirectory directory = new DataDirectory(config, loaded);
+        try {
+            // A conversion may have ended while the plugins were starting.
+            Optional<String> owner = StorageOwnership.read(config).recordedOwner();
+            DirectoryInventory found =
+                    selectingScan != null && selectingScan.recordedOwner().equals(owner)
+                            ? selectingScan
+                            : directory.scan();
+            return new DirectoryCheck(directory, inspect(found), refusal).run(mayBeRunning);
+        } catch (IOException unreadable) {
+            throw refusal.apply(unsearchable(unreadable));
+        }
+    }
+
+    /** Returns the journal of an interrupted replacement. That of a repair is void if nothing has been moved, or everything was moved back. */
+    public Optional<ReplacementJournal> journal() {
+        return read(() -> {
+            ReplacementJournal journal = ReplacementJournal.read(config).orElse(null);
+            boolean isVoid = journal == null
+                    || (journal.isRepair() && !new SetAsideDirectories(config).hasContent(journal.setAsideName()));
+            return isVoid ? Optional.empty() : Optional.of(journal);
+        });
+    }
+
+    /** Fails if a tool has been interrupted while it replaced the data. */
+    public void requireNoPendingCommand() {
+        if (ReplacementJournal.isCommandPending(config)) {
+            throw new StorageException(
+                    "zkTool.sh " + journal().orElseThrow().commandName()
+                            + " was interrupted while it replaced the data in " + config.dataDir()
+                            + ". No data is lost. Repeat that command to complete it",
+                    null);
+        }
+    }
+
+    /** Returns the cause and the remedy if files are in the wrong folder. */
+    public Optional<String> misplacement() {
+        return read(() -> MisplacedData.find(config));
+    }
+
+    /** See {@link LostLog#ofApache}. */
+    public Optional<String> lostApacheLog() {
+        return read(() -> new LostLog(config).ofApache());
+    }
+
+    public StorageOwnership ownership() {
+        return read(() -> StorageOwnership.read(config));
+    }
+
+    /** See {@link StorageOwnership#owner}. */
+    public Optional<String> pluginOwner() {
+        return read(() -> ownership().owner());
+    }
+
+    /** See {@link StorageOwnership#formatOf}. */
+    public String formatOf(String name, Storage storage) {
+        return read(() -> ownership().formatOf(name, storage));
+    }
+
+    /** Returns the existing files and directories of the selected storage, directly in the data directories. */
+    public List<Path> paths() {
+        return read(() -> ownership().paths(storage()));
+    }
+
+    /** Returns whether the selected storage has any path. Before the first transaction, that is the only sign of its use. */
+    public boolean hasFolder() {
+        return !paths().isEmpty();
+    }
+
+    /** Like {@link #paths}, with {@code version-2/mapdb-1} in place of its parent. */
+    public List<Path> folders() {
+        return paths().stream()
+                .map(entry -> MapdbLayout.folderOf(storage(), entry))
+                .toList();
+    }
+
+    /** Returns those files of the selected storage that are named like ZooKeeper's logs and snapshots. */
+    public List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        for (Path folder : storage().contains("+")
+                ? roots().stream().map(new StorageStack(config)::folder).toList()
+                : folders()) {
+            files.addAll(read(() -> StoredData.files(folder)));
+        }
+        return files;
+    }
+
+    // Opening
+
+    /** Loads the storage plugin without opening it. */
+    public Storage load() {
+        return Plugins.loadStorage(config, source, Surroundings.ofMachine("tool"));
+    }
+
+    /** Opens the data for a tool. The server opens its own storage, through a {@link DirectoryStorageLocation}. */
+    public OpenData open(OpenData.Access access) {
+        return new OpenData(this, access);
+    }
+
+    /** Returns whether the selected storage has data, which must not be in use. */
+    public boolean holdsData() {
+        try (OpenData data = open(OpenData.Access.INTACT)) {
+            return !data.discardIfEmpty();
+        }
+    }
+
+    /** Creates the missing directories, which {@link #check} has accepted. */
+    public void create(Function<String, RuntimeException> refusal) {
+        for (Path root : roots()) {
+            try {
+                if (!Files.isDirectory(root)) {
+                    Files.createDirectories(root);
+                }
+            } catch (IOException failure) {
+                throw refusal.apply(VolumeCheck.notCreatable(root, failure.toString()));
+            }
+        }
+    }
+
+    /** Records an open storage as the owner. A full disk must not keep the server from starting, so a failure is logged. */
+    public void claimIfPossible(Storage storage) {
+        try {
+            StorageOwnership.claim(config, storage);
+        } catch (IOException unwritable) {
+            LOG.warn(
+                    "Cannot record the storage plugin in {}: {}. Keep plugin.storage in the configuration; the next startup retries",
+                    config.dataDir(),
+                    unwritable.toString());
+        }
+    }
+
+    /** Updates the {@link RollbackMarker}, and logs a failure. */
+    public void updateRollbackMarker() {
+        try {
+            if (!storage().equals(StoredData.MEMORY) && !EnsembleKey.SHADOW_ENABLED.flag(config)) {
+                RollbackMarker.update(config);
+            }
+        } catch (IOException unwritable) {
+            LOG.warn(
+                    "Cannot update the marker in {}: {}. Without it, Apache ZooKeeper would start empty in this directory; the next startup retries",
+                    config.dataDir().resolve(StoredData.APACHE_FOLDER),
+                    unwritable.toString());
+        }
+    }
+
+    /** Returns a warning if the operator may rely on a job that cannot purge the selected storage. */
+    public Optional<String> purgeWarning() {
+        boolean isPurged = config.autopurgePurgeIntervalHours() > 0
+                || storage().equals(StoredData.FILES)
+                || StorageSelection.format(config).get(0).equals(StoredData.MEMORY);
+        String warning = "autopurge is off, and neither ZooKeeper's PurgeTxnLog nor a job on version-2/log.* purges "
+                + storage() + ". Set autopurge.purgeInterval=1, or schedule Zookit's bin/zkCleanup.sh";
+        return isPurged ? Optional.empty() : Optional.of(warning);
+    }
+
+    // Replacement
+
+    public DataReplacement replacement() {
+        return new DataReplacement(this);
+    }
+
+    interface Reading<T> {
+        T get() throws IOException;
+    }
+
+    <T> T read(Reading<T> reading) {
+        try {
+            return reading.get();
+        } catch (IOException unreadable) {
+            throw new StorageException(unsearchable(unreadable), unreadable);
+        }
+    }
+
+    private String unsearchable(IOException cause) {
+        return config.dataDir().toAbsolutePath() + " cannot be searched for data: " + cause
+                + (cause instanceof AccessDeniedException ? ". Change its owner or mode." : "");
+    }
+}
