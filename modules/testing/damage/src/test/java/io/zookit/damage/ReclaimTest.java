@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,60 @@ class ReclaimTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"MAPDB", "FILES"})
+    void failedSnapshotsLeaveThreeLogFilesThatANearlyFullDiskStillFrees(Layout layout) throws IOException {
+        SingleDirectoryVolume disk = new SingleDirectoryVolume(directory);
+        try (Server server = new Server(directory, layout).on(disk)) {
+            server.set("autopurge.purgeInterval", 1)
+                    .set("limits.freeSpaceFloorBytes", 4 << 20)
+                    .set("txnLogSizeLimitInKb", null)
+                    .set("snapshot.afterRestart", true)
+                    .set("snapCount", 40)
+                    .start();
+            znodes.write(server, 1);
+            disk.failsSnapshots = true;
+            try (Client client = server.connect()) {
+                while (disk.failedSnapshots.get() < 4) {
+                    client.blocking().set("/", new byte[1], -1);
+                }
+                for (int i = 0; i < 60; i++) {
+                    client.blocking().set("/", new byte[200_000], -1);
+                }
+                assertEquals(3, server.image().numbered("log").size());
+
+                List<String> before = server.image().numbered("snapshot");
+                disk.failsSnapshots = false;
+                while (server.image().numbered("snapshot").equals(before)) {
+                    client.blocking().set("/", new byte[1], -1);
+                }
+            }
+
+            // The snapshot has started no file, and the end of the session follows it in the large one.
+            disk.leaveFree(3 << 20);
+
+            Server.await("the log to be deleted", () -> disk.usableBytes(directory) > 10 << 20);
+            server.stop();
+            znodes.assertComplete(server.start());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MAPDB", "FILES"})
+    void aRetiredLogFileWithoutItsSnapshotIsDeletedWithoutAutopurge(Layout layout) throws IOException {
+        try (Server server = new Server(directory, layout).start()) {
+            znodes.write(server, 5);
+            server.stop();
+            Path log = server.dataDir.resolve(server.image().numbered("log").get(0));
+            Path retired = Files.copy(log, log.resolveSibling("history.1-5-99"));
+
+            server.start();
+
+            Server.await("the retired file to be deleted", () -> Files.notExists(retired));
+            znodes.assertComplete(server);
+        }
+    }
+
     /** After a restart, ZooKeeper too needs a new file for its first transaction, and then has only the last block of that file. */
     @ParameterizedTest
     @CsvSource({
@@ -211,7 +266,9 @@ class ReclaimTest {
     /** Reports the free space of a volume that holds only one directory. */
     private static final class SingleDirectoryVolume extends FailingDisk {
         private final Path root;
+        private final AtomicInteger failedSnapshots = new AtomicInteger();
         private volatile long capacityBytes = 1L << 40;
+        private volatile boolean failsSnapshots;
 
         SingleDirectoryVolume(Path root) {
             this.root = root;
@@ -219,6 +276,15 @@ class ReclaimTest {
 
         void leaveFree(long bytes) {
             capacityBytes = size(root.toFile()) + bytes;
+        }
+
+        @Override
+        public void rename(Path from, Path to) throws IOException {
+            if (failsSnapshots && to.getFileName().toString().startsWith("snapshot.")) {
+                failedSnapshots.incrementAndGet();
+                throw new IOException("Input/output error");
+            }
+            super.rename(from, to);
         }
 
         @Override
