@@ -3,10 +3,17 @@ package io.zookit.config;
 import io.zookit.config.Ensemble.Member;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.DeclaredKey;
+import io.zookit.config.keys.DeclaredKey.NumberKey;
+import io.zookit.config.keys.Effect;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.MonitoringKey;
 import io.zookit.config.keys.SecurityKey;
+import io.zookit.config.keys.Spelling;
 import io.zookit.config.keys.StorageKey;
+import io.zookit.config.keys.ValueForm;
+import io.zookit.config.keys.ValueText;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -145,12 +152,10 @@ final class ConfigChecks {
 
     private void checkSecurePort() {
         if (config.secureClientPort().isEmpty()) {
-            BasicKey.SECURE_CLIENT_PORT_ADDRESS
-                    .entry(config)
+            config.entry(BasicKey.SECURE_CLIENT_PORT_ADDRESS.key())
                     .ifPresent(entry -> problems.add(Problem.error(entry, "has no port. Add secureClientPort=2281.")));
         } else if (config.secureClientPort().equals(config.clientPort())) {
-            BasicKey.SECURE_CLIENT_PORT
-                    .entry(config)
+            config.entry(BasicKey.SECURE_CLIENT_PORT.key())
                     .ifPresent(entry -> problems.add(Problem.error(
                             entry,
                             "is the plaintext client port. Choose another port, or remove the line and set"
@@ -160,10 +165,9 @@ final class ConfigChecks {
 
     private void checkSessionTimeouts() {
         if (config.minSessionTimeoutMillis() > config.maxSessionTimeoutMillis()) {
-            String where = BasicKey.MIN_SESSION_TIMEOUT
-                    .entry(config)
-                    .or(() -> BasicKey.MAX_SESSION_TIMEOUT.entry(config))
-                    .or(() -> BasicKey.TICK_TIME.entry(config))
+            String where = config.entry(BasicKey.MIN_SESSION_TIMEOUT.key())
+                    .or(() -> config.entry(BasicKey.MAX_SESSION_TIMEOUT.key()))
+                    .or(() -> config.entry(BasicKey.TICK_TIME.key()))
                     .map(entry -> entry.shown() + ": ")
                     .orElse("");
             problems.add(Problem.error(where + "the minimum session timeout (" + config.minSessionTimeoutMillis()
@@ -185,7 +189,7 @@ final class ConfigChecks {
     }
 
     private @Nullable ConfigEntry entryOf(DeclaredKey key) {
-        return key.entry(config).orElse(null);
+        return config.entry(key.key()).orElse(null);
     }
 
     /**
@@ -289,8 +293,7 @@ final class ConfigChecks {
         }
         if (ensemble.members().isEmpty()) {
             if (!config.standaloneEnabled()) {
-                EnsembleKey.STANDALONE_ENABLED
-                        .entry(config)
+                config.entry(EnsembleKey.STANDALONE_ENABLED.key())
                         .ifPresent(
                                 entry -> problems.add(
                                         Problem.error(
@@ -351,7 +354,7 @@ final class ConfigChecks {
         }
     }
 
-    private void requireLimit(DeclaredKey limit, int suggested) {
+    private void requireLimit(NumberKey limit, int suggested) {
         if (limit.number(config) == 0) {
             String key = limit.key();
             problems.add(

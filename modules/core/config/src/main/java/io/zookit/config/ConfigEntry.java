@@ -1,6 +1,7 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
 import io.zookit.config.keys.MonitoringKey;
 import java.util.Locale;

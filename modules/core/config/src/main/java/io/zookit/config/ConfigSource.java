@@ -118,7 +118,7 @@ record ConfigSource(
             return Optional.empty();
         }
         Optional<ConfigEntry> id = MyidFile.read(config.myidFile(), missing);
-        if (id.isEmpty() || id.equals(idKey.entry(config))) {
+        if (id.isEmpty() || id.equals(config.entry(idKey.key()))) {
             return Optional.empty();
         }
         List<ConfigEntry> entries = new ArrayList<>(isEmbedded() ? embedded : config.entries());

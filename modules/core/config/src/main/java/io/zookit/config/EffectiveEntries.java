@@ -1,6 +1,9 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.StorageKey;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,12 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.Forms;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.Spelling;
 import io.zookit.config.keys.StorageKey;
+import io.zookit.config.keys.SwitchWords;
+import io.zookit.config.keys.ValueForm;
+import io.zookit.config.keys.ValueText;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;

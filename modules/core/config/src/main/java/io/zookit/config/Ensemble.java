@@ -1,6 +1,8 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import java.util.List;
 import java.util.Map;
 

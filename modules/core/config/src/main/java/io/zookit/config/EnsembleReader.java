@@ -5,6 +5,7 @@ import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
 import io.zookit.config.Ensemble.Role;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.ValueText;
 import io.zookit.wire.Endpoint;
 import io.zookit.wire.MembershipFormatException;
 import io.zookit.wire.MembershipText;

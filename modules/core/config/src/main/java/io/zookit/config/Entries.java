@@ -1,5 +1,8 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
+import io.zookit.config.keys.Spelling;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.ValueText;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

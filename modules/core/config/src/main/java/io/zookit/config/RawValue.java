@@ -1,6 +1,8 @@
 package io.zookit.config;
 
 import io.zookit.config.keys.Forms;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import java.util.Optional;
 
 /** Warns if the properties file format silently changes a value, through backslash escapes or character encoding. */

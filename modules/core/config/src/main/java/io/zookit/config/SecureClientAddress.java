@@ -4,6 +4,7 @@ import io.zookit.config.Ensemble.ClientAddress;
 import io.zookit.config.Ensemble.Member;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.EnsembleKey;
+import io.zookit.config.keys.ValueText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,9 @@
 package io.zookit.config;
 
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
+import io.zookit.config.keys.ValueText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +13,6 @@ final class Values {
     private final Map<String, Long> numbers = new HashMap<>();
     private final Map<String, String> texts = new HashMap<>();
     private final Map<String, Double> decimals = new HashMap<>();
-    private final Map<String, Boolean> flags = new HashMap<>();
 
     /**
      * Parses the values of all keys that the server or its plugins use. An invalid value is reported and replaced by
@@ -66,21 +69,11 @@ final class Values {
         return value;
     }
 
-    /** Returns the value of a boolean key. */
-    boolean flag(String key) {
-        Boolean value = flags.get(key);
-        if (value == null) {
-            throw new IllegalStateException("no switch with a default: " + key);
-        }
-        return value;
-    }
-
     private void put(Key key, String text) {
         switch (key.form().kind()) {
             case NUMBER -> numbers.put(key.name(), ValueText.number(text).orElseThrow());
-            case SWITCH -> flags.put(key.name(), ValueText.flag(text).orElseThrow());
             case DECIMAL -> decimals.put(key.name(), ValueText.decimal(text).orElseThrow());
-            case TEXT -> {}
+            case SWITCH, TEXT -> {}
         }
     }
 }

@@ -7,7 +7,7 @@
  * problems at once.
  *
  * <p>Start reading at {@link io.zookit.config.Config}. Every known key is listed in
- * {@link io.zookit.config.KeyCatalogue}.
+ * {@link io.zookit.config.keys.KeyCatalogue}.
  */
 @NullMarked
 package io.zookit.config;

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
+import io.zookit.config.keys.Spelling;
+import io.zookit.config.keys.ValueText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

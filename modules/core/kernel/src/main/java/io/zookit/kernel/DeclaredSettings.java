@@ -1,8 +1,8 @@
 package io.zookit.kernel;
 
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.NearestName;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;
 import java.util.ArrayList;

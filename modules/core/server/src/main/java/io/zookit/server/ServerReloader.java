@@ -68,8 +68,7 @@ final class ServerReloader implements ConfigReloader {
             return ReloadReport.failed("The server was not started with a configuration file.");
         }
         // A storage that the data has selected is no change of the file.
-        Config read = BasicKey.PLUGIN_STORAGE
-                .entry(before)
+        Config read = before.entry(BasicKey.PLUGIN_STORAGE.key())
                 .filter(entry -> !StorageSelection.isExplicit(before))
                 .map(selected -> file.get().withDefaultPlugin("storage", selected.value()))
                 .orElse(file.get());

@@ -2,13 +2,13 @@ package io.zookit.server;
 
 import io.zookit.config.Config;
 import io.zookit.config.Mode;
-import io.zookit.config.ValueText;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.Declaration;
 import io.zookit.config.keys.Declarations;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.KeyProperty;
 import io.zookit.config.keys.SecurityKey;
+import io.zookit.config.keys.ValueText;
 import io.zookit.kernel.Plugins;
 import io.zookit.session.SessionPasswords;
 import io.zookit.spi.PluginKind;

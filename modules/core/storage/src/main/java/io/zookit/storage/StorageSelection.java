@@ -51,8 +51,7 @@ public final class StorageSelection {
 
     /** Returns whether the operator has named the storage. */
     public static boolean isExplicit(Config config) {
-        return BasicKey.PLUGIN_STORAGE
-                .entry(config)
+        return config.entry(BasicKey.PLUGIN_STORAGE.key())
                 .filter(entry -> !(entry.origin() instanceof Origin.Default))
                 .isPresent();
     }

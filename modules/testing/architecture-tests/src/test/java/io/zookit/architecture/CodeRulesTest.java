@@ -401,16 +401,11 @@ class CodeRulesTest {
     }
 
     /**
-     * Reason: packages in a cycle cannot be read in order or separated. The declarations of the keys are separate from
-     * {@code io.zookit.config} only to keep them out of its public API, whose types they use.
+     * Reason: packages in a cycle cannot be read in order or separated.
      */
     @Test
     void packagesAreFreeOfCycles() {
-        slices().matching("io.zookit.(**)")
-                .should()
-                .beFreeOfCycles()
-                .ignoreDependency(resideInAnyPackage("io.zookit.config.keys"), resideInAnyPackage("io.zookit.config"))
-                .check(CLASSES);
+        slices().matching("io.zookit.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     /** Reason: if the protocol's components referenced the object that owns them, each could change all state. */

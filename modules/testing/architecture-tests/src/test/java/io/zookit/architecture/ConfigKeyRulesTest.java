@@ -2,8 +2,8 @@ package io.zookit.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

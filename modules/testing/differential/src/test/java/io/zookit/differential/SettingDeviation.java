@@ -1,9 +1,9 @@
 package io.zookit.differential;
 
-import io.zookit.config.Key;
-import io.zookit.config.SwitchWords;
-import io.zookit.config.ValueForm;
-import io.zookit.config.ValueText;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.SwitchWords;
+import io.zookit.config.keys.ValueForm;
+import io.zookit.config.keys.ValueText;
 import java.util.Arrays;
 import java.util.Locale;
 

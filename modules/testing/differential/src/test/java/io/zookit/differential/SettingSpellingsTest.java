@@ -2,11 +2,11 @@ package io.zookit.differential;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.zookit.config.Effect;
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
-import io.zookit.config.Spelling;
-import io.zookit.config.ValueForm;
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
+import io.zookit.config.keys.Spelling;
+import io.zookit.config.keys.ValueForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.zookit.differential;
 
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

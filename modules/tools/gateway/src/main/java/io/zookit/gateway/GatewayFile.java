@@ -2,12 +2,12 @@ package io.zookit.gateway;
 
 import io.zookit.client.SecureSockets;
 import io.zookit.config.ConfigEntry;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.NearestName;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
 import io.zookit.config.PropertiesFile;
 import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.NetworkKey;
 import io.zookit.config.keys.SecurityKey;
 import java.nio.file.Path;

@@ -1,15 +1,11 @@
 package io.zookit.config.keys;
 
-import io.zookit.config.Effect;
-import io.zookit.config.Key;
-import io.zookit.config.Spelling;
-import io.zookit.config.ValueForm;
 import java.util.Set;
 
 /**
  * The declaration of a key. Immutable; each method that refines it returns a copy.
  *
- * @param key the part that {@link io.zookit.config.KeyCatalogue} publishes
+ * @param key the part that {@link io.zookit.config.keys.KeyCatalogue} publishes
  * @param properties the properties that the server and the tools evaluate
  */
 public record Declaration(Key key, Set<KeyProperty> properties) {

@@ -1,6 +1,5 @@
 package io.zookit.config.keys;
 
-import io.zookit.config.Spelling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -32,20 +31,16 @@ public final class Declarations {
 
     private static Map<String, List<Declaration>> groupsInOrder() {
         Map<String, List<Declaration>> groups = new LinkedHashMap<>();
-        groups.put("Basics", of(BasicKey.values()));
-        groups.put("Storage", of(StorageKey.values()));
-        groups.put("Connections and limits", of(NetworkKey.values()));
-        groups.put("Ensemble", of(EnsembleKey.values()));
-        groups.put("Security", of(SecurityKey.values(), SecurityKey.SSL_PROTOCOL, tls("ssl.")));
-        groups.put(
-                "Security between servers",
-                of(PeerSecurityKey.values(), PeerSecurityKey.SSL_QUORUM_PROTOCOL, tls("ssl.quorum.")));
-        groups.put(
-                "Monitoring",
-                of(
-                        MonitoringKey.values(),
-                        MonitoringKey.METRICS_PROVIDER_SSL_NEED_CLIENT_AUTH,
-                        new TlsPortKeys("metricsProvider.ssl.", Spelling.FILE).stores()));
+        for (KeyGroup group : List.of(
+                BasicKey.KEYS,
+                StorageKey.KEYS,
+                NetworkKey.KEYS,
+                EnsembleKey.KEYS,
+                SecurityKey.KEYS,
+                PeerSecurityKey.KEYS,
+                MonitoringKey.KEYS)) {
+            groups.put(group.title(), List.copyOf(group.declarations()));
+        }
         groups.put("For clients and scripts", ForeignKeys.KEYS);
         return Collections.unmodifiableMap(groups);
     }
@@ -62,28 +57,5 @@ public final class Declarations {
             }
         }
         return byProperty;
-    }
-
-    private static List<Declaration> of(DeclaredKey[] constants) {
-        return of(constants, constants[0], List.of());
-    }
-
-    /** Returns the declarations of an enum, with further ones inserted before one of its constants. */
-    private static List<Declaration> of(DeclaredKey[] constants, DeclaredKey before, List<Declaration> inserted) {
-        List<Declaration> group = new ArrayList<>();
-        for (DeclaredKey constant : constants) {
-            if (constant == before) {
-                group.addAll(inserted);
-            }
-            group.add(constant.declaration());
-        }
-        return List.copyOf(group);
-    }
-
-    private static List<Declaration> tls(String prefix) {
-        TlsPortKeys port = new TlsPortKeys(prefix, Spelling.PREFIXED);
-        List<Declaration> keys = new ArrayList<>(port.stores());
-        keys.addAll(port.handshakes());
-        return keys;
     }
 }

@@ -1,70 +1,88 @@
 package io.zookit.config.keys;
 
-import io.zookit.config.Config;
-import io.zookit.config.ConfigEntry;
-import io.zookit.config.ValueText;
 import java.util.Optional;
 
 /**
- * The constant for a key, which reads the key's value from a configuration.
+ * The constant for a key, which reads the key's value from a configuration. Any key can be read as text. Only a
+ * subclass reads a boolean or a number, so that the compiler checks the type.
  *
- * <p>If {@link Config} has an accessor for the key, use that: it also applies the key's rules, such as a minimum.
+ * <p>If {@code Config} has an accessor for the key, use that: it also applies the key's rules, such as a minimum.
  */
-public interface DeclaredKey {
-    Declaration declaration();
+public sealed class DeclaredKey {
+    private final Declaration declaration;
 
-    /** Returns the key as spelled in the file. */
-    default String key() {
-        return declaration().key().name();
+    DeclaredKey(Declaration declaration) {
+        this.declaration = declaration;
     }
 
-    default String defaultValue() {
-        return declaration().key().defaultValue();
+    /** Returns the key as spelled in the file. */
+    public String key() {
+        return declaration.key().name();
+    }
+
+    /** Returns the default as text, which is empty if there is none. */
+    public String defaultValue() {
+        return declaration.key().defaultValue();
     }
 
     /** Returns whether a name is that of this key, or starts with its prefix if it is a pattern. */
-    default boolean matches(String name) {
-        return declaration().matches(name);
+    public boolean matches(String name) {
+        return declaration.matches(name);
     }
 
-    /** Returns the entry that explicitly sets the key. */
-    default Optional<ConfigEntry> entry(Config config) {
-        return config.entry(key());
-    }
-
-    default boolean isSet(Config config) {
-        return entry(config).isPresent();
+    /** Returns whether the key is set explicitly. */
+    public boolean isSet(KeyValues config) {
+        return config.entry(key()).isPresent();
     }
 
     /** Returns the value as written, or else the default. Empty if the resulting value is empty. */
-    default Optional<String> text(Config config) {
+    public Optional<String> text(KeyValues config) {
         return config.text(key());
     }
 
-    /** Returns whether a text key has a value, ignoring case. An empty value means the default. */
-    default boolean is(Config config, String value) {
+    /** Returns whether the key has a value, ignoring case. An empty value means the default. */
+    public boolean is(KeyValues config, String value) {
         return text(config).orElse(defaultValue()).equalsIgnoreCase(value);
     }
 
-    /** Returns the value of a boolean key. The default replaces an invalid value. */
-    default boolean flag(Config config) {
-        return entry(config)
-                .flatMap(entry -> ValueText.flag(config.meaning(entry)))
-                .orElseGet(() -> ValueText.flag(defaultValue()).orElseThrow());
+    /** A boolean key. */
+    public static final class FlagKey extends DeclaredKey {
+        FlagKey(Declaration declaration) {
+            super(declaration);
+        }
+
+        /** Returns the value. The default replaces an invalid one. */
+        public boolean flag(KeyValues config) {
+            return config.flag(key());
+        }
     }
 
-    /** Returns the value of an integer key that the server itself uses. */
-    default long number(Config config) {
-        return config.number(key());
+    /** An integer key. */
+    public static final class NumberKey extends DeclaredKey {
+        NumberKey(Declaration declaration) {
+            super(declaration);
+        }
+
+        /** Returns the value of a key that the server itself uses. */
+        public long number(KeyValues config) {
+            return config.number(key());
+        }
+
+        /** Like {@link #number}, for a key whose range fits in an {@code int}. */
+        public int intValue(KeyValues config) {
+            return Math.toIntExact(number(config));
+        }
     }
 
-    /** Like {@link #number}, for a key whose range fits in an {@code int}. */
-    default int intValue(Config config) {
-        return Math.toIntExact(number(config));
-    }
+    /** A floating-point key. */
+    public static final class DecimalKey extends DeclaredKey {
+        DecimalKey(Declaration declaration) {
+            super(declaration);
+        }
 
-    /** Like {@link #number}, for a floating-point key. */
-    default double decimal(Config config) {
-        return config.decimal(key());
+        /** Returns the value of a key that the server itself uses. */
+        public double decimal(KeyValues config) {
+            return config.decimal(key());
+        }
     }
 }

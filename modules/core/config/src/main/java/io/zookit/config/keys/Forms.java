@@ -1,9 +1,7 @@
 package io.zookit.config.keys;
 
-import io.zookit.config.SwitchWords;
-import io.zookit.config.ValueForm;
-import io.zookit.config.ValueForm.Below;
-import io.zookit.config.ValueForm.Kind;
+import io.zookit.config.keys.ValueForm.Below;
+import io.zookit.config.keys.ValueForm.Kind;
 
 /** The types and ranges of values that the declarations use. */
 public final class Forms {

@@ -7,9 +7,8 @@ import static io.zookit.config.keys.Forms.SWITCH;
 import static io.zookit.config.keys.Forms.TEXT;
 import static io.zookit.config.keys.KeyProperty.SECRET;
 
-import io.zookit.config.Spelling;
-import io.zookit.config.ValueForm;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The TLS keys that several ports have, each under its own prefix. */
 record TlsPortKeys(String prefix, Spelling spelling) {
@@ -45,8 +44,12 @@ record TlsPortKeys(String prefix, Spelling spelling) {
                 key("ciphersuites", TEXT, "", "The accepted cipher suites, separated by commas."));
     }
 
-    /** Returns the keys that only the client and quorum ports have. */
-    List<Declaration> handshakes() {
+    /** Returns all keys of the client port or of the quorum ports. */
+    List<Declaration> all() {
+        return Stream.concat(stores().stream(), handshakes().stream()).toList();
+    }
+
+    private List<Declaration> handshakes() {
         return List.of(
                 key(
                         "client.keyStore.location",

@@ -36,7 +36,7 @@ final class ClassNameKeys {
             }
         }
         ConfigEntry metrics =
-                MonitoringKey.METRICS_PROVIDER_CLASS_NAME.entry(config).orElse(null);
+                config.entry(MonitoringKey.METRICS_PROVIDER_CLASS_NAME.key()).orElse(null);
         if (metrics != null
                 && !replaced.contains(metrics.key())
                 && !metrics.value().startsWith(METRICS_WITHOUT_EXPORT)) {
@@ -45,7 +45,7 @@ final class ClassNameKeys {
                             metrics,
                             "metrics are not exported by a class of this name. Install a plugin and add its id to plugin.metrics."));
         }
-        ConfigEntry factory = NetworkKey.SERVER_CNXN_FACTORY.entry(config).orElse(null);
+        ConfigEntry factory = config.entry(NetworkKey.SERVER_CNXN_FACTORY.key()).orElse(null);
         if (factory != null && !CONNECTION_FACTORIES.contains(factory.value())) {
             problems.add(
                     Problem.error(

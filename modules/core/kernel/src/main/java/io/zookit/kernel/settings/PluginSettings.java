@@ -2,13 +2,13 @@ package io.zookit.kernel.settings;
 
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
-import io.zookit.config.Effect;
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.Origin;
 import io.zookit.config.Problem;
-import io.zookit.config.ValueForm;
-import io.zookit.config.ValueText;
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
+import io.zookit.config.keys.ValueForm;
+import io.zookit.config.keys.ValueText;
 import io.zookit.kernel.loading.DiscoveredPlugin;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.Setting;

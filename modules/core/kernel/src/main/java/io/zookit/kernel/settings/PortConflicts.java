@@ -5,11 +5,11 @@ import io.zookit.config.ConfigEntry;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
 import io.zookit.config.Problem;
-import io.zookit.config.ValueText;
 import io.zookit.config.keys.BasicKey;
 import io.zookit.config.keys.DeclaredKey;
 import io.zookit.config.keys.EnsembleKey;
 import io.zookit.config.keys.MonitoringKey;
+import io.zookit.config.keys.ValueText;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.spi.PluginKind;
 import java.util.ArrayList;
@@ -77,14 +77,14 @@ public final class PortConflicts {
 
     private void addClientPorts() {
         listeners.add(new Listener(
-                source("the client port", BasicKey.CLIENT_PORT.entry(config), "this server's server.N entry"),
+                source("the client port", config.entry(BasicKey.CLIENT_PORT.key()), "this server's server.N entry"),
                 config.clientPortAddress().orElse(ANY),
                 config.clientPort().orElse(0),
                 true));
         listeners.add(new Listener(
                 source(
                         "the secure client port",
-                        BasicKey.SECURE_CLIENT_PORT.entry(config),
+                        config.entry(BasicKey.SECURE_CLIENT_PORT.key()),
                         BasicKey.SECURE_CLIENT_PORT.key()),
                 config.secureClientPortAddress().orElse(ANY),
                 config.secureClientPort().orElse(0),
@@ -108,7 +108,7 @@ public final class PortConflicts {
     private void addAdminPort() {
         DeclaredKey port = MonitoringKey.ADMIN_SERVER_PORT;
         listeners.add(new Listener(
-                source("the admin port", port.entry(config), "the default of admin.serverPort"),
+                source("the admin port", config.entry(port.key()), "the default of admin.serverPort"),
                 config.adminHost(),
                 number(port.text(config).orElse("")),
                 false));
@@ -116,8 +116,8 @@ public final class PortConflicts {
 
     private void addMetricsPorts() {
         String host = MonitoringKey.METRICS_PROVIDER_HTTP_HOST.text(config).orElse("");
-        Optional<ConfigEntry> plain = MonitoringKey.METRICS_PROVIDER_HTTP_PORT.entry(config);
-        Optional<ConfigEntry> secure = MonitoringKey.METRICS_PROVIDER_HTTPS_PORT.entry(config);
+        Optional<ConfigEntry> plain = config.entry(MonitoringKey.METRICS_PROVIDER_HTTP_PORT.key());
+        Optional<ConfigEntry> secure = config.entry(MonitoringKey.METRICS_PROVIDER_HTTPS_PORT.key());
         long securePort = secure.map(entry -> number(entry.value())).orElse(0L);
         long plainPort = plain.map(entry -> number(entry.value())).orElse(secure.isEmpty() ? DEFAULT_METRICS_PORT : 0L);
         listeners.add(new Listener(

@@ -61,7 +61,7 @@ public final class Selection {
             // The first layers are the storage format, and the others are wrappers.
             ConfigEntry entry = i < StorageSelection.format(config).size()
                     ? storage
-                    : BasicKey.PLUGIN_STORAGE_WRAPPERS.entry(config).orElseThrow();
+                    : config.entry(BasicKey.PLUGIN_STORAGE_WRAPPERS.key()).orElseThrow();
             if (id.isEmpty() || id.contains(",")) {
                 problems.add(Problem.error(entry, "expected the id of one plugin."));
             } else if (chosen.putIfAbsent(new PluginName(PluginKind.STORAGE, id), entry) != null) {

@@ -2,9 +2,9 @@ package io.zookit.kernel.settings;
 
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.NearestName;
 import io.zookit.config.Problem;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.kernel.loading.PluginName;
 import io.zookit.kernel.loading.ProviderKinds;
 import io.zookit.spi.PluginKind;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.Problem;
 import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.model.Escapes;
 import io.zookit.model.TextFiles;
 import java.io.File;

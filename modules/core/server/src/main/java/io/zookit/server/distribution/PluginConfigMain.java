@@ -2,8 +2,8 @@ package io.zookit.server.distribution;
 
 import io.zookit.config.Config;
 import io.zookit.config.ConfigEntry;
-import io.zookit.config.KeyCatalogue;
 import io.zookit.config.keys.BasicKey;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.SecurityKey;
 import io.zookit.model.Escapes;
 import io.zookit.storage.StorageSelection;

@@ -3,9 +3,9 @@ package io.zookit.server.repair;
 import io.zookit.config.Config;
 import io.zookit.config.Ensemble;
 import io.zookit.config.Mode;
-import io.zookit.config.ValueText;
 import io.zookit.config.keys.NetworkKey;
 import io.zookit.config.keys.StorageKey;
+import io.zookit.config.keys.ValueText;
 import io.zookit.integrity.IntegrityOptions;
 import io.zookit.pipeline.limits.FreeSpaceFloor;
 
@@ -40,8 +40,9 @@ public final class IntegritySettings {
     /** Returns the size to which the standard storages preallocate a log file. */
     static long logFileBytes(Config config) {
         String standard = StorageKey.PRE_ALLOC_SIZE.defaultValue();
-        String kilobytes =
-                StorageKey.PRE_ALLOC_SIZE.entry(config).map(config::meaning).orElse(standard);
+        String kilobytes = config.entry(StorageKey.PRE_ALLOC_SIZE.key())
+                .map(config::meaning)
+                .orElse(standard);
         return ValueText.number(kilobytes).orElse(0) << 10;
     }
 

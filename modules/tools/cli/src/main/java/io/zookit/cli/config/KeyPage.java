@@ -1,11 +1,11 @@
 package io.zookit.cli.config;
 
-import io.zookit.config.Effect;
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
-import io.zookit.config.ValueForm;
 import io.zookit.config.keys.Declarations;
+import io.zookit.config.keys.Effect;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.config.keys.KeyProperty;
+import io.zookit.config.keys.ValueForm;
 import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.Setting;
 import java.util.ArrayList;

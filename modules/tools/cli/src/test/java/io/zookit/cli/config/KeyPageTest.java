@@ -3,8 +3,8 @@ package io.zookit.cli.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.zookit.config.Key;
-import io.zookit.config.KeyCatalogue;
+import io.zookit.config.keys.Key;
+import io.zookit.config.keys.KeyCatalogue;
 import io.zookit.kernel.DeclaredSettings;
 import io.zookit.spi.PluginKind;
 import io.zookit.spi.Setting;

@@ -1,4 +1,4 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
 /** Describes how this server treats a known configuration key, for example whether it uses or ignores the key. */
 public enum Effect {

@@ -1,4 +1,4 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
 /**
  * The type and range of a key's value.

@@ -1,8 +1,5 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
-import io.zookit.config.keys.Declaration;
-import io.zookit.config.keys.Declarations;
-import io.zookit.config.keys.ForeignKeys;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -88,7 +85,7 @@ public final class KeyCatalogue {
      * Returns whether a key is for clients, start scripts or logging, and is thus expected among a server's system
      * properties.
      */
-    static boolean isForeign(Key key) {
+    public static boolean isForeign(Key key) {
         return ForeignKeys.KEYS.stream().anyMatch(each -> each.key() == key);
     }
 

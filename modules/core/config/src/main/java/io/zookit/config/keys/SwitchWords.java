@@ -1,4 +1,4 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
 import java.util.Optional;
 
@@ -14,12 +14,12 @@ public enum SwitchWords {
      */
     OWN("true", "false", true) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return ValueText.flag(text);
         }
 
         @Override
-        boolean has(String text) {
+        public boolean has(String text) {
             return ValueText.flag(text).isPresent();
         }
     },
@@ -29,42 +29,42 @@ public enum SwitchWords {
      */
     TRUE_OR_FALSE("true", "false", true) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return ValueText.flag(text);
         }
     },
     /** Only {@code true}, in any case, enables the setting. Any other value disables it. */
     ON_BY_TRUE("true", "false", true) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equalsIgnoreCase("true"));
         }
     },
     /** Only lowercase {@code true} enables the setting. Any other value disables it. */
     ON_BY_SMALL_TRUE("true", "false", false) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equals("true"));
         }
     },
     /** Only lowercase {@code false} disables the setting. Any other value enables it. */
     OFF_BY_SMALL_FALSE("true", "false", false) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return Optional.of(!text.equals("false"));
         }
     },
     /** Only lowercase {@code yes} enables the setting. Any other value disables it. */
     ON_BY_YES("yes", "no", false) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return Optional.of(text.equals("yes"));
         }
     },
     /** Only lowercase {@code no} disables the setting. Any other value enables it. */
     OFF_BY_NO("yes", "no", false) {
         @Override
-        Optional<Boolean> meaningOf(String text) {
+        public Optional<Boolean> meaningOf(String text) {
             return Optional.of(!text.equals("no"));
         }
     };
@@ -80,20 +80,20 @@ public enum SwitchWords {
     }
 
     /** Returns the boolean value of a text, or empty if the text must fail startup. */
-    abstract Optional<Boolean> meaningOf(String text);
+    public abstract Optional<Boolean> meaningOf(String text);
 
     /** Returns whether a text is one of the recognized boolean values. */
-    boolean has(String text) {
+    public boolean has(String text) {
         return anyCase ? text.equalsIgnoreCase(on) || text.equalsIgnoreCase(off) : text.equals(on) || text.equals(off);
     }
 
     /** Returns the canonical text for a boolean value. */
-    String word(boolean state) {
+    public String word(boolean state) {
         return state ? on : off;
     }
 
     /** Returns a clause that explains how an unexpected value is interpreted. */
-    String reason() {
+    public String reason() {
         return switch (this) {
             case OWN, TRUE_OR_FALSE -> "but not with Apache ZooKeeper";
             case ON_BY_TRUE, ON_BY_SMALL_TRUE, ON_BY_YES -> "because only " + on + " enables it";

@@ -1,4 +1,4 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class ValueText {
      * Parses an integer as the JVM parses a system property, which also accepts hexadecimal with {@code 0x} or
      * {@code #}, and octal with a leading 0.
      */
-    static OptionalLong propertyNumber(String text) {
+    public static OptionalLong propertyNumber(String text) {
         try {
             return OptionalLong.of(Long.decode(text));
         } catch (NumberFormatException notANumber) {

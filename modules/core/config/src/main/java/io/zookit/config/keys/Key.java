@@ -1,7 +1,4 @@
-package io.zookit.config;
-
-import io.zookit.config.keys.Declarations;
-import io.zookit.config.keys.KeyProperty;
+package io.zookit.config.keys;
 
 /**
  * The definition of a known configuration key. The keys are those of Apache ZooKeeper 3.9 and a few of Zookit's own.

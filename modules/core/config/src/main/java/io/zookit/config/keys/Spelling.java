@@ -1,4 +1,4 @@
-package io.zookit.config;
+package io.zookit.config.keys;
 
 /** The mapping of a key to a system property, and the precedence between the two, as in Apache ZooKeeper 3.9. */
 public enum Spelling {
