@@ -55,13 +55,13 @@ class CodeRulesTest {
             "io.zookit.tck.ServerProcess",
             "io.zookit.tck.StorageProcess");
 
-    /** Reason: a class that can reach every component hides what it depends on. */
+    /** Reason: a class that can reach every component hides what it depends on. Only the wiring and the chain itself need them all. */
     @Test
-    void onlyWiringUsesThePipelineCore() {
+    void onlyTheWiringAndTheChainUseThePipelineCore() {
         noClasses()
                 .that()
                 .haveNameNotMatching(
-                        "io.zookit.(pipeline.(PipelineCore|Pipeline|Standalone)|member.Member|operator.Operators|node.Node)")
+                        "io.zookit.(pipeline.(PipelineCore|RequestPipeline.*|Standalone)|member.Member(Pipeline)?|operator.Operators|node.Node)")
                 .should()
                 .dependOnClassesThat(named("io.zookit.pipeline.PipelineCore"))
                 .check(CLASSES);
@@ -152,6 +152,7 @@ class CodeRulesTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(replica)
+                .or(named("io.zookit.member.MemberPipeline"))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(
                                 "com.lmax..",
@@ -191,7 +192,7 @@ class CodeRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching(
-                        "io\\.zookit\\.(spi\\.consensus\\.(Ensemble|MemberReport|Forwarded|Channel|Lease)|wire\\.(Relay|MemberQuery)|status\\.|monitoring\\.(admin\\.|Inspection)).*")
+                        "io\\.zookit\\.(spi\\.consensus\\.(Ensemble|ReplicaEvent|ConsensusEvent|MemberReport|Forwarded|Channel|Lease)|wire\\.(Relay|MemberQuery)|status\\.|monitoring\\.(admin\\.|Inspection)).*")
                 .check(CLASSES);
     }
 
