@@ -35,11 +35,13 @@ public record MemberFiles(Path dataDir, String storage) {
     }
 
     List<Path> values() {
-        return matching("value\\.\\w+|\\w+Epoch");
+        return matching("value\\.(?!layout)\\w+|\\w+Epoch");
     }
 
     private List<Path> matching(String regex) {
-        return Distribution.list(dataDir.resolve(storage.equals("mapdb") ? "version-2/mapdb-1" : "version-2")).stream()
+        // A directory that the previous release has created keeps its layout.
+        Path inner = dataDir.resolve("version-2/mapdb-1");
+        return Distribution.list(Files.isDirectory(inner) ? inner : inner.getParent()).stream()
                 .filter(file -> file.getFileName().toString().matches(regex)
                         && file.toFile().length() > 0)
                 .toList();

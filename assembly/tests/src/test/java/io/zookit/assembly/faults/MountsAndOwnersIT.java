@@ -50,7 +50,7 @@ class MountsAndOwnersIT {
     private static final List<Integer> FINAL_EXIT_CODES = List.of(2, 3);
 
     private enum Storage {
-        MAPDB("mapdb", "version-2/mapdb-1", new Procedure(Copy.LIVE, Condition.MOUNTED_STORAGE, Others.INTACT)),
+        MAPDB("mapdb", "version-2", new Procedure(Copy.LIVE, Condition.MOUNTED_STORAGE, Others.INTACT)),
         FILES("files", "version-2", new Procedure(Copy.DAMAGED, Condition.UNREADABLE_FILES, Others.INTACT)),
         BYTES("journal", "journal-log", new Procedure(Copy.DAMAGED, Condition.MOUNTED_STORAGE, Others.EMPTY));
 

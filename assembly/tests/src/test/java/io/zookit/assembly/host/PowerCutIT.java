@@ -181,7 +181,8 @@ class PowerCutIT {
 
         // What the recovery has left must be valid too.
         servers.stop(RECORDED);
-        checkWithZooKeeper(servers, Files.notExists(servers.dataDir(RECORDED).resolve("version-2/mapdb-1")), found);
+        checkWithZooKeeper(
+                servers, Files.notExists(servers.dataDir(RECORDED).resolve("version-2/value.layout")), found);
         servers.start(RECORDED);
         try (Client client = servers.connect(RECORDED)) {
             assertEquals(found, countWrites(client));

@@ -142,8 +142,7 @@ final class PowerCutRecorder {
     }
 
     private static long count(Path directory, String prefix) {
-        return Stream.of("version-2", "version-2/mapdb-1")
-                .map(directory::resolve)
+        return Stream.of(directory.resolve("version-2"))
                 .filter(Files::isDirectory)
                 .flatMap(folder -> Distribution.list(folder).stream())
                 .filter(file -> file.getFileName().toString().startsWith(prefix))

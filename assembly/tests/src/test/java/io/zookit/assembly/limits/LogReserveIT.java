@@ -33,7 +33,7 @@ class LogReserveIT {
     }
 
     private static Path onlySegment(Member server) throws IOException {
-        try (Stream<Path> files = Files.list(server.data().resolve("version-2/mapdb-1"))) {
+        try (Stream<Path> files = Files.list(server.data().resolve("version-2"))) {
             return files.filter(file -> file.getFileName().toString().startsWith("log."))
                     .findFirst()
                     .orElseThrow();

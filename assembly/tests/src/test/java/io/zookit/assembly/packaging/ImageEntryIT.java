@@ -283,7 +283,7 @@ class ImageEntryIT {
             assertEquals(1, probe.exitCode(), probe::text);
         }
         assertEquals("2\n", Files.readString(data.resolve("myid")));
-        assertFalse(Files.exists(data.resolve("version-2/mapdb-1")));
+        assertFalse(Files.exists(data.resolve("version-2/value.layout")));
         try (ApacheProcess again = ApacheProcess.start(directory.resolve("volume/zookeeper"));
                 Client client = Client.connect(again.connectString())) {
             assertTrue(client.zk().exists("/from-zookit", false) != null);

@@ -25,7 +25,9 @@ final class Migration {
 
     private static final String FOLDER = "version-2";
     private static final String OLD_FOLDER = "mapdb-1";
-    private static final String MAPDB_FOLDER = FOLDER + "/" + OLD_FOLDER;
+    private static final String MAPDB_NAMES =
+            "log.???????????????? snapshot.???????????????? value.* history.* dataLogDir";
+    private static final String ZOOKEEPER_NAMES = "$(ls | grep -E '^((log|snapshot)[.][0-9a-f]{1,15}|[a-z]+Epoch)$')";
 
     private enum Format {
         FILES("files"),
@@ -74,11 +76,11 @@ final class Migration {
     }
 
     private void moveToOldLayout() throws Exception {
-        inEachVolume("mv version-2/mapdb-1 . && rm -r version-2/log.00");
+        inEachVolume("mv version-2 mapdb-1 && rm -f mapdb-1/value.layout");
     }
 
     private String folderOf(Format format) {
-        return format == Format.FILES ? FOLDER : usesOldLayout ? OLD_FOLDER : MAPDB_FOLDER;
+        return format == Format.MAPDB && usesOldLayout ? OLD_FOLDER : FOLDER;
     }
 
     void switchToImage() {
@@ -99,21 +101,13 @@ final class Migration {
                 distribution.resolve("image/docker-entrypoint.sh").toString()));
     }
 
-    /** Forgets to convert at first, and then runs the command that the directory names. */
+    /** Forgets to convert at first, and then runs the command of the manual. */
     void switchToZooKeeper() throws Exception {
         member.becomes(Member.Kind.APACHE);
         if (live == Format.MAPDB) {
             host.start();
-            // Beside the snapshots, the guard is a misplaced log, for which ZooKeeper has another exit code.
-            int refusal = !usesOldLayout && host.volumes().size() > 1 ? 3 : 1;
-            assertEquals(refusal, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
-            String marker = usesOldLayout ? "version-2/snapshot.-2" : "version-2/log.00/README";
-            String advice = Files.readAllLines(member.data().resolve(marker)).stream()
-                    .filter(line -> line.contains("zkTool.sh"))
-                    .findFirst()
-                    .orElseThrow();
-            tool(advice.replace("zkTool.sh", "").replace("PATH/", "").strip().split(" "))
-                    .expect(0);
+            assertEquals(1, member.process().exitCode(), "ZooKeeper's exit code on mapdb data");
+            tool("convert", "zoo.cfg", "files:zoo.cfg").expect(0);
             live = Format.FILES;
         }
     }
@@ -132,7 +126,7 @@ final class Migration {
         conversion.expect(0);
         live = live.other();
         hasSecondFormat = false;
-        if (usesOldLayout && Files.exists(member.data().resolve(MAPDB_FOLDER))) {
+        if (usesOldLayout && Files.exists(member.data().resolve("version-2/value.layout"))) {
             moveToOldLayout();
         }
         member.becomes(Member.Kind.OURS);
@@ -204,7 +198,7 @@ final class Migration {
         host.stop();
         // The empty server has created the new layout.
         for (Path volume : host.volumes()) {
-            vacated(volume.resolve(MAPDB_FOLDER));
+            vacated(volume.resolve(FOLDER));
         }
         moveFolder("renamed-2", folder);
     }
@@ -237,10 +231,10 @@ final class Migration {
     /** Follows the remedy in a refusal. */
     private void removeSecondFormat(String refusal) throws Exception {
         assertTrue(refusal.contains(folderOf(live.other())), refusal);
-        if (usesOldLayout || live == Format.FILES) {
+        if (usesOldLayout) {
             moveFolder(folderOf(live.other()), "unwanted-" + ++foldersSetAside);
         } else {
-            inEachVolume("find version-2 -maxdepth 1 -type f -delete");
+            inEachVolume("cd version-2 && rm -f " + (live == Format.FILES ? MAPDB_NAMES : ZOOKEEPER_NAMES));
         }
         hasSecondFormat = false;
     }
@@ -264,7 +258,7 @@ final class Migration {
             start();
         } else if (usesOldLayout && live == Format.MAPDB) {
             host.stop();
-            inEachVolume("mkdir -p version-2 && mv mapdb-1 version-2/");
+            tool("convert", "--flatten", "zoo.cfg").expect(0);
             start();
         }
         usesOldLayout = false;

@@ -31,11 +31,7 @@ class CleanupIT {
     Path directory = Path.of("");
 
     @ParameterizedTest
-    @CsvSource({
-        "mapdb, version-2/mapdb-1, --config .",
-        "files, version-2, --config . data",
-        "mapdb, version-2/mapdb-1, data data"
-    })
+    @CsvSource({"mapdb, version-2, --config .", "files, version-2, --config . data", "mapdb, version-2, data data"})
     void oldSnapshotsArePurgedWhileTheServerRuns(String storage, String folder, String place) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         int written = 0;
@@ -61,7 +57,7 @@ class CleanupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"mapdb, version-2/mapdb-1", "files, version-2"})
+    @CsvSource({"mapdb, version-2", "files, version-2"})
     void reclaimLeavesOneNewSnapshotAndLosesNothing(String storage, String folder) throws Exception {
         Path data = directory.resolve("data").resolve(folder);
         try (Member server = Member.standalone(DISTRIBUTION, directory, "plugin.storage=" + storage);
@@ -81,8 +77,10 @@ class CleanupIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"mapdb, 0, 1", "mapdb, 1, 0", "files, 0, 0"})
-    void aStorageThatNothingPurgesIsReportedOnce(String storage, int interval, long warnings) throws Exception {
+    @CsvSource({"mapdb, mapdb-1, 0, 1", "mapdb, mapdb-1, 1, 0", "mapdb, version-2, 0, 0", "files, version-2, 0, 0"})
+    void aStorageThatNothingPurgesIsReportedOnce(String storage, String folder, int interval, long warnings)
+            throws Exception {
+        Files.createDirectories(directory.resolve("data").resolve(folder));
         try (Member server = Member.standalone(
                 DISTRIBUTION, directory, "plugin.storage=" + storage, "autopurge.purgeInterval=" + interval)) {
             ToolRun check =

@@ -12,8 +12,10 @@ import io.zookit.assembly.fixture.Ensemble;
 import io.zookit.assembly.fixture.HttpPage;
 import io.zookit.assembly.fixture.Member;
 import io.zookit.assembly.fixture.Release;
+import io.zookit.assembly.fixture.ToolRun;
 import io.zookit.assembly.fixture.Waiting;
 import io.zookit.ports.Ports;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,12 +76,25 @@ class RepairedDataIT {
         stop(ensemble);
         for (Member member : ensemble.members()) {
             member.runs(target);
+            if (Files.exists(member.data().resolve("version-2/value.layout"))) {
+                moveToTheEarlierLayout(member);
+            }
             member.startAgain();
         }
         assertEquals(tree, ensemble.assertConsistent("On " + target));
         for (Member member : ensemble.members()) {
             assertFalse(member.process().text().contains("Receiving snapshot"), member::text);
         }
+    }
+
+    /** The previous release refuses a new directory of {@code mapdb} until the step of the manual has been run. */
+    private static void moveToTheEarlierLayout(Member member) throws Exception {
+        List<Path> before = Distribution.list(member.data().resolve("version-2"));
+        member.startAgain();
+        assertEquals(3, member.process().exitCode(), member::text);
+        assertEquals(before, Distribution.list(member.data().resolve("version-2")));
+        String step = "cd version-2 && mkdir mapdb-1 && find . -maxdepth 1 -type f -exec mv {} mapdb-1 ';'";
+        ToolRun.of(member.data(), Map.of(), List.of("sh", "-ec", step)).expect(0);
     }
 
     private static void stop(Ensemble ensemble) throws InterruptedException {

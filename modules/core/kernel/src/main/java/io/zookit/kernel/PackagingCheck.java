@@ -173,6 +173,7 @@ public final class PackagingCheck {
                     surroundings.serverName(),
                     config.dataDir(),
                     config.dataLogDir(),
+                    false,
                     context.loader(),
                     candidate.name(),
                     new PluginMetrics(),

@@ -256,6 +256,8 @@ final class PluginAssembler {
                         surroundings.serverName(),
                         directory(candidate.name(), config.dataDir()),
                         directory(candidate.name(), config.dataLogDir()),
+                        candidate.name().kind() == PluginKind.STORAGE
+                                && storages.hasFlatLayout(candidate.name().id()),
                         context.loader(),
                         candidate.name(),
                         metrics,

@@ -29,6 +29,7 @@ record ServerPluginContext(
         String serverName,
         Path dataDirectory,
         Path logDirectory,
+        boolean hasFlatLayout,
         ClassLoader loader,
         PluginName plugin,
         PluginMetrics numbers,

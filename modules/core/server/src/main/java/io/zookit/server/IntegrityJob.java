@@ -63,6 +63,7 @@ final class IntegrityJob implements JobRunner.Job {
     private long sliceEndMillis;
     private int consecutiveFailures;
     private long nextRecheckMillis = Long.MIN_VALUE;
+    private long completedRepairs;
 
     /** Each of the two callbacks ends the job, and must stop the server on another thread. */
     IntegrityJob(
@@ -88,6 +89,7 @@ final class IntegrityJob implements JobRunner.Job {
         this.nextSaveMillis = clock.monotonicMillis() + SAVE_MILLIS;
         this.nextScrubMillis = intervalMillis == 0 ? Long.MAX_VALUE : clock.monotonicMillis() + intervalMillis;
         this.neededFiles = new NeededFiles(config);
+        this.completedRepairs = completedRepairs();
     }
 
     @Override
@@ -107,6 +109,7 @@ final class IntegrityJob implements JobRunner.Job {
     public long work() {
         savePositionIfDue();
         renewFiles();
+        updateMarkerAfterRepair();
         if (!stopped && repair.state().awaitsRepair() && clock.monotonicMillis() >= nextRecheckMillis) {
             recheckDamagedFiles();
         }
@@ -116,6 +119,20 @@ final class IntegrityJob implements JobRunner.Job {
         return stopped
                 ? JobRunner.OVER
                 : Math.max(1, Math.min(nextSaveMillis, nextScrubMillis) - clock.monotonicMillis());
+    }
+
+    /** Returns how often the data has been replaced, or -1 until the member has a complete copy. */
+    private long completedRepairs() {
+        return repair.state().isTrusted() ? repair.repairCount() : -1;
+    }
+
+    /** A job would take the marker that a repair has written for a snapshot. */
+    private void updateMarkerAfterRepair() {
+        long previous = completedRepairs;
+        completedRepairs = completedRepairs();
+        if (completedRepairs != previous && completedRepairs >= 0 && hasSameDirectories()) {
+            folders.restore();
+        }
     }
 
     private void savePositionIfDue() {

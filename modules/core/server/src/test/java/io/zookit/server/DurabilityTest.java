@@ -159,13 +159,13 @@ class DurabilityTest {
     @Test
     void anOlderSnapshotDoesNotReplaceADamagedOneWhenTheLogEndsBeforeIt() throws IOException {
         writeUntilASnapshot("first");
-        copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
+        copy(directory.resolve("version-2"), directory.resolve("before"));
         writeUntilASnapshot("second");
         Path newest = newestFile("snapshot\\.");
         corrupt(newest);
         Files.move(newest, directory.resolve("before").resolve(newest.getFileName()));
-        Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
-        Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
+        Files.move(directory.resolve("version-2"), directory.resolve("after"));
+        Files.move(directory.resolve("before"), directory.resolve("version-2"));
         CorruptStorageException refusal = assertThrows(
                 CorruptStorageException.class, () -> start("snapCount", "100").close());
         assertTrue(refusal.getMessage().contains("skips that transaction"), refusal.getMessage());
@@ -174,11 +174,11 @@ class DurabilityTest {
     @Test
     void anOlderSnapshotDoesNotReplaceAnUnreadableOneWhenTheLogEndsBeforeIt() throws IOException {
         writeUntilASnapshot("first");
-        copy(directory.resolve("version-2/mapdb-1"), directory.resolve("before"));
+        copy(directory.resolve("version-2"), directory.resolve("before"));
         writeUntilASnapshot("second");
         Path newest = newestFile("snapshot\\.");
-        Files.move(directory.resolve("version-2/mapdb-1"), directory.resolve("after"));
-        Files.move(directory.resolve("before"), directory.resolve("version-2/mapdb-1"));
+        Files.move(directory.resolve("version-2"), directory.resolve("after"));
+        Files.move(directory.resolve("before"), directory.resolve("version-2"));
         makeUnreadable(newest);
         StorageException refusal = assertThrows(
                 StorageException.class, () -> start("snapCount", "100").close());
@@ -194,7 +194,7 @@ class DurabilityTest {
     }
 
     private void writeUntilASnapshot(String name) throws IOException {
-        int snapshots = Files.exists(directory.resolve("version-2/mapdb-1")) ? (int) countFiles("snapshot\\.") : 0;
+        int snapshots = Files.exists(directory.resolve("version-2")) ? (int) countFiles("snapshot\\.") : 0;
         try (TestServer server = start("snapCount", "100");
                 RawClient client = RawClient.open(server.address())) {
             for (int i = 0; i < 400; i++) {

@@ -188,7 +188,7 @@ class FourLetterCommandServerTest {
     @Test
     void confReportsDataDirectories() throws IOException {
         try (TestServer server = TestServer.start(directory.resolve("1"))) {
-            Path files = directory.resolve("1/version-2/mapdb-1").toAbsolutePath();
+            Path files = directory.resolve("1/version-2").toAbsolutePath();
             long sizeBefore = new DirectorySize.Cache(() -> 0).bytes(files);
             String response = sendCommand(server, "conf");
             assertTrue(response.contains("\ndataDir=" + files + "\n"), response);

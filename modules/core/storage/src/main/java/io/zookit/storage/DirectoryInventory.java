@@ -62,10 +62,15 @@ public record DirectoryInventory(
         Set<String> storages = new TreeSet<>(ownership.storages());
         storages.addAll(List.of(StoredData.MAPDB, StoredData.FILES, selected));
         folders.forEach(folder -> storages.add(folder.storage()));
+        // The listing spares a second one of a directory in ZooKeeper's format.
+        boolean isFlat = folders.stream()
+                        .anyMatch(folder -> folder.storage().equals(StoredData.MAPDB)
+                                && folder.path().endsWith(StoredData.APACHE_FOLDER))
+                && MapdbLayout.isFlat(ownership.directories());
         Map<String, List<Path>> paths = new TreeMap<>();
         Set<String> converted = new TreeSet<>();
         for (String storage : storages) {
-            List<Path> entries = ownership.pathsAmong(all, storage);
+            List<Path> entries = ownership.pathsAmong(all, storage, isFlat);
             paths.put(storage, entries);
             if (entries.stream()
                     .anyMatch(entry -> Files.exists(
@@ -143,7 +148,8 @@ public record DirectoryInventory(
     /** Returns whether one of the data directories has log files. */
     public boolean hasLogIn(Path root) {
         return folders.stream()
-                .anyMatch(folder -> folder.hasLog() && folder.root().equals(root));
+                .anyMatch(folder -> folder.hasLog()
+                        && root.equals(MapdbLayout.entryOf(folder.path()).getParent()));
     }
 
     /** Returns whether a storage has files, none of which are in {@code version-2}. */

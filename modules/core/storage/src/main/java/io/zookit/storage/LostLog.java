@@ -25,6 +25,7 @@ public final class LostLog {
     public static final String MARKER = "dataLogDir";
 
     private final Config config;
+    private final String format;
     private final Path dataFolder;
     private final Path logFolder;
 
@@ -33,10 +34,9 @@ public final class LostLog {
         this.config = config;
         StorageStack stack = new StorageStack(config);
         dataFolder = stack.folder(config.dataDir());
-        boolean isStandard =
-                StorageOwnership.isStandard(StorageSelection.format(config).get(0));
-        logFolder =
-                stack.folder(config.dataLogDir()).resolveSibling(dataFolder.getFileName() + (isStandard ? "" : "-log"));
+        format = StorageSelection.format(config).get(0);
+        logFolder = stack.folder(config.dataLogDir())
+                .resolveSibling(dataFolder.getFileName() + (StorageOwnership.isStandard(format) ? "" : "-log"));
     }
 
     private Optional<String> recordedDirectory() throws IOException {
@@ -64,16 +64,16 @@ public final class LostLog {
                     && Files.notExists(logFolder)
                     && Directories.of(config).size() > 1;
         }
-        FolderContent log = FolderContent.of(logFolder);
+        FolderContent log = FolderContent.of(logFolder, format);
         return log.isReadable()
                 && !log.hasLog()
-                && !FolderContent.of(dataFolder).hasLog()
+                && !FolderContent.of(dataFolder, format).hasLog()
                 && !mayHaveLogIn(recorded.get());
     }
 
     private boolean mayHaveLogIn(String directory) throws IOException {
         try {
-            FolderContent recorded = FolderContent.of(Path.of(directory).resolve(dataFolder.getFileName()));
+            FolderContent recorded = FolderContent.of(Path.of(directory).resolve(dataFolder.getFileName()), format);
             return recorded.hasLog() || !recorded.isReadable();
         } catch (InvalidPathException damaged) {
             return false;
@@ -88,14 +88,14 @@ public final class LostLog {
         if (!StorageSelection.name(config).equals(StoredData.FILES)) {
             return Optional.empty();
         }
-        FolderContent data = FolderContent.of(dataFolder);
+        FolderContent data = FolderContent.of(dataFolder, format);
         if (!data.hasData()
                 || data.hasLog()
                 || data.hasValues()
                 || recordedDirectory().isPresent()) {
             return Optional.empty();
         }
-        FolderContent log = FolderContent.of(logFolder);
+        FolderContent log = FolderContent.of(logFolder, format);
         if (log.hasLog()
                 || !log.isReadable()
                 || StorageOwnership.read(config).recordedOwner().isPresent()) {

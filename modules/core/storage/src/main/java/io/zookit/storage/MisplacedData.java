@@ -6,7 +6,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,21 +31,35 @@ public record MisplacedData(String storage, boolean isEncoded) {
 
     /** A refused startup of an earlier release or of a delegating plugin can leave values beside an inner folder. Those do not count. */
     private static Optional<String> twoLayouts(List<Path> roots) throws IOException {
-        List<Path> inner = roots.stream()
-                .map(MapdbLayout::inside)
-                .filter(Files::isDirectory)
-                .toList();
-        for (Path root : inner.isEmpty() ? List.<Path>of() : roots) {
-            FolderContent beside = FolderContent.of(root.resolve(MapdbLayout.FOLDER));
-            if (beside.hasData() || (beside.hasValues() && !inner.contains(MapdbLayout.inside(root)))) {
-                return Optional.of(
-                        "mapdb has files both inside and beside version-2: "
-                                + inner.get(0).toAbsolutePath() + " and "
-                                + beside.path().toAbsolutePath()
-                                + ". If you were moving these directories, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir");
+        boolean hasInner = MapdbLayout.INNER.existsIn(roots);
+        boolean hasOlderLayout = hasInner || MapdbLayout.BESIDE.existsIn(roots);
+        Map<MapdbLayout, Path> used = new EnumMap<>(MapdbLayout.class);
+        for (Path root : hasOlderLayout ? roots : List.<Path>of()) {
+
+            boolean isInner = Files.isDirectory(MapdbLayout.INNER.folder(root));
+            for (MapdbLayout layout : MapdbLayout.values()) {
+                boolean isUsed =
+                        switch (layout) {
+                            case FLAT -> MapdbLayout.hasData(List.of(root), StoredData.MAPDB);
+                            case INNER -> isInner;
+                            case BESIDE -> {
+                                FolderContent beside = hasInner || MapdbLayout.hasData(roots, StoredData.MAPDB)
+                                        ? FolderContent.of(layout.folder(root), StoredData.MAPDB)
+                                        : null;
+                                yield beside != null
+                                        && (beside.hasData() || (beside.hasValues() && hasInner && !isInner));
+                            }
+                        };
+                if (isUsed) {
+                    used.putIfAbsent(layout, layout.folder(root).toAbsolutePath());
+                }
             }
         }
-        return Optional.empty();
+        return used.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        "mapdb has files in two layouts, directly in each of " + used.values()
+                                + ". If you were moving them, move the rest. Otherwise move the unwanted ones out of dataDir and dataLogDir");
     }
 
     private static Optional<String> wrongDirectory(Config config) throws IOException {
@@ -60,7 +76,7 @@ public record MisplacedData(String storage, boolean isEncoded) {
         for (Path root : Directories.of(config)) {
             for (Path folder : search.foldersWithData(root, DEPTH_MAX)) {
                 boolean isMapdb = hasData(folder, MAPDB_NAME);
-                moves.add("in " + folder.toAbsolutePath() + " to " + search.expectedFolder(root, isMapdb));
+                moves.add("in " + folder.toAbsolutePath() + " to " + search.expectedFolder(config, root, isMapdb));
                 // A rotated text file can be named log.1 too, but ZooKeeper always has a snapshot. A snapshot alone
                 // at the top is usually an operator's file, such as snapshot.20270104.
                 boolean snapshot = hasData(folder, name -> name.startsWith("snapshot."));
@@ -96,8 +112,10 @@ public record MisplacedData(String storage, boolean isEncoded) {
     private boolean hasDataInPlace(Config config) throws IOException {
         for (Path root : Directories.of(config)) {
             for (Path parent : List.of(root, root.resolve(storage))) {
-                if (hasData(MapdbLayout.inside(root), MAPDB_NAME)
+                if (hasData(MapdbLayout.INNER.folder(root), MAPDB_NAME)
                         || hasData(parent.resolve(MapdbLayout.FOLDER), MAPDB_NAME)
+                        || (!MapdbLayout.INNER.existsIn(Directories.of(config))
+                                && hasData(MapdbLayout.FLAT.folder(root), MAPDB_NAME))
                         || hasData(parent.resolve(StoredData.APACHE_FOLDER), MAPDB_NAME.negate())) {
                     return true;
                 }
@@ -119,12 +137,11 @@ public record MisplacedData(String storage, boolean isEncoded) {
         }
     }
 
-    private Path expectedFolder(Path root, boolean isMapdb) {
+    private Path expectedFolder(Config config, Path root, boolean isMapdb) {
         Path parent = (isEncoded ? root.resolve(storage) : root).toAbsolutePath();
         if (!isMapdb) {
             return parent.resolve(StoredData.APACHE_FOLDER);
         }
-        boolean isBeside = isEncoded || MapdbLayout.isIn(parent);
-        return isBeside ? parent.resolve(MapdbLayout.FOLDER) : MapdbLayout.inside(parent);
+        return (isEncoded ? MapdbLayout.BESIDE : MapdbLayout.of(config)).folder(parent);
     }
 }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>Beside {@code version-2/mapdb-1}, it is the guard: a directory that ZooKeeper and earlier releases take for an unreadable log.
  *   <li>For data outside {@code version-2}, it is a file that ZooKeeper takes for its oldest snapshot. ZooKeeper exits if it can load no
- *       other, so real files beside it work. Every release of Zookit ignores that name.
+ *       other, so real files beside it work. Every release of Zookit ignores that name. The flat layout has this file only while
+ *       its data is being replaced, because jobs would take it for a snapshot.
  * </ul>
  */
 public final class RollbackMarker {
@@ -62,20 +63,29 @@ public final class RollbackMarker {
     public static void update(Config config) throws IOException {
         boolean isGuarded = writeGuards(config);
         StorageOwnership ownership = StorageOwnership.read(config);
-        Optional<String> owner = ownership.recordedOwner();
-        Path marker = in(config.dataDir());
-        if (owner.isEmpty()) {
+        String owner = ownership.recordedOwner().orElse(null);
+        if (owner == null) {
             return;
         }
-        if (owner.get().equals(StoredData.FILES) || ownership.paths(owner.get()).contains(marker.resolveSibling(""))) {
-            Files.deleteIfExists(marker);
-        } else if (!FolderContent.of(marker.resolveSibling("")).hasData()
-                && !FolderContent.of(config.dataLogDir().resolve(StoredData.APACHE_FOLDER))
-                        .hasData()) {
+        List<Path> roots = Directories.of(config);
+        Path marker = in(config.dataDir());
+        boolean isFiles = owner.equals(StoredData.FILES);
+
+        if (isFiles || ownership.paths(owner).contains(marker.resolveSibling(""))) {
+            // In the flat layout, the data itself stops ZooKeeper, but a member has none until its repair ends.
+            if (Files.exists(marker)
+                    && (isGuarded || !owner.equals(StoredData.MAPDB) || MapdbLayout.hasData(roots, owner))) {
+                Files.delete(marker);
+            }
+        } else if (!MapdbLayout.hasData(roots, StoredData.FILES)) {
             write(config.dataDir());
         }
-        for (Path root : Directories.of(config)) {
+        for (Path root : roots) {
             Path folder = root.resolve(StoredData.APACHE_FOLDER);
+            if (isFiles) {
+                // The value remains if ZooKeeper's files were copied to a server that had started empty.
+                Files.deleteIfExists(folder.resolve(MapdbLayout.FLAT_VALUE));
+            }
             if (!isGuarded && Files.isDirectory(folder.resolve(GUARD))) {
                 Directories.delete(folder.resolve(GUARD));
                 Directories.force(folder);
@@ -86,7 +96,7 @@ public final class RollbackMarker {
     /** Durably writes the guard beside each {@code version-2/mapdb-1}, and returns whether there is any. */
     public static boolean writeGuards(Config config) throws IOException {
         List<Path> guards = Directories.of(config).stream()
-                .map(MapdbLayout::inside)
+                .map(MapdbLayout.INNER::folder)
                 .filter(folder -> Files.isDirectory(folder)
                         && !StorageSelection.name(config).equals(StoredData.FILES))
                 .map(folder -> folder.resolveSibling(GUARD))

@@ -176,7 +176,7 @@ public final class StorageOwnership {
             for (Path directory : directories) {
                 if (absolute(directory).equals(absolute(path).getParent())) {
                     names.add(String.valueOf(absolute(path).getFileName()));
-                } else if (absolute(MapdbLayout.inside(directory)).equals(absolute(path))) {
+                } else if (absolute(MapdbLayout.INNER.folder(directory)).equals(absolute(path))) {
                     names.add(StoredData.APACHE_FOLDER);
                 }
             }
@@ -220,13 +220,13 @@ public final class StorageOwnership {
         for (Path directory : directories) {
             all.addAll(Directories.list(directory));
         }
-        return pathsAmong(all, storage);
+        return pathsAmong(all, storage, storage.equals(StoredData.MAPDB) && MapdbLayout.isFlat(directories));
     }
 
-    List<Path> pathsAmong(List<Path> all, String storage) throws IOException {
+    List<Path> pathsAmong(List<Path> all, String storage, boolean isFlat) throws IOException {
         List<Path> paths = new ArrayList<>();
         for (Path path : all) {
-            if (belongsTo(storage, path)
+            if (belongsTo(storage, path, isFlat)
                     && directories.stream().noneMatch(root -> absolute(root).startsWith(absolute(path)))) {
                 paths.add(path);
             }
@@ -235,17 +235,21 @@ public final class StorageOwnership {
     }
 
     /** Returns whether an entry belongs to a storage: by its recorded paths if it has any, and otherwise by naming conventions. */
-    private boolean belongsTo(String storage, Path path) throws IOException {
+    private boolean belongsTo(String storage, Path path, boolean isFlat) throws IOException {
         String name = String.valueOf(path.getFileName());
         if (!declaredNames(storage).isEmpty()) {
             return declaredNames(storage).contains(name);
         }
-        // A version-2 that contains mapdb-1 can belong to both standard storages.
-        if (name.equals(StoredData.APACHE_FOLDER) && MapdbLayout.isIn(path)) {
-            return storage.equals(StoredData.MAPDB)
-                    || (storage.equals(StoredData.FILES)
-                            && (recordedOwner().equals(Optional.of(storage))
-                                    || FolderContent.of(path).isUsed()));
+        // A version-2 with files of mapdb can belong to both standard storages.
+        if (name.equals(StoredData.APACHE_FOLDER) && storage.equals(StoredData.MAPDB)) {
+            return MapdbLayout.isIn(path) || (isFlat && Files.isDirectory(path));
+        }
+        if (name.equals(StoredData.APACHE_FOLDER)
+                && (MapdbLayout.isIn(path) || MapdbLayout.hasFlatValue(directories))) {
+            return storage.equals(StoredData.FILES)
+                    && (recordedOwner().equals(Optional.of(storage))
+                            || FolderContent.of(path, storage).isUsed()
+                            || MapdbLayout.hasData(directories, storage));
         }
         String storageOfFolder = StoredData.storageOf(path);
         if (isStandard(storage) || isStandard(storageOfFolder)) {

@@ -22,14 +22,14 @@ public final class StorageStack {
     private final Config config;
     private final List<String> layers;
     private final int codecs;
-    private final boolean isInApacheFolder;
+    private final MapdbLayout layout;
     private @Nullable Storage top;
 
     public StorageStack(Config config) {
         this.config = config;
         layers = StorageSelection.layers(config);
         codecs = StorageSelection.codecs(config).size();
-        isInApacheFolder = StorageSelection.name(config).equals(StoredData.MAPDB) && MapdbLayout.isInside(config);
+        layout = StorageSelection.name(config).equals(StoredData.MAPDB) ? MapdbLayout.of(config) : MapdbLayout.BESIDE;
     }
 
     /**
@@ -37,7 +37,7 @@ public final class StorageStack {
      * its codecs nor another server implementation finds it. See also {@link MapdbLayout}.
      */
     public Path directory(String id, Path configured) {
-        if (isInApacheFolder && id.equals(StoredData.MAPDB)) {
+        if (layout != MapdbLayout.BESIDE && id.equals(StoredData.MAPDB)) {
             return configured.resolve(StoredData.APACHE_FOLDER);
         }
         return codecs > 0 && layers.indexOf(id) <= codecs
@@ -45,9 +45,17 @@ public final class StorageStack {
                 : configured;
     }
 
+    /** See {@link PluginContext#hasFlatLayout}. */
+    public boolean hasFlatLayout(String id) {
+        return layout == MapdbLayout.FLAT && id.equals(StoredData.MAPDB);
+    }
+
     /** Returns the folder of the innermost storage in a data directory, if that is a standard storage or a byte storage. */
     public Path folder(Path root) {
         String id = layers.get(0);
+        if (hasFlatLayout(id)) {
+            return layout.folder(root);
+        }
         return directory(id, root)
                 .resolve(
                         id.equals(StoredData.MAPDB)

@@ -44,8 +44,11 @@ public final class StoredData {
      * @throws IOException if the directory cannot be read
      */
     public static Path folder(Path directory, String storage) throws IOException {
-        if (storage.equals(MAPDB) && Files.isDirectory(MapdbLayout.inside(directory))) {
-            return MapdbLayout.inside(directory);
+        if (storage.equals(MAPDB) && MapdbLayout.INNER.existsIn(List.of(directory))) {
+            return MapdbLayout.INNER.folder(directory);
+        }
+        if (storage.equals(MAPDB) && MapdbLayout.isFlat(List.of(directory))) {
+            return MapdbLayout.FLAT.folder(directory);
         }
         // The list is sorted by name, so a stable sort by length puts the highest version number last.
         return Directories.list(directory).stream()

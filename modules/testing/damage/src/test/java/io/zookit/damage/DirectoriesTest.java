@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DirectoriesTest {
     private static final String STORAGE_KEY = "plugin.storage";
+    private static final String INNER = "version-2/mapdb-1";
     private static final String NO_LOG = "has no transaction log";
 
     @TempDir
@@ -64,10 +65,13 @@ class DirectoriesTest {
 
     /** With {@code MAPDB}, the folder is beside {@code version-2}, as release 1.2.0 has created it. */
     private Server serverWithData(Layout layout) throws IOException {
+        return serverWithData(layout, layout == Layout.MAPDB ? MapdbLayout.FOLDER : "");
+    }
+
+    /** @param folder is created first, and so selects the layout of {@code mapdb} */
+    private Server serverWithData(Layout layout, String folder) throws IOException {
         Server server = new Server(directory, layout);
-        if (layout == Layout.MAPDB) {
-            Files.createDirectory(server.dataDir.resolve(MapdbLayout.FOLDER));
-        }
+        Files.createDirectories(server.dataDir.resolve(folder));
         verifyAndWrite(server);
         return server;
     }
@@ -126,7 +130,7 @@ class DirectoriesTest {
 
         rename(server, "version-2", "backup-1");
         server.start().stop();
-        assertTrue(Files.notExists(MapdbLayout.inside(server.dataDir)));
+        assertEquals("files", server.directory().resolved().storage());
     }
 
     @Test
@@ -176,6 +180,7 @@ class DirectoriesTest {
     void restoredFilesStopTheStartupWhateverTheirZxids(String folder) throws IOException {
         Server server = serverWithData(Layout.FILES);
         rename(server, "version-2", "backup-1");
+        Files.createDirectories(server.dataDir.resolve(INNER));
         try (server) {
             new Znodes().write(server.set(STORAGE_KEY, "mapdb").start(), 10);
         }
@@ -292,7 +297,7 @@ class DirectoriesTest {
             ensemble.server(3).awaitServing();
             member.tool("resync", "--server", ensemble.addresses()).expect(0, "Start the server");
             znodes.assertComplete(member.start());
-            assertTrue(Files.notExists(MapdbLayout.inside(member.dataDir)));
+            assertEquals("files", member.directory().resolved().storage());
         }
     }
 
@@ -336,10 +341,6 @@ class DirectoriesTest {
     void theSourceOfAConversionIsNeverHidden() throws IOException {
         Server server = serverWithData(Layout.FILES).set(STORAGE_KEY, null);
         server.convertFrom("files").expect(0, "compared");
-        rename(server, "version-2/mapdb-1", "trial");
-        assertStartupRefused(server, "is missing");
-
-        rename(server, "trial", "version-2/mapdb-1");
         rename(server, server.setAside().get(0).getFileName().toString(), "data.until-20200101-000000");
         assertStartupRefused(server, "has writes from after its conversion");
     }
@@ -363,11 +364,11 @@ class DirectoriesTest {
         Path volume = Files.createDirectory(directory.resolve("volume"));
         Files.createSymbolicLink(Files.createDirectories(server.dataDir).resolve("version-2"), volume);
         verifyAndWrite(server);
-        assertTrue(Files.notExists(MapdbLayout.inside(server.dataDir)));
+        assertEquals("files", server.directory().resolved().storage());
         assertEquals(znodes.count(), znodesReadByApache(server));
         server.convertFrom("files").expect(0, "compared");
         verifyAndWrite(server);
-        assertTrue(MapdbLayout.isIn(volume));
+        assertTrue(MapdbLayout.hasFlatFiles(volume));
         server.set(STORAGE_KEY, FileEngine.ID).convertFrom("mapdb").expect(0, "the converted data is outside it");
         verifyAndWrite(server);
     }
@@ -474,6 +475,8 @@ class DirectoriesTest {
             znodes.write(member, 3);
             member.awaitStored(member.zxid());
             member.stop();
+            // The guard selects the layout of release 1.4.0.
+            Files.createDirectory(member.dataDir.resolve("version-2/log.00"));
             member.set(STORAGE_KEY, null).convertFrom("files").expect(0, "compared");
             rename(member, "version-2/mapdb-1", "lost");
             assertStartupRefused(member, "To copy the data from the other members");
@@ -483,13 +486,13 @@ class DirectoriesTest {
     }
 
     @Test
-    void theLayoutCanBeChangedInBothDirections() throws IOException {
-        Server server = serverWithData(Layout.MAPDB_SPLIT).set(STORAGE_KEY, null);
+    void anOlderLayoutCanBeChangedInBothDirections() throws IOException {
+        Server server = serverWithData(Layout.MAPDB_SPLIT, INNER).set(STORAGE_KEY, null);
         Path logs = server.config().dataLogDir();
-        Files.move(MapdbLayout.inside(logs), logs.resolve("mapdb-1"));
-        assertStartupRefused(server, "both inside and beside");
-        server.tool("salvage", "--yes").expect(3, "both inside and beside");
-        Files.move(MapdbLayout.inside(server.dataDir), server.dataDir.resolve("mapdb-1"));
+        Files.move(MapdbLayout.INNER.folder(logs), logs.resolve("mapdb-1"));
+        assertStartupRefused(server, "in two layouts");
+        server.tool("salvage", "--yes").expect(3, "in two layouts");
+        Files.move(MapdbLayout.INNER.folder(server.dataDir), server.dataDir.resolve("mapdb-1"));
         verifyAndWrite(server);
         server.tool("check-config").expect(0, "saves nothing");
         assertEquals(List.of(RollbackMarker.in(server.dataDir)), Directories.list(server.dataDir.resolve("version-2")));
@@ -501,23 +504,22 @@ class DirectoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1"})
+    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1", "MAPDB_SPLIT, version-2"})
     void settingTheDataAsideKeepsTheLayoutAndStopsZooKeeper(Layout layout, String folder) throws IOException {
-        Server server = serverWithData(layout);
+        Server server = serverWithData(layout, folder);
         Files.createDirectories(server.dataDir.resolve("data.until-20200101-000000/mapdb-1"));
         new DirectoryStorageLocation(server.directory(), ServerClock.system(), server::storage)
                 .setAside(Map.of("unsynced", new byte[1]));
-        assertTrue(Files.notExists(server.dataDir.resolve(folder)));
+        assertEquals(List.of(), server.directory().files());
         assertApacheRefusesTheData(server);
-        assertTrue(server.storage()
-                .location()
-                .contains(server.dataDir.resolve(folder).toString()));
+        assertEquals(
+                server.dataDir.resolve(folder), MapdbLayout.of(server.config()).folder(server.dataDir));
     }
 
     @ParameterizedTest
-    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1"})
+    @CsvSource({"MAPDB, mapdb-1", "MAPDB_SPLIT, version-2/mapdb-1", "MAPDB_SPLIT, version-2"})
     void aSalvageKeepsTheLayout(Layout layout, String folder) throws IOException {
-        Server server = serverWithData(layout);
+        Server server = serverWithData(layout, folder);
         try (server) {
             server.start().awaitServing().takeSnapshot();
             znodes.copy().write(server, 1);
@@ -527,15 +529,15 @@ class DirectoriesTest {
         }
         server.tool("salvage", "--yes").expect(0, "The old data is kept");
         assertTrue(Files.isDirectory(server.setAside().get(0).resolve(folder)));
-        assertTrue(server.image().newest("snapshot").startsWith(folder));
+        assertTrue(server.image().newest("snapshot").startsWith(folder + "/snapshot"));
         assertApacheRefusesTheData(server);
         verifyAndWrite(server);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MAPDB", "MAPDB_SPLIT"})
-    void aCleanStopRestoresADeletedMarker(Layout layout) throws IOException {
-        Server server = serverWithData(layout);
+    @ValueSource(strings = {MapdbLayout.FOLDER, INNER})
+    void aCleanStopRestoresADeletedMarker(String folder) throws IOException {
+        Server server = serverWithData(Layout.MAPDB_SPLIT, folder);
         try (server) {
             server.start();
             for (Path root : Directories.of(server.config())) {
@@ -555,7 +557,7 @@ class DirectoriesTest {
                 .getMessage();
         assertTrue(refusal.contains("Set plugin.storage=mapdb"), refusal);
         verifyAndWrite(server.set(STORAGE_KEY, "mapdb"));
-        rename(server, "version-2/mapdb-1", "mapdb-1");
+        rename(server, "version-2", "mapdb-1");
         try (ZookitServer running = ZookitServer.start(config, plugins)) {
             assertFalse(running.isStopped());
             assertTrue(server.hasMetric("znode_count", znodes.count() + 5), () -> server.command("mntr"));

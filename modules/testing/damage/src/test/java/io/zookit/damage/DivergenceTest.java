@@ -206,7 +206,7 @@ class DivergenceTest {
         alterSnapshot();
         Server good = ensemble.server(1);
         Server copy = ensemble.server(2);
-        Files.move(copy.dataDir.resolve("version-2/mapdb-1"), directory.resolve("lost"));
+        Files.move(copy.dataDir.resolve("version-2"), directory.resolve("lost"));
         ensemble.start(3, 1);
         for (int start = 0; start < 2; start++) {
             copy.stop();

@@ -32,6 +32,8 @@ class MisplacedDataTest {
         "MAPDB, version-2/mapdb-1, ''",
         "MAPDB_SPLIT, version-2/mapdb-1, version-2/mapdb-1/mapdb-1",
         "MAPDB_SPLIT, version-2/mapdb-1, version-2/version-2/mapdb-1",
+        "MAPDB, version-2, ''",
+        "MAPDB_SPLIT, version-2, version-2/version-2",
         "FILES, version-2, ''",
         "FILES, version-2, version-2/version-2",
         "FILES, version-2, version-2/mapdb-1",
@@ -40,8 +42,9 @@ class MisplacedDataTest {
     })
     void theErrorNamesTheMovesThatRestoreTheData(Layout layout, String right, String wrong) throws IOException {
         Znodes znodes = new Znodes();
-        try (Server server = new Server(directory, layout).start()) {
-            znodes.write(server, 5);
+        try (Server server = new Server(directory, layout)) {
+            Files.createDirectories(server.dataDir.resolve(right));
+            znodes.write(server.start(), 5);
             server.stop();
             if (layout != Layout.ENCRYPTED) {
                 server.set("plugin.storage", null);

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -109,7 +108,7 @@ class RepairTest {
             znodes.write(member, 10);
             member.awaitStored(member.zxid());
             member.stop();
-            DiskFault.FLIP_AT_START.apply(member, "version-2/mapdb-1/" + value, new byte[0]);
+            DiskFault.FLIP_AT_START.apply(member, "version-2/" + value, new byte[0]);
             znodes.assertComplete(member.start());
             assertEquals(1, member.setAside().size());
         }
@@ -121,7 +120,7 @@ class RepairTest {
             Server member = ensemble.server(1);
             damage(member);
             for (int id = 2; id <= 3; id++) {
-                Files.move(ensemble.server(id).dataDir.resolve("version-2/mapdb-1"), directory.resolve("lost" + id));
+                Files.move(ensemble.server(id).dataDir.resolve("version-2"), directory.resolve("lost" + id));
             }
             ensemble.start(2, 3);
             new Znodes().write(ensemble.server(2), 20);
@@ -232,7 +231,7 @@ class RepairTest {
     void secondCopyReplacesADeletedMembership() throws IOException {
         try (Ensemble ensemble = filled(Layout.MAPDB, 3)) {
             Server member = withOutdatedLines(ensemble.server(1));
-            Files.delete(member.dataDir.resolve("version-2/mapdb-1/value.membership"));
+            Files.delete(member.dataDir.resolve("version-2/value.membership"));
             ensemble.start(2, 3);
             assertEquals(Role.FOLLOWING, member.start().awaitServing().role());
         }
@@ -255,8 +254,8 @@ class RepairTest {
             }
             Path logs = member.dataDir.resolve("txn");
             Files.move(
-                    logs.resolve(member.setAside().get(0).getFileName()).resolve("version-2/mapdb-1"),
-                    logs.resolve("version-2/mapdb-1"));
+                    logs.resolve(member.setAside().get(0).getFileName()).resolve("version-2"),
+                    logs.resolve("version-2"));
 
             member.tool("force-quorum", "--yes").expect(3, "a repair was interrupted");
             member.tool("check-config").expect(0, "a repair was interrupted");
@@ -272,14 +271,18 @@ class RepairTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FILES, version-2", "MAPDB_SPLIT, version-2/mapdb-1"})
-    void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout, String folder) throws IOException {
+    @EnumSource(names = {"FILES", "MAPDB_SPLIT"})
+    void movingTheFilesBackUndoesAnInterruptedRepair(Layout layout) throws IOException {
         try (Ensemble ensemble = filled(layout, 3)) {
             Server member = ensemble.server(1);
             new DirectoryStorageLocation(member.directory(), ServerClock.system(), member::storage)
                     .setAside(Map.of(StoredValue.UNSYNCED.key(), new byte[1]));
             for (Path root : Directories.of(member.config())) {
-                Files.move(root.resolve(member.setAside().get(0).getFileName()).resolve(folder), root.resolve(folder));
+                Path folder = Files.createDirectories(root.resolve("version-2"));
+                for (Path file : Directories.list(
+                        root.resolve(member.setAside().get(0).getFileName()).resolve("version-2"))) {
+                    Files.move(file, folder.resolve(file.getFileName()));
+                }
             }
 
             member.start().awaitStatus("integrity=ok");

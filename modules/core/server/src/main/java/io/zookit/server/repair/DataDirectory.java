@@ -101,6 +101,11 @@ public final class DataDirectory {
         return StorageSelection.name(config);
     }
 
+    /** Returns whether the storage is {@code mapdb}, and has its files directly in {@code version-2} or would create them there. */
+    public boolean isFlat() {
+        return storage().equals(StoredData.MAPDB) && MapdbLayout.of(config) == MapdbLayout.FLAT;
+    }
+
     /** Returns {@code dataDir}, and {@code dataLogDir} if that is another directory. */
     public List<Path> roots() {
         return Directories.of(config);
@@ -140,9 +145,10 @@ public final class DataDirectory {
                 found,
                 journal,
                 MisplacedData.find(config),
-                marker != null || found.isOutsideApacheFolder(storage())
-                        ? new SetAsideDirectories(config).apacheCopies()
-                        : List.of(),
+                storage().equals(StoredData.FILES) && marker == null
+                        ? List.of()
+                        : new SetAsideDirectories(config)
+                                .apacheCopies(marker != null || found.isOutsideApacheFolder(storage())),
                 marker != null
                         && Files.isDirectory(marker)
                         && Directories.list(marker).isEmpty(),
@@ -307,6 +313,7 @@ public final class DataDirectory {
     public Optional<String> purgeWarning() {
         boolean isPurged = config.autopurgePurgeIntervalHours() > 0
                 || storage().equals(StoredData.FILES)
+                || isFlat()
                 || StorageSelection.format(config).get(0).equals(StoredData.MEMORY);
         String warning = "autopurge is off, and neither ZooKeeper's PurgeTxnLog nor a job on version-2/log.* purges "
                 + storage() + ". Set autopurge.purgeInterval=1, or schedule Zookit's bin/zkCleanup.sh";

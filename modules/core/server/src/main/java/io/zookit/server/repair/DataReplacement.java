@@ -51,8 +51,9 @@ public final class DataReplacement {
      * Writes the new data beside the old, and commits the replacement. Call this while the old data is locked. A failure changes nothing.
      *
      * @param command see {@link ReplacementJournal#command}
+     * @param flattens whether {@code mapdb} gets the flat layout, instead of keeping that of the directories
      */
-    public void prepare(String command, long nowMillis, Consumer<Storage> writer) {
+    public void prepare(String command, long nowMillis, boolean flattens, Consumer<Storage> writer) {
         directory.requireNoPendingCommand();
         Map<String, String> places = Map.of(
                 BasicKey.DATA_DIR.key(),
@@ -66,7 +67,7 @@ public final class DataReplacement {
             discardStaging();
             CreatedFiles staged = CreatedFiles.since(staging.roots());
             try {
-                write(staging, writer);
+                write(staging, flattens ? MapdbLayout.FLAT : MapdbLayout.ofNewData(config), writer);
                 staged.giveToOwners();
                 List<Path> old = entriesToReplace();
                 new ReplacementJournal(command, aside.newName(nowMillis), writtenMillis(old), old, Map.of())
@@ -86,10 +87,14 @@ public final class DataReplacement {
         }
     }
 
-    private void write(DataDirectory staging, Consumer<Storage> writer) throws IOException {
+    private void write(DataDirectory staging, MapdbLayout layout, Consumer<Storage> writer) throws IOException {
         // A plugin may rely on its directories, because the server creates them.
         for (Path root : staging.roots()) {
             Directories.create(root);
+            if (staging.storage().equals(StoredData.MAPDB)) {
+                Directories.create(MapdbLayout.entryOf(layout.folder(root)));
+                Directories.create(layout.folder(root));
+            }
         }
         // The record keeps the paths of the old storages, which an operator may move back.
         Path record = config.dataDir().resolve(StorageOwnership.FILE);
@@ -229,7 +234,11 @@ public final class DataReplacement {
     }
 
     private void setAside(Path path, ReplacementJournal journal) throws IOException {
-        if (!journal.isRepair() && RollbackMarker.in(config.dataDir()).startsWith(path)) {
+        // In a repair, the guard has the same effect, and the storage "files" needs none.
+        boolean needsMarker = !journal.isRepair()
+                || (directory.storage().equals(StoredData.MAPDB)
+                        && Files.notExists(path.resolve(RollbackMarker.GUARD)));
+        if (needsMarker && RollbackMarker.in(config.dataDir()).startsWith(path)) {
             RollbackMarker.write(config.dataDir());
         }
         FolderMoves.setAside(path, journal.setAsideName());

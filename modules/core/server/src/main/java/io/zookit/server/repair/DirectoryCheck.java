@@ -162,6 +162,12 @@ final class DirectoryCheck {
                             + " has no transaction log, so any writes after the newest snapshot are missing."
                             + " If ZooKeeper had a separate dataLogDir, set that key or mount its volume before clients connect");
         }
+        if (selected.equals(StoredData.MAPDB) && !found.pathsOf(selected).isEmpty() && !directory.isFlat()) {
+            warnings.add("the data is in " + foldersOf(selected)
+                    + ", where backup and purge jobs on version-2/log.* and snapshot.* miss it."
+                    + " To move it to version-2, stop the server and run: zkTool.sh convert --flatten " + configFile()
+                    + ". Such purge jobs then take effect");
+        }
         if (!found.isOutsideApacheFolder(selected)) {
             return warnings;
         }
@@ -173,11 +179,9 @@ final class DirectoryCheck {
                     + " Switch such jobs to bin/zkTool.sh backup, and then move the old files " + oldApacheData
                     + " away; a rollback does not need them");
         } else {
-            warnings.add("the data is in " + foldersOf(selected) + ", so copying " + apacheFolder
-                    + " saves nothing, and deleting it resets nothing. "
-                    + (selected.equals(StoredData.MAPDB)
-                            ? "To change that, see \"Changing the layout\" in docs/reference/data-directories.md"
-                            : "Back up the whole dataDir and dataLogDir, or use bin/zkTool.sh backup"));
+            warnings.add(
+                    "the data is in " + foldersOf(selected) + ", so copying " + apacheFolder
+                            + " saves nothing, and deleting it resets nothing. Back up the whole dataDir and dataLogDir, or use bin/zkTool.sh backup");
         }
         return warnings;
     }
@@ -214,9 +218,12 @@ final class DirectoryCheck {
                         .map(this::describe)
                         .collect(Collectors.joining("; "))
                 + ". Each may have writes that the other lacks; see zkTool.sh summary STORAGE:PATH/zoo.cfg."
-                + (shareFolder
-                        ? " To keep files, move each version-2/mapdb-1 out of dataDir and dataLogDir. To keep mapdb, move only the files that are directly in version-2."
-                        : " Keep one, and move the directories of the other out of dataDir and dataLogDir.");
+                + (!shareFolder
+                        ? " Keep one, and move the directories of the other out of dataDir and dataLogDir."
+                        : MapdbLayout.of(config) == MapdbLayout.FLAT
+                                ? " To keep mapdb, move acceptedEpoch, currentEpoch, and the logs and snapshots with fewer than 16 digits in their names out of each version-2."
+                                        + " To keep files, move those with 16 digits, value.*, history.* and dataLogDir."
+                                : " To keep files, move each version-2/mapdb-1 out of dataDir and dataLogDir. To keep mapdb, move only the files that are directly in version-2.");
     }
 
     /** With the old files, a member would vote as if it had never acknowledged the later writes. */
@@ -232,7 +239,7 @@ final class DirectoryCheck {
 
     private String lostApacheLog(String finding) {
         boolean hasState = found.foldersOf(StoredData.FILES).stream().anyMatch(folder -> folder.newestName() > 0);
-        String file = BasicKey.CONFIG_FILE.text(config).orElse("PATH/zoo.cfg");
+        String file = configFile();
         return finding + ". Mount the volume of the log, or correct dataLogDir. "
                 + (hasPeers()
                         ? "If the log is lost, run zkTool.sh resync " + file
@@ -252,7 +259,9 @@ final class DirectoryCheck {
         Path source = facts.apacheCopies().isEmpty()
                 ? null
                 : facts.apacheCopies().get(facts.apacheCopies().size() - 1);
-        if (found.marker().isEmpty() || source == null || !source.endsWith(StoredData.APACHE_FOLDER)) {
+        if (source == null
+                || !source.endsWith(StoredData.APACHE_FOLDER)
+                || (found.marker().isEmpty() && !directory.isFlat())) {
             return Optional.empty();
         }
         String name = String.valueOf(source.resolveSibling("").getFileName());
@@ -274,6 +283,10 @@ final class DirectoryCheck {
             LOG.debug("Cannot read the old files in {}, which the server does not need", log, unreadable);
             return Optional.empty();
         }
+    }
+
+    private String configFile() {
+        return BasicKey.CONFIG_FILE.text(config).orElse("PATH/zoo.cfg");
     }
 
     private boolean hasPeers() {

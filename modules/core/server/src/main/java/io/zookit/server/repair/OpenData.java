@@ -93,6 +93,10 @@ public final class OpenData implements AutoCloseable {
         // A server may be writing the files of another storage.
         List<Path> own = new ArrayList<>(files.paths());
         own.addAll(directory.folders());
+        if (directory.isFlat()) {
+            // Without its value, the folder is not recognized yet.
+            directory.roots().forEach(root -> own.add(MapdbLayout.FLAT.folder(root)));
+        }
         try {
             close();
         } finally {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class SetAsideDirectories {
     private Set<Path> parents() throws IOException {
         Set<Path> parents = paths();
         for (Path root : Directories.of(config)) {
-            parents.addAll(List.of(root, root.resolve(StoredData.APACHE_FOLDER), MapdbLayout.inside(root)));
+            parents.addAll(List.of(root, root.resolve(StoredData.APACHE_FOLDER), MapdbLayout.INNER.folder(root)));
         }
         return parents;
     }
@@ -71,12 +72,17 @@ public final class SetAsideDirectories {
     }
 
     /** Returns the copies of ZooKeeper's files that have been set aside in the data directory, oldest first. */
-    List<Path> apacheCopies() throws IOException {
+    List<Path> apacheCopies(boolean searchesApacheFolder) throws IOException {
         Path folder = config.dataDir().resolve(StoredData.APACHE_FOLDER);
-        return namesIn(Set.of(config.dataDir(), folder)).stream()
-                .flatMap(name -> FolderMoves.keptIn(folder, name).stream())
-                .filter(copy -> !MapdbLayout.isIn(copy))
-                .toList();
+        List<Path> copies = new ArrayList<>();
+        for (String name :
+                namesIn(searchesApacheFolder ? Set.of(config.dataDir(), folder) : Set.of(config.dataDir()))) {
+            Path copy = FolderMoves.keptIn(folder, name).orElse(null);
+            if (copy != null && !MapdbLayout.isIn(copy) && !MapdbLayout.hasFlatFiles(copy)) {
+                copies.add(copy);
+            }
+        }
+        return copies;
     }
 
     /** Returns whether a time is later than the one in the name of a subdirectory. */
@@ -112,15 +118,21 @@ public final class SetAsideDirectories {
         return count;
     }
 
-    /** Returns whether a subdirectory has content, but none of the configured storage's, so that it stems from a conversion. */
+    /** Returns whether a subdirectory has content, but none in the storage's own format and layout, so that it stems from a conversion. */
     private boolean holdsOnlyOtherStorages(String name) throws IOException {
+        for (Path path : ownPaths()) {
+            Path copy = FolderMoves.keptIn(path, name).orElse(null);
+            if (copy != null
+                    && MapdbLayout.isIn(copy) == MapdbLayout.isIn(path)
+                    && (!path.endsWith(StoredData.APACHE_FOLDER)
+                            || MapdbLayout.hasFlatFiles(copy) == MapdbLayout.hasFlatFiles(path))) {
+                return false;
+            }
+        }
         Path subdirectory = config.dataDir().resolve(name);
         return Files.isReadable(subdirectory)
                 && !Directories.list(subdirectory).isEmpty()
-                && !ownPaths().isEmpty()
-                && ownPaths().stream().allMatch(path -> FolderMoves.keptIn(path, name)
-                        .filter(copy -> MapdbLayout.isIn(copy) == MapdbLayout.isIn(path))
-                        .isEmpty());
+                && !ownPaths().isEmpty();
     }
 
     /** Returns the existing files and directories of the configured storage. */

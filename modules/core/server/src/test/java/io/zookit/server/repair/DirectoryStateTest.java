@@ -61,7 +61,22 @@ class DirectoryStateTest {
             v/log.00/                                               | files | files | MARKER_ONLY
             v/v/snapshot.1 v/log.00/ owner=mapdb                    |       | mapdb | MISPLACED
             snapshot.0 log.1                                        |       | mapdb | MISPLACED
-            v/log.# v/value.committed v/m/                          |       | files | MISPLACED
+            v/log.# v/value.committed v/m/                          |       | mapdb | MISPLACED
+            v/value.layout                                          |       | mapdb | NEW
+            v/value.layout v/snapshot.-2 data.until-1/v/log.#       |       | mapdb | NEW
+            v/snapshot.# ../log/v/log.#                             |       | mapdb | LIVE
+            owner=files v/log.#                                     |       | mapdb | LIVE
+            v/log.# m/value.committed                               |       | mapdb | LIVE
+            v/value.layout m/log.#                                  |       | mapdb | LIVE
+            v/value.layout v/m/log.#                                |       | mapdb | LIVE
+            owner=mapdb v/value.layout v/log.1                      |       | files | LIVE
+            v/value.layout v/log.1000000000000001                   |       | mapdb | LIVE
+            v/snapshot.1000000000000001.gz                          |       | files | LIVE
+            v/value.layout v/dataLogDir v/snapshot.#                |       | mapdb | LOG_LOST
+            v/log.# v/m/log.#                                       |       | mapdb | MISPLACED
+            v/log.# m/log.#                                         |       | mapdb | MISPLACED
+            v/log.# v/snapshot.1                                    |       | mapdb | SEVERAL_STORAGES
+            v/log.#                                                 | files | files | OTHER_STORAGE
             v/m/snapshot.1 ../log/v/m/log.1                         |       | mapdb | MISPLACED
             v/m/m/log.#                                             |       | mapdb | MISPLACED
             v/v/m/log.#                                             |       | mapdb | MISPLACED

@@ -133,7 +133,7 @@ final class MigrationNotes {
     private void addStorageNotes() {
         if (!StorageSelection.isExplicit(config)) {
             add(
-                    "a server that starts empty, such as a member with a new disk, stores its data in version-2/mapdb-1, in another format. For jobs that read single files, set plugin.storage=files");
+                    "a server that starts empty, such as a member with a new disk, stores its data in a format that ZooKeeper cannot read. For programs that read the files, set plugin.storage=files");
         }
         if (usesFiles(config)) {
             add(

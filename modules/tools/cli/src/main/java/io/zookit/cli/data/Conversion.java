@@ -22,6 +22,7 @@ import io.zookit.spi.storage.SnapshotWriter;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.TransactionLog;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageOwnership;
 import io.zookit.storage.StorageResolver;
 import io.zookit.storage.StoredData;
@@ -52,13 +53,15 @@ final class Conversion {
     private final DataLocation origin;
     private final DataLocation target;
     private final boolean setAside;
+    private final boolean flattens;
     private final PrintWriter out;
 
-    Conversion(DataLocation origin, DataLocation target, boolean setAside, PrintWriter out) {
+    Conversion(DataLocation origin, DataLocation target, boolean setAside, boolean flattens, PrintWriter out) {
 
         this.origin = origin;
         this.target = target;
         this.setAside = setAside;
+        this.flattens = flattens;
         this.out = out;
     }
 
@@ -100,13 +103,18 @@ final class Conversion {
             finish(created);
             return;
         }
+        if (flattens && !hasMovableFolder()) {
+            out.println(origin.text() + " already has its data directly in version-2");
+            out.flush();
+            return;
+        }
         long nowMillis = Surroundings.ofMachine("tool").clock().wallMillis();
         DataReplacement replacement = target.directory().replacement();
         target.requireStopped();
         if (inPlace) {
             origin.requireStopped();
         }
-        ConversionTarget targetCheck = new ConversionTarget(origin, target, setAside);
+        ConversionTarget targetCheck = new ConversionTarget(origin, target, setAside, flattens);
         try (OpenData source = origin.readComplete()) {
             Console.printRepairs(source, out);
             requireLog();
@@ -114,7 +122,7 @@ final class Conversion {
             if (inPlace && !StorageOwnership.isStandard(origin.storage())) {
                 StorageOwnership.claim(origin.config(), source.files());
             }
-            replacement.prepare(command, nowMillis, copy -> {
+            replacement.prepare(command, nowMillis, flattens, copy -> {
                 StateSummary summary = copy(source.storage(), copy);
                 summary.verify(copy, copy.snapshots().zxids().get(0));
                 // A server may have started during the copy.
@@ -140,6 +148,21 @@ final class Conversion {
         }
         swapDirectories(replacement, inPlace, nowMillis);
         finish(created);
+    }
+
+    /** Returns whether the source has an older layout, and fails if its folder could not be moved away. */
+    private boolean hasMovableFolder() throws IOException {
+        origin.requireDirectories();
+        for (Path folder : origin.directory().folders()) {
+            if (folder.endsWith(MapdbLayout.FOLDER)
+                    && (Files.isSymbolicLink(folder) || Directories.isMountPoint(folder))) {
+                throw new ToolException(
+                        folder
+                                + " is a mount point or a symbolic link, so the data would leave its volume; nothing was changed."
+                                + " First put its files into a plain directory of that name, on a volume that contains all of version-2");
+            }
+        }
+        return !(origin.directory().isFlat() && origin.directory().hasFolder());
     }
 
     /** Puts the verified copy in place, and prints where the old data is kept. */
@@ -180,7 +203,9 @@ final class Conversion {
         // This lets the storage record the final place of its log.
         target.directory().withoutWrappers().open(OpenData.Access.WRITABLE).close();
         noteOwner(created.giveToOwners().isEmpty());
-        if (origin.isBeside(target)) {
+        if (flattens) {
+            out.println("start the server. Purge jobs on version-2/log.* and snapshot.* now take effect");
+        } else if (origin.isBeside(target)) {
             out.println("start the server with plugin.storage=" + target.storage()
                     + (StorageOwnership.isStandard(target.storage()) ? ", or without that key" : ""));
         }

@@ -7,28 +7,48 @@ import io.zookit.kernel.StartException;
 import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
+import io.zookit.storage.DirectoryInventory;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StorageOwnership;
+import io.zookit.storage.StoredData;
 import io.zookit.storage.StoredExtent;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a conversion may set the data in its target's directories aside. */
-record ConversionTarget(DataLocation origin, DataLocation target, boolean setAside) {
+record ConversionTarget(DataLocation origin, DataLocation target, boolean setAside, boolean flattens) {
     /** Checks each storage that has data there, other than the open source. */
     void requireReplaceable(Storage source) {
 
         target.requireFilesInPlace();
         boolean inPlace = origin.isBeside(target);
-        if (inPlace && origin.storage().equals(target.storage())) {
+        if (inPlace && !flattens && origin.storage().equals(target.storage())) {
             throw new ToolException(
                     origin.text() + " already has the storage engine " + target.storage() + "; nothing was changed");
         }
         StorageOwnership ownership = target.directory().ownership();
         StoredExtent own = StoredExtent.of(source);
-        if (target.directory().hasFolder()) {
+        DirectoryInventory found = target.directory().scan();
+        // Two storages in one folder have one lock, so only one can be opened.
+        boolean shareFolder = inPlace
+                && !Collections.disjoint(
+                        found.pathsOf(StoredData.MAPDB).stream()
+                                .map(entry -> MapdbLayout.folderOf(StoredData.MAPDB, entry))
+                                .toList(),
+                        found.pathsOf(StoredData.FILES));
+        if (shareFolder && found.withData().containsAll(List.of(StoredData.MAPDB, StoredData.FILES))) {
+            throw new ToolException(
+                    target.text()
+                            + " has files of both mapdb and files in version-2; nothing was changed. See zkTool.sh check-config");
+        }
+        if (!flattens
+                && target.directory().hasFolder()
+                && !(shareFolder && StorageOwnership.isStandard(target.storage()))) {
             check(own, target, false);
         }
         Config config = target.config();
-        for (String storage : target.directory().scan().othersWithData(target.storage())) {
+        for (String storage : found.othersWithData(target.storage())) {
             if (!inPlace || !storage.equals(target.directory().formatOf(origin.storage(), source))) {
                 DataLocation other = new DataLocation(
                         storage + ":" + config.dataDir(), target.directory().withStorage(storage), config);

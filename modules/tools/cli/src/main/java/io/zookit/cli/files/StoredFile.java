@@ -9,6 +9,7 @@ import io.zookit.server.repair.OpenData;
 import io.zookit.spi.storage.Storage;
 import io.zookit.spi.storage.StorageException;
 import io.zookit.storage.Directories;
+import io.zookit.storage.MapdbLayout;
 import io.zookit.storage.StoredData;
 import io.zookit.tree.BrokenSnapshotException;
 import java.io.IOException;
@@ -47,13 +48,15 @@ record StoredFile(Path path, String storage, String folder) {
                 || magic.equals(SNAPPY)) {
             return new StoredFile(path, StoredData.FILES, APACHE_FOLDER);
         }
+        if (MapdbLayout.hasOwnHeader(path).orElse(false)) {
+            return new StoredFile(path, StoredData.MAPDB, MapdbLayout.FOLDER);
+        }
         Path folder = path.toAbsolutePath().getParent();
         String storage = folder == null ? "" : StoredData.storageOf(folder);
         if (folder == null || storage.isEmpty() || storage.equals(StoredData.FILES)) {
             throw new ToolException(
                     "Invalid magic number for " + path.getFileName()
-                            + ": not a log or snapshot in Apache's format. A file of another storage engine must be in that engine's"
-                            + " directory, such as mapdb-1",
+                            + ": not a log or snapshot of Apache ZooKeeper or mapdb. A file of another storage engine must be in that engine's directory",
                     ExitCodes.INVALID);
         }
         return new StoredFile(path, storage, String.valueOf(folder.getFileName()));

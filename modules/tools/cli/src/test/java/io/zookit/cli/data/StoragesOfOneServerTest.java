@@ -159,7 +159,7 @@ final class StoragesOfOneServerTest {
                 2,
                 folders.stream().filter(name -> name.startsWith("data.until-")).count(),
                 folders::toString);
-        assertTrue(Files.isDirectory(directory.resolve("version-2/mapdb-1")), folders::toString);
+        assertTrue(Files.exists(directory.resolve("version-2/value.layout")), folders::toString);
     }
 
     @Test

@@ -103,7 +103,7 @@ final class HistoryCommandsTest {
     void theAdviceForTruncatingALogCanBeFollowed() throws IOException {
         long zxid = log.create("/app", "1");
         log.delete("/app");
-        Path file = directory.resolve("version-2/mapdb-1/log.0000000100000001");
+        Path file = directory.resolve("version-2/log.0000000100000001");
         List<String> advice = run(1, "log", "-c", "-z", Zxid.text(zxid), file)
                 .lines()
                 .filter(line -> line.contains("zkTool.sh ") && !line.contains("HOST"))
