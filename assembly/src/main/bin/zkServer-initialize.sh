@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Prepares the data directories of a server that has none yet, so that it may vote although it knows nothing: writes myid, and the file
-# initialize, which the first start removes. Options and exit codes are those of Apache ZooKeeper's script of this name.
+# Prepares the data directories of a server that has none yet, so that it may vote among other empty servers: writes myid, and the
+# file initialize with the word "new", which the first start removes. Options and exit codes are those of Apache ZooKeeper's script of this name.
 #
 #   zkServer-initialize.sh [--configfile FILE] [--myid NUMBER] [--force]
 #
@@ -94,4 +94,4 @@ if [ -n "$myid" ]; then
 else
   echo "No myid provided, be sure to specify it in $data/myid if using non-standalone"
 fi
-: > "$data/initialize" && like_above "$data/initialize"
+echo new > "$data/initialize" && like_above "$data/initialize"

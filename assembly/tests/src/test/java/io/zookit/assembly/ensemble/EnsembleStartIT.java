@@ -132,7 +132,8 @@ class EnsembleStartIT {
             assertTrue(ensemble.leader().isEmpty(), ensemble.text());
             for (int id = 1; id <= 2; id++) {
                 ensemble.member(id).end();
-                Files.createFile(ensemble.member(id).data().resolve("initialize"));
+                // zkServer-initialize.sh writes this word. An operator's file is empty.
+                Files.writeString(ensemble.member(id).data().resolve("initialize"), id == 1 ? "new\n" : "");
                 ensemble.start(id);
             }
             ensemble.awaitAll();

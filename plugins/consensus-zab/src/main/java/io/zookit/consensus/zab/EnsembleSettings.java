@@ -240,8 +240,9 @@ record EnsembleSettings(
     }
 
     /** Returns the settings that do not depend on the transport. */
-    MemberSettings member() {
-        return new MemberSettings(zab, membership, standaloneEnabled, autocreate);
+    MemberSettings member(Path dataDirectory) {
+        return new MemberSettings(
+                zab, membership, standaloneEnabled, autocreate || EmptyStart.isNewServer(dataDirectory));
     }
 
     /** Returns how long a peer may be silent during an exchange ({@code syncLimit}). */

@@ -39,7 +39,7 @@ final class ZabConsensus extends EnsembleMember implements EventLoop.Handler {
     private long preloadMillis = Long.MAX_VALUE;
 
     ZabConsensus(PluginContext context, EnsembleSettings settings, PeerSockets sockets) {
-        super(settings.member());
+        super(settings.member(context.dataDirectory()));
         this.settings = settings;
         this.threads = new PeerThreads(context::threads);
         this.loopThread = new PeerThreads(context::threads);

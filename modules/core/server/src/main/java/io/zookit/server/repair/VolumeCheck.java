@@ -88,7 +88,6 @@ final class VolumeCheck {
                 + ". Correct dataDir, or its parent's mode.";
     }
 
-    /** Does not suggest zkServer-initialize.sh to a member, which could then vote although it has lost its data. */
     private static String remedy(Config config) {
         String folders = Stream.of(config.dataDir(), config.dataLogDir())
                 .distinct()
